@@ -38,7 +38,7 @@ import java.util.concurrent.TimeoutException;
 class ProgramTest {
 
     private static final NodeId NODE = new NodeId("n1");
-    private static final Selector HERE = Selector.of(NODE);
+    private static final Selector PROGRAM_NODE = Selector.of(NODE);
 
     record Said(String what) implements OwnObservation {
         @Override
@@ -72,10 +72,10 @@ class ProgramTest {
     }
 
     @Test
-    void runsAtEveryStartOfItsNode() {
+    void aProgramRunsAtEveryStartOfItsNode() {
         var run =
                 run(_ -> print("begins"))
-                        .during(1000, 3000, new Crash(List.of(), HERE))
+                        .during(1000, 3000, new Crash(List.of(), PROGRAM_NODE))
                         .until(5000);
         assertThat(printedLines(run)).containsExactly("0 begins", "3000 begins");
     }
@@ -94,7 +94,7 @@ class ProgramTest {
                                         print("over");
                                     }
                                 })
-                        .during(3000, 10_000, new Crash(List.of(), HERE))
+                        .during(3000, 10_000, new Crash(List.of(), PROGRAM_NODE))
                         .until(13_000);
         assertThat(printedLines(run)).containsExactly("2000 awake", "12000 awake");
     }
@@ -106,7 +106,7 @@ class ProgramTest {
                                 machine.newThread("ticker")
                                         .scheduleAtFixedRate(
                                                 () -> print("tick"), 1, 1, TimeUnit.SECONDS))
-                        .during(2500, 2700, new Crash(List.of(), HERE))
+                        .during(2500, 2700, new Crash(List.of(), PROGRAM_NODE))
                         .until(5000);
         assertThat(printedLines(run))
                 .containsExactly("1000 tick", "2000 tick", "3700 tick", "4700 tick");
@@ -121,36 +121,39 @@ class ProgramTest {
                                     machine.sleep(Duration.ofSeconds(2));
                                     print("awake");
                                 })
-                        .during(1000, 6000, new Pause(HERE))
+                        .during(1000, 6000, new Pause(PROGRAM_NODE))
                         .until(9000);
         assertThat(printedLines(run)).containsExactly("0 other", "6000 awake");
     }
 
     @Test
-    void measuresTimeByTheClockOfItsNode() {
+    void aProgramMeasuresTimeByTheClockOfItsNode() {
         var run =
                 run(
                                 machine -> {
                                     long nanos = machine.nanoTime();
                                     var began = machine.clock().instant();
                                     machine.sleep(Duration.ofSeconds(10));
-                                    print(rounded(Duration.ofNanos(machine.nanoTime() - nanos)));
                                     print(
-                                            rounded(
+                                            withoutWakeUpDelay(
+                                                    Duration.ofNanos(machine.nanoTime() - nanos)));
+                                    print(
+                                            withoutWakeUpDelay(
                                                     Duration.between(
                                                             began, machine.clock().instant())));
                                 })
-                        .during(0, 60_000, new ClockDrift(HERE, 100_000))
+                        .during(0, 60_000, new ClockDrift(PROGRAM_NODE, 100_000))
                         .during(
                                 1000,
                                 60_000,
-                                new ClockSkew(HERE, new ClockStep(Duration.ofHours(1).toNanos())))
+                                new ClockSkew(
+                                        PROGRAM_NODE, new ClockStep(Duration.ofHours(1).toNanos())))
                         .until(20_000);
         assertThat(printedLines(run)).containsExactly("9090 PT10S", "9090 PT1H10S");
     }
 
     /// Without the microseconds that a thread needs to wake up.
-    private static Duration rounded(Duration time) {
+    private static Duration withoutWakeUpDelay(Duration time) {
         return time.truncatedTo(ChronoUnit.MILLIS);
     }
 
@@ -186,7 +189,7 @@ class ProgramTest {
     }
 
     @Test
-    void threadsOfAPoolShareTheirWork() {
+    void tasksAreDistributedAmongTheThreadsOfAPool() {
         var run =
                 run(
                                 machine -> {
@@ -284,8 +287,8 @@ class ProgramTest {
                                     disk.put("log/1", "b");
                                     disk.remove("log/1");
                                 })
-                        .during(1000, 2000, new Crash(List.of(), HERE))
-                        .during(3000, 4000, new Wipe(HERE))
+                        .during(1000, 2000, new Crash(List.of(), PROGRAM_NODE))
+                        .during(3000, 4000, new Wipe(PROGRAM_NODE))
                         .until(5000);
         assertThat(printedLines(run))
                 .containsExactly(
@@ -307,16 +310,16 @@ class ProgramTest {
                                     machine.disk().flush(Duration.ofMillis(300));
                                     print("flushed");
                                 })
-                        .during(0, 2900, new SlowDisk(HERE, 2))
-                        .during(500, 1000, new Crash(List.of(), HERE))
-                        .during(2000, 3000, new Crash(List.of(), HERE))
+                        .during(0, 2900, new SlowDisk(PROGRAM_NODE, 2))
+                        .during(500, 1000, new Crash(List.of(), PROGRAM_NODE))
+                        .during(2000, 3000, new Crash(List.of(), PROGRAM_NODE))
                         .until(4000);
         assertThat(printedLines(run))
                 .containsExactly("0 0", "1000 0", "1600 flushed", "3000 1", "3300 flushed");
     }
 
     @Test
-    void tasksMayTakeTimeInTheQueueOfTheNode() {
+    void eachTaskOccupiesTheNodeForTheConfiguredTaskTime() {
         var run =
                 run(
                                 machine -> {
@@ -327,7 +330,7 @@ class ProgramTest {
                                     machine.newThread("timer")
                                             .schedule(() -> print("due"), 1, TimeUnit.SECONDS);
                                 })
-                        .during(500, 5000, new SlowNode(HERE, 3, Duration.ZERO))
+                        .during(500, 5000, new SlowNode(PROGRAM_NODE, 3, Duration.ZERO))
                         .until(6000);
         assertThat(printedLines(run)).containsExactly("100 a", "200 b", "1300 due");
     }
@@ -350,7 +353,7 @@ class ProgramTest {
     }
 
     @Test
-    void faultsFindTheNodeOfAProgramThatPlaysARole() {
+    void aFaultCanTargetAProgramByItsRole() {
         var leader =
                 new Selector(
                         List.of(),

@@ -116,7 +116,7 @@ public final class FileNames {
     }
 
     /// Deletes the files that the calling program has registered with [File#deleteOnExit].
-    public static void deleteOnExit() {
+    public static void deleteFilesRegisteredForExit() {
         DeleteOnExitHook.runHooks();
     }
 
@@ -233,7 +233,7 @@ public final class FileNames {
         boolean isDiscarded =
                 disk == null
                         ? StandardOutputs.isOutputPath(name)
-                        : name.equals(Platform.SDK_DEVICE);
+                        : name.equals(Platform.ANTITHESIS_OUTPUT_DEVICE);
         var real = isDiscarded ? HostFileSystem.NULL_DEVICE : folder.real(name);
         requireWritable(folder, real, name);
         try {
@@ -325,7 +325,7 @@ public final class FileNames {
         }
     }
 
-    @InPlaceOf(value = java.nio.file.FileSystem.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = java.nio.file.FileSystem.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static WatchService newWatchService(java.nio.file.FileSystem system) throws IOException {
         return fileSystem() == null ? system.newWatchService() : FolderWatch.of(system);
     }

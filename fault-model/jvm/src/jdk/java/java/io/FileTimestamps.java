@@ -13,7 +13,7 @@ public final class FileTimestamps {
 
     @InPlaceOf(value = FileSystem.class, forPrograms = true)
     public static boolean setLastModifiedTime(FileSystem system, File file, long millis) {
-        if (ProgramProcess.startDateOffset() == 0) {
+        if (ProgramProcess.startDateOffsetSeconds() == 0) {
             return system.setLastModifiedTime(file, millis);
         }
         try {

@@ -14,14 +14,14 @@ public final class FileWrites {
 
     @InPlaceOf(RandomAccessFile.class)
     public static int read0(RandomAccessFile file) throws IOException {
-        ProcessDisk.beforeReading(file.fd);
+        ProcessDisk.throwIfReadFails(file.fd);
         return Devices.read(file.fd, file.read0());
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static int readBytes0(RandomAccessFile file, byte[] to, int from, int length)
             throws IOException {
-        ProcessDisk.beforeReading(file.fd);
+        ProcessDisk.throwIfReadFails(file.fd);
         return Devices.read(file.fd, to, from, file.readBytes0(to, from, length));
     }
 
@@ -34,8 +34,8 @@ public final class FileWrites {
                     file.write0(one);
                     return 1;
                 });
-        if (Devices.isOutput(file.fd)) {
-            Devices.print(file.fd, new byte[] {(byte) one}, 0, 1);
+        if (Devices.isStdoutOrStderr(file.fd)) {
+            Devices.writeOutput(file.fd, new byte[] {(byte) one}, 0, 1);
         }
     }
 
@@ -44,8 +44,8 @@ public final class FileWrites {
             throws IOException {
         ProcessDisk.writeFully(
                 file.fd, bytes, from, length, (at, count) -> file.writeBytes0(bytes, at, count));
-        if (Devices.isOutput(file.fd)) {
-            Devices.print(file.fd, bytes, from, length);
+        if (Devices.isStdoutOrStderr(file.fd)) {
+            Devices.writeOutput(file.fd, bytes, from, length);
         }
     }
 

@@ -15,7 +15,7 @@ public final class SerialVersions {
     @InPlaceOf(ObjectStreamClass.class)
     public static boolean hasStaticInitializer(Class<?> type) {
         ClassInitialisers.await(type);
-        if (ClassGuards.isPending(type)) {
+        if (ClassGuards.isInitialisationPending(type)) {
             NativeFrames.hasStaticInitializer(type);
         }
         return ObjectStreamClass.hasStaticInitializer(type);

@@ -27,7 +27,7 @@ public final class StandardInput {
         if (isSimulatedStdin(stream)) {
             return -1;
         }
-        ProcessDisk.beforeReading(stream.fd);
+        ProcessDisk.throwIfReadFails(stream.fd);
         return Devices.read(stream.fd, stream.read0());
     }
 
@@ -37,7 +37,7 @@ public final class StandardInput {
         if (isSimulatedStdin(stream)) {
             return -1;
         }
-        ProcessDisk.beforeReading(stream.fd);
+        ProcessDisk.throwIfReadFails(stream.fd);
         return Devices.read(stream.fd, to, from, stream.readBytes(to, from, length));
     }
 

@@ -23,7 +23,7 @@ public final class StandardOutputs {
     static boolean isOutputPath(String name) {
         return name.equals(STDOUT_PATH)
                 || name.equals(STDERR_PATH)
-                || name.equals(Platform.SDK_DEVICE);
+                || name.equals(Platform.ANTITHESIS_OUTPUT_DEVICE);
     }
 
     /// Returns the calling program if the stream is one of its standard outputs, otherwise null.
@@ -32,21 +32,23 @@ public final class StandardOutputs {
                 stream.path == null
                         ? stream.fd == FileDescriptor.out || stream.fd == FileDescriptor.err
                         : isOutputPath(stream.path);
-        return isOne || Devices.isOutput(stream.fd) ? ProgramThreads.jvm() : null;
+        return isOne || Devices.isStdoutOrStderr(stream.fd) ? ProgramThreads.jvm() : null;
     }
 
-    private static void print(SimulatedJvm writer, FileOutputStream stream, byte[] text) {
-        if (Devices.isOutput(stream.fd)) {
-            Devices.print(stream.fd, text, 0, text.length);
-        } else if (!Platform.SDK_DEVICE.equals(stream.path)) {
+    private static void writeCapturedOutput(
+            SimulatedJvm writer, FileOutputStream stream, byte[] text) {
+        if (Devices.isStdoutOrStderr(stream.fd)) {
+            Devices.writeOutput(stream.fd, text, 0, text.length);
+        } else if (!Platform.ANTITHESIS_OUTPUT_DEVICE.equals(stream.path)) {
             writer.print(text, STDERR_PATH.equals(stream.path));
         }
     }
 
     /// Sends the host a copy of the Antithesis SDK's output, whichever file it is written to.
-    private static void copyToSdk(FileOutputStream stream, byte[] bytes, int from, int length) {
+    private static void copyAntithesisOutputToHost(
+            FileOutputStream stream, byte[] bytes, int from, int length) {
         var jvm = stream.path == null ? null : ProgramThreads.jvm();
-        if (jvm != null && jvm.isSdkOutput(stream.path)) {
+        if (jvm != null && jvm.isAntithesisOutput(stream.path)) {
             jvm.writeSdkOutput(Arrays.copyOfRange(bytes, from, from + length));
         }
     }
@@ -63,9 +65,9 @@ public final class StandardOutputs {
                         return 1;
                     });
         } else {
-            print(writer, stream, new byte[] {(byte) one});
+            writeCapturedOutput(writer, stream, new byte[] {(byte) one});
         }
-        copyToSdk(stream, new byte[] {(byte) one}, 0, 1);
+        copyAntithesisOutputToHost(stream, new byte[] {(byte) one}, 0, 1);
     }
 
     @InPlaceOf(FileOutputStream.class)
@@ -81,18 +83,20 @@ public final class StandardOutputs {
                     length,
                     (at, count) -> stream.writeBytes(bytes, at, count, append));
         } else {
-            print(writer, stream, Arrays.copyOfRange(bytes, from, from + length));
+            writeCapturedOutput(writer, stream, Arrays.copyOfRange(bytes, from, from + length));
         }
-        copyToSdk(stream, bytes, from, length);
+        copyAntithesisOutputToHost(stream, bytes, from, length);
     }
 
     /// Points the Antithesis SDK to its device, without adding a variable to the environment that
     /// the program can list.
-    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static String getenv(String name) {
         var value = System.getenv(name);
-        return value == null && name.equals(Platform.SDK_VARIABLE) && ProgramThreads.isHere()
-                ? Platform.SDK_DEVICE
+        return value == null
+                        && name.equals(Platform.ANTITHESIS_OUTPUT_VARIABLE)
+                        && ProgramThreads.isHere()
+                ? Platform.ANTITHESIS_OUTPUT_DEVICE
                 : value;
     }
 

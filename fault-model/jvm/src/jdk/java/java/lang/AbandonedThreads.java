@@ -35,10 +35,10 @@ public final class AbandonedThreads {
                 left.interrupt();
             }
         }
-        return Stream.of(threads).noneMatch(AbandonedThreads::isBlocked);
+        return Stream.of(threads).noneMatch(AbandonedThreads::isBlockedOnMonitor);
     }
 
-    private static boolean isBlocked(Thread thread) {
+    private static boolean isBlockedOnMonitor(Thread thread) {
         return ((VirtualThread) thread).state == VirtualThread.BLOCKED;
     }
 
@@ -56,7 +56,7 @@ public final class AbandonedThreads {
     /// static fields of their loaders' classes. The classes themselves stay loaded.
     public static void empty(Thread... threads) {
         for (var thread : threads) {
-            if (isBlocked(thread)) {
+            if (isBlockedOnMonitor(thread)) {
                 empty((VirtualThread) thread);
                 empty(thread.getClass().getClassLoader());
             }
@@ -64,7 +64,7 @@ public final class AbandonedThreads {
     }
 
     /// Clears all threads of a program, and the static fields of the classes that they use.
-    public static void destroy(List<Thread> threads, ClassLoader loader) {
+    public static void clearThreadsAndStatics(List<Thread> threads, ClassLoader loader) {
         var loaders = new ArrayList<>(List.of(loader));
         for (var thread : threads) {
             if (thread.contextClassLoader != null && !loaders.contains(thread.contextClassLoader)) {
@@ -92,7 +92,7 @@ public final class AbandonedThreads {
         }
     }
 
-    private static Field[] fields(Class<?> type) {
+    private static Field[] declaredFields(Class<?> type) {
         try {
             return type.getDeclaredFields0(false);
         } catch (LinkageError e) {
@@ -107,7 +107,7 @@ public final class AbandonedThreads {
         if (object == null && UNSAFE.shouldBeInitialized(type)) {
             return;
         }
-        for (var field : fields(type)) {
+        for (var field : declaredFields(type)) {
             boolean isStatic = Modifier.isStatic(field.getModifiers());
             if (field.getType().isPrimitive() || isStatic != (object == null)) {
                 continue;

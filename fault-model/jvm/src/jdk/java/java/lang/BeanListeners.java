@@ -17,8 +17,9 @@ public final class BeanListeners {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final String LISTENER_FIELD = "listener";
-    private static final List<String> FIELDS = List.of(LISTENER_FIELD, "filter", "handback");
-    private static final List<Registration> ALL = new ArrayList<>();
+    private static final List<String> LISTENER_INFO_FIELDS =
+            List.of(LISTENER_FIELD, "filter", "handback");
+    private static final List<Registration> REGISTRATIONS = new ArrayList<>();
 
     /// @param entry a `NotificationEmitterSupport.ListenerInfo`
     private record Registration(SimulatedJvm process, Object entry) {}
@@ -32,27 +33,27 @@ public final class BeanListeners {
             forPrograms = true)
     public static boolean add(List<Object> entries, Object entry) {
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (UNSAFE.getReference(entries.get(i), offset(entry, LISTENER_FIELD)) == null) {
+            if (UNSAFE.getReference(entries.get(i), fieldOffset(entry, LISTENER_FIELD)) == null) {
                 entries.remove(i);
             }
         }
-        ALL.add(new Registration(ProgramThreads.jvm(), entry));
+        REGISTRATIONS.add(new Registration(ProgramThreads.jvm(), entry));
         return entries.add(entry);
     }
 
     /// Empties the entries of dead processes. The beans send no notifications in a worker.
     public static void release() {
-        for (int i = ALL.size() - 1; i >= 0; i--) {
-            if (ALL.get(i).process().hasTerminated()) {
-                var entry = ALL.remove(i).entry();
-                for (var field : FIELDS) {
-                    UNSAFE.putReference(entry, offset(entry, field), null);
+        for (int i = REGISTRATIONS.size() - 1; i >= 0; i--) {
+            if (REGISTRATIONS.get(i).process().hasTerminated()) {
+                var entry = REGISTRATIONS.remove(i).entry();
+                for (var field : LISTENER_INFO_FIELDS) {
+                    UNSAFE.putReference(entry, fieldOffset(entry, field), null);
                 }
             }
         }
     }
 
-    private static long offset(Object entry, String field) {
+    private static long fieldOffset(Object entry, String field) {
         return UNSAFE.objectFieldOffset(entry.getClass(), field);
     }
 }

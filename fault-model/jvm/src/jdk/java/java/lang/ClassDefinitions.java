@@ -18,7 +18,7 @@ public final class ClassDefinitions {
     static final String PROXY_SOURCE = "__dynamic_proxy__";
 
     /// `MethodHandleNatives.Constants.HIDDEN_CLASS`.
-    private static final int HIDDEN_CLASS = 2;
+    private static final int HIDDEN_CLASS_FLAG = 2;
 
     private ClassDefinitions() {}
 
@@ -32,7 +32,7 @@ public final class ClassDefinitions {
             int length,
             ProtectionDomain domain,
             String source) {
-        ProgramModules.prepare(loader);
+        ProgramModules.grantAccessToUnnamedModule(loader);
         var changes = instrumenterFor(loader);
         if (changes == null || PROXY_SOURCE.equals(source) || !isValidRange(bytes, from, length)) {
             return GuardedDefinitions.define(loader, name, bytes, from, length, domain, source);
@@ -40,13 +40,13 @@ public final class ClassDefinitions {
         var code = Arrays.copyOfRange(bytes, from, from + length);
         var agents = ProgramAgents.here();
         if (agents != null) {
-            code = ProgramAgents.transformed(loader, name, domain, code);
+            code = ProgramAgents.applyAgentsAndInstrument(loader, name, domain, code);
             var type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
             agents.onClassDefined(type);
             return type;
         }
-        if (!(loader instanceof InstrumentingLoader own && own.isRewritten(bytes))) {
-            code = changes.apply(code);
+        if (!(loader instanceof InstrumentingLoader own && own.isAlreadyInstrumented(bytes))) {
+            code = changes.instrument(code);
         }
         return GuardedDefinitions.define(loader, name, code, 0, code.length, domain, source);
     }
@@ -85,7 +85,7 @@ public final class ClassDefinitions {
             boolean initialise,
             int flags,
             Object data) {
-        var changes = (flags & HIDDEN_CLASS) == 0 ? instrumenterFor(loader) : null;
+        var changes = (flags & HIDDEN_CLASS_FLAG) == 0 ? instrumenterFor(loader) : null;
         if (changes == null) {
             return GuardedDefinitions.define(
                     loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
@@ -94,8 +94,8 @@ public final class ClassDefinitions {
         var agents = ProgramAgents.here();
         code =
                 agents == null
-                        ? changes.apply(code)
-                        : ProgramAgents.transformed(loader, name, domain, code);
+                        ? changes.instrument(code)
+                        : ProgramAgents.applyAgentsAndInstrument(loader, name, domain, code);
         var type =
                 GuardedDefinitions.define(
                         loader,
@@ -115,15 +115,15 @@ public final class ClassDefinitions {
     }
 
     @Hidden
-    @InPlaceOf(value = Lookup.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Lookup.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static Lookup defineHiddenClass(
             Lookup lookup, byte[] bytes, boolean initialise, Lookup.ClassOption... options)
             throws IllegalAccessException {
-        return lookup.defineHiddenClass(rewritten(lookup, bytes), initialise, options);
+        return lookup.defineHiddenClass(instrument(lookup, bytes), initialise, options);
     }
 
     @Hidden
-    @InPlaceOf(value = Lookup.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Lookup.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static Lookup defineHiddenClassWithClassData(
             Lookup lookup,
             byte[] bytes,
@@ -132,12 +132,12 @@ public final class ClassDefinitions {
             Lookup.ClassOption... options)
             throws IllegalAccessException {
         return lookup.defineHiddenClassWithClassData(
-                rewritten(lookup, bytes), data, initialise, options);
+                instrument(lookup, bytes), data, initialise, options);
     }
 
-    private static byte[] rewritten(Lookup lookup, byte[] bytes) {
+    private static byte[] instrument(Lookup lookup, byte[] bytes) {
         var changes = instrumenterFor(lookup.lookupClass().getClassLoader());
-        return changes == null || bytes == null ? bytes : changes.apply(bytes.clone());
+        return changes == null || bytes == null ? bytes : changes.instrument(bytes.clone());
     }
 
     /// Returns null outside a program, or if all processes share the loader.

@@ -29,7 +29,7 @@ public final class ClassGuards {
     static final int LAMBDA_UNLINKED = 4;
 
     /// Whether this JVM has ever defined a guarded class.
-    static boolean areInUse;
+    static boolean hasDefinedGuardedClass;
 
     private ClassGuards() {}
 
@@ -81,18 +81,18 @@ public final class ClassGuards {
     public static void retire() {
         var loader = ReusedLoader.here();
         if (loader != null) {
-            loader.reuse.retire();
+            loader.reuseCallbacks.retire();
         }
     }
 
     /// Whether a class is guarded, and the process has not finished initialising it.
-    public static boolean isPending(Class<?> type) {
+    public static boolean isInitialisationPending(Class<?> type) {
         return type != null && (type.faultlineState & INIT_PENDING) != 0;
     }
 
     /// Whether a static field is final in the original class file, but not in the guarded one.
-    public static boolean wasFinal(Class<?> type, String field) {
-        return type.faultlineGuarded instanceof GuardedClass it && it.wasFinal(field);
+    public static boolean wasOriginallyFinal(Class<?> type, String field) {
+        return type.faultlineGuarded instanceof GuardedClass it && it.wasOriginallyFinal(field);
     }
 
     /// Backs `Unsafe.ensureClassInitialized`, which reflection and method handles use.
@@ -102,9 +102,9 @@ public final class ClassGuards {
     }
 
     /// The JVM is about to call a member of a class natively, where no guard runs.
-    public static void expectInitialised(Class<?> type) {
-        if (isPending(type)) {
-            GuardedClass.of(type).loader.reuse.invalidateRun();
+    public static void invalidateRunIfUninitialised(Class<?> type) {
+        if (isInitialisationPending(type)) {
+            GuardedClass.of(type).loader.reuseCallbacks.invalidateRun();
         }
     }
 
@@ -116,7 +116,7 @@ public final class ClassGuards {
         if (type != null) {
             ClassInitialisers.await(type);
         }
-        if (isPending(type)) {
+        if (isInitialisationPending(type)) {
             initialiseToAllocate(type);
         }
         return unsafe.allocateInstance(type);
@@ -139,7 +139,7 @@ public final class ClassGuards {
         if (ProgramAgents.isSharedLoader(loader)) {
             return Class.forName0(name, initialise, loader, caller);
         }
-        if (areInUse) {
+        if (hasDefinedGuardedClass) {
             ProxyNames.checkNoRenamedProxy(name);
         }
         var type = Class.forName0(name, false, loader, caller);
@@ -150,13 +150,13 @@ public final class ClassGuards {
         while (element.isArray()) {
             element = element.getComponentType();
         }
-        if (GuardedClass.isDormant(element)) {
+        if (GuardedClass.isGeneratedOnlyByEarlierProcess(element)) {
             NativeFrames.forName0(loader, element.getName());
         }
         if (initialise && type.faultlineGuarded == null) {
             return Class.forName0(name, true, loader, caller);
         }
-        if (initialise && isPending(type)) {
+        if (initialise && isInitialisationPending(type)) {
             NativeFrames.forName0(type);
         }
         return type;
@@ -168,7 +168,7 @@ public final class ClassGuards {
     public static Field[] getDeclaredFields0(Class<?> type, boolean publicOnly) {
         var fields = type.getDeclaredFields0(publicOnly);
         if (type.faultlineGuarded != null) {
-            GuardedClass.of(type).restoreModifiers(fields);
+            GuardedClass.of(type).restoreFinalModifiers(fields);
         }
         return fields;
     }

@@ -26,7 +26,7 @@ public final class ClassInitialisers {
             var gate = new OwnedLatch();
             gate.setOwner(Thread.currentThread());
             type.faultlineInitialiser = gate;
-            PinnedMonitors.pin();
+            PinnedMonitors.incrementPinCount();
         }
     }
 
@@ -35,18 +35,18 @@ public final class ClassInitialisers {
     public static void end(Class<?> type) {
         if (type.faultlineInitialiser instanceof OwnedLatch gate) {
             type.faultlineInitialiser = null;
-            PinnedMonitors.unpin();
+            PinnedMonitors.decrementPinCount();
             gate.open();
         }
     }
 
     /// Counts a thread that starts (1) or stops (-1) waiting while it is pinned.
-    public static void countSuspended(int change) {
+    public static void adjustPinnedWaiterCount(int change) {
         suspendedThreadCount += change;
     }
 
     /// Forgets the threads of processes that were killed while they waited.
-    public static void reset() {
+    public static void forgetKilledWaiters() {
         suspendedThreadCount = 0;
     }
 
@@ -86,7 +86,7 @@ public final class ClassInitialisers {
     private static OwnedLatch runningInterfaceInitialiser(Class<?> type) {
         for (var implemented : type.getInterfaces0()) {
             var gate = runningInitialiser(implemented);
-            if (gate == null || !hasInstanceCode(implemented)) {
+            if (gate == null || !hasConcreteInstanceMethod(implemented)) {
                 gate = runningInterfaceInitialiser(implemented);
             }
             if (gate != null) {
@@ -96,7 +96,7 @@ public final class ClassInitialisers {
         return null;
     }
 
-    private static boolean hasInstanceCode(Class<?> type) {
+    private static boolean hasConcreteInstanceMethod(Class<?> type) {
         for (var method : type.getDeclaredMethods0(false)) {
             if ((method.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT)) == 0) {
                 return true;

@@ -26,14 +26,14 @@ public final class ClassLoading {
     /// @return the argument for [#end]
     @Hidden
     public static int begin() {
-        PinnedMonitors.pin();
+        PinnedMonitors.incrementPinCount();
         return TimeSlice.suspend();
     }
 
     @Hidden
     public static void end(int slice) {
         TimeSlice.resume(slice);
-        PinnedMonitors.unpin();
+        PinnedMonitors.decrementPinCount();
     }
 
     /// Called at the end of the constructor of `ClassLoader`. The JVM considers a loader parallel

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 /// would any event wake the blocked thread, since no step of the program releases the monitor.
 final class ExternalContention {
 
-    private static final long POLL_NANOS = 100_000;
+    private static final long POLL_INTERVAL_NANOS = 100_000;
 
     /// Bounds the wait to about a second, since the owner may itself be waiting for the program.
     /// Counting polls leaves out the pauses of the garbage collector.
@@ -27,18 +27,18 @@ final class ExternalContention {
     ///
     /// @return whether the thread is on the JVM's list of threads to unblock
     static boolean awaitRelease(VirtualThread thread, SimulatedJvm jvm) {
-        if (!thread.onWaitingList && isExternal(Monitors.of(thread), jvm)) {
+        if (!thread.onWaitingList && isBlockedByExternalThread(Monitors.of(thread), jvm)) {
             for (int i = 0; i < MAX_POLLS && !thread.onWaitingList; i++) {
-                LockSupport.parkNanos(POLL_NANOS);
+                LockSupport.parkNanos(POLL_INTERVAL_NANOS);
             }
         }
         return thread.onWaitingList;
     }
 
-    private static boolean isExternal(Monitors blocked, SimulatedJvm jvm) {
+    private static boolean isBlockedByExternalThread(Monitors blocked, SimulatedJvm jvm) {
         var monitor = blocked.awaitedMonitor();
         // Programs reach the monitors of other threads only through the JDK's code.
-        if (monitor == null || !blocked.isInNamedModule()) {
+        if (monitor == null || !blocked.isTopFrameInNamedModule()) {
             return false;
         }
         long owner = MonitorOwners.owner(monitor);

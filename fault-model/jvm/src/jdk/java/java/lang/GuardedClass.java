@@ -52,39 +52,40 @@ final class GuardedClass {
 
     /// Whether the program has defined the class itself, so that the next process must not find it
     /// before it does the same.
-    final boolean isGenerated;
+    final boolean isGeneratedByProgram;
 
     /// Whether it is generated, but not yet by the running process.
-    boolean isDormant;
+    boolean isGeneratedOnlyByEarlierProcess;
 
     /// The only instance of a lambda that captures nothing.
     Object lambdaInstance;
 
-    private final StaticValues statics;
+    private final StaticValues staticsSnapshot;
 
     /// The superclass and the interfaces with default methods, in order of initialisation.
-    private final List<GuardedClass> prerequisites = new ArrayList<>();
+    private final List<GuardedClass> supertypesToInitialiseFirst = new ArrayList<>();
 
     /// All supertypes that have an initialiser.
-    private final List<GuardedClass> ancestors = new ArrayList<>();
+    private final List<GuardedClass> ancestorsWithInitialiser = new ArrayList<>();
 
     private final Map<String, Class<?>> declaringClasses = new HashMap<>();
-    private Object initialiser;
+    private Object initialiserMethod;
     private boolean isPrepared;
-    private boolean isDue;
-    private boolean hasFailed;
+    private boolean isInitialiserRequested;
+    private boolean hasInitialiserFailed;
     private Thread initialisingThread;
 
     /// Takes charge of a class that the JVM has just defined.
-    GuardedClass(Class<?> type, GuardedFile file, ReusedLoader loader, boolean isGenerated) {
+    GuardedClass(
+            Class<?> type, GuardedFile file, ReusedLoader loader, boolean isGeneratedByProgram) {
         this.type = type;
         this.file = file;
         this.loader = loader;
-        this.isGenerated = isGenerated;
-        this.statics = new StaticValues(type, file.fields());
+        this.isGeneratedByProgram = isGeneratedByProgram;
+        this.staticsSnapshot = new StaticValues(type, file.staticFields());
         var parent = of(type.getSuperclass());
         if (parent != null) {
-            prerequisites.add(parent);
+            supertypesToInitialiseFirst.add(parent);
             addAncestor(parent);
         }
         addInterfaces(type);
@@ -100,21 +101,21 @@ final class GuardedClass {
                 addAncestor(guarded);
                 if (guarded.file.hasDefaultMethods()
                         && !type.isInterface()
-                        && !prerequisites.contains(guarded)) {
-                    prerequisites.add(guarded);
+                        && !supertypesToInitialiseFirst.contains(guarded)) {
+                    supertypesToInitialiseFirst.add(guarded);
                 }
             }
         }
     }
 
     private void addAncestor(GuardedClass supertype) {
-        for (var ancestor : supertype.ancestors) {
-            if (!ancestors.contains(ancestor)) {
-                ancestors.add(ancestor);
+        for (var ancestor : supertype.ancestorsWithInitialiser) {
+            if (!ancestorsWithInitialiser.contains(ancestor)) {
+                ancestorsWithInitialiser.add(ancestor);
             }
         }
-        if (supertype.file.hasInitialiser() && !ancestors.contains(supertype)) {
-            ancestors.add(supertype);
+        if (supertype.file.hasInitialiser() && !ancestorsWithInitialiser.contains(supertype)) {
+            ancestorsWithInitialiser.add(supertype);
         }
     }
 
@@ -127,8 +128,10 @@ final class GuardedClass {
         return type == null ? null : (GuardedClass) type.faultlineGuarded;
     }
 
-    static boolean isDormant(Class<?> type) {
-        return type != null && type.faultlineGuarded instanceof GuardedClass it && it.isDormant;
+    static boolean isGeneratedOnlyByEarlierProcess(Class<?> type) {
+        return type != null
+                && type.faultlineGuarded instanceof GuardedClass it
+                && it.isGeneratedOnlyByEarlierProcess;
     }
 
     /// Initialises the class that declares a static member.
@@ -137,12 +140,14 @@ final class GuardedClass {
     static void initialiseDeclarer(Class<?> type, String member) {
         var named = of(type);
         var declarer =
-                named.file.members().contains(member) ? type : named.declaringClassOf(member);
-        if (ClassGuards.isPending(declarer)) {
+                named.file.memberSignatures().contains(member)
+                        ? type
+                        : named.declaringClassOf(member);
+        if (ClassGuards.isInitialisationPending(declarer)) {
             initialise(declarer);
         }
-        for (int i = 0; i < named.ancestors.size(); i++) {
-            if (ClassGuards.isPending(named.ancestors.get(i).type)) {
+        for (int i = 0; i < named.ancestorsWithInitialiser.size(); i++) {
+            if (ClassGuards.isInitialisationPending(named.ancestorsWithInitialiser.get(i).type)) {
                 return;
             }
         }
@@ -152,30 +157,30 @@ final class GuardedClass {
     private Class<?> declaringClassOf(String member) {
         var declarer = declaringClasses.get(member);
         if (declarer == null) {
-            declarer = resolve(type, member, member.indexOf('(') < 0);
+            declarer = resolveDeclaringClass(type, member, member.indexOf('(') < 0);
             declaringClasses.put(member, declarer);
         }
         return declarer;
     }
 
     /// JVMS 5.4.3.2 and 5.4.3.3; null if no guarded class declares the member.
-    private static Class<?> resolve(Class<?> type, String member, boolean isField) {
+    private static Class<?> resolveDeclaringClass(Class<?> type, String member, boolean isField) {
         var guarded = of(type);
         if (guarded == null) {
             return null;
         }
-        if (guarded.file.members().contains(member)) {
+        if (guarded.file.memberSignatures().contains(member)) {
             return type;
         }
         if (isField) {
             for (var implemented : type.getInterfaces0()) {
-                var declarer = resolve(implemented, member, true);
+                var declarer = resolveDeclaringClass(implemented, member, true);
                 if (declarer != null) {
                     return declarer;
                 }
             }
         }
-        return resolve(type.getSuperclass(), member, isField);
+        return resolveDeclaringClass(type.getSuperclass(), member, isField);
     }
 
     /// Repeats the visible effects of linking a lambda: its interfaces are initialised, and its
@@ -194,7 +199,7 @@ final class GuardedClass {
     @DontInline
     static void initialise(Class<?> type) {
         var guarded = of(type);
-        if (ClassGuards.isPending(type)
+        if (ClassGuards.isInitialisationPending(type)
                 && guarded.initialisingThread != Thread.currentThread()
                 && guarded != classBeingPrepared) {
             guarded.initialise();
@@ -203,24 +208,25 @@ final class GuardedClass {
 
     @Hidden
     private void initialise() {
-        if (initialisingThread != null || hasFailed || isDormant) {
+        if (initialisingThread != null || hasInitialiserFailed || isGeneratedOnlyByEarlierProcess) {
             throw loader.reportDivergence(type.getName());
         }
         if (classBeingPrepared != null) {
-            loader.reuse.retire(); // Flight Recorder needs it to register an event, but only once.
+            loader.reuseCallbacks
+                    .retire(); // Flight Recorder needs it to register an event, but only once.
         }
         prepare();
         initialisingThread = Thread.currentThread();
-        hasFailed = true;
+        hasInitialiserFailed = true;
         Continuation.pin(); // As the JVM's own frames would.
         try {
-            for (int i = 0; i < prerequisites.size(); i++) {
-                initialise(prerequisites.get(i).type);
+            for (int i = 0; i < supertypesToInitialiseFirst.size(); i++) {
+                initialise(supertypesToInitialiseFirst.get(i).type);
             }
             if (file.hasInitialiser()) {
                 runInitialiser();
             }
-            hasFailed = false;
+            hasInitialiserFailed = false;
             type.faultlineState &= ~INIT_PENDING;
         } finally {
             Continuation.unpin();
@@ -231,9 +237,9 @@ final class GuardedClass {
     @Hidden
     @SuppressWarnings("PMD.AvoidCatchingThrowable") // JVMS 5.5, step 11.
     private void runInitialiser() {
-        isDue = true;
+        isInitialiserRequested = true;
         try {
-            GuardedMembers.call(initialiser);
+            GuardedMembers.call(initialiserMethod);
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {
@@ -246,8 +252,8 @@ final class GuardedClass {
     @SuppressWarnings("PMD.UnusedAssignment") // The JVM calls `isInitialiserDue` in between.
     private void prepare() {
         if (!isPrepared) {
-            for (int i = 0; i < prerequisites.size(); i++) {
-                prerequisites.get(i).prepare();
+            for (int i = 0; i < supertypesToInitialiseFirst.size(); i++) {
+                supertypesToInitialiseFirst.get(i).prepare();
             }
             var outer = classBeingPrepared;
             classBeingPrepared = this;
@@ -263,13 +269,15 @@ final class GuardedClass {
     /// Whether [#runInitialiser] is the caller. Otherwise the JVM is, and its frame is the only way
     /// to get hold of a static initialiser.
     boolean isInitialiserDue() {
-        if (isDue) {
-            isDue = false;
+        if (isInitialiserRequested) {
+            isInitialiserRequested = false;
             return true;
         }
-        initialiser = GuardedMembers.staticMethod(type, WALKER.walk(this::callingMethod));
+        initialiserMethod =
+                GuardedMembers.resolveStaticMethod(type, WALKER.walk(this::callingMethod));
         if (classBeingPrepared != this) {
-            loader.reuse.invalidateRun(); // The JVM needs the class where there is no guard.
+            loader.reuseCallbacks
+                    .invalidateRun(); // The JVM needs the class where there is no guard.
         }
         return false;
     }
@@ -279,18 +287,18 @@ final class GuardedClass {
         return ((ClassFrameInfo) own.orElseThrow()).classOrMemberName;
     }
 
-    boolean wasFinal(String name) {
-        for (var field : file.fields()) {
-            if (field.wasFinal() && field.name().equals(name)) {
+    boolean wasOriginallyFinal(String name) {
+        for (var field : file.staticFields()) {
+            if (field.wasOriginallyFinal() && field.name().equals(name)) {
                 return true;
             }
         }
         return false;
     }
 
-    void restoreModifiers(Field... fields) {
+    void restoreFinalModifiers(Field... fields) {
         for (var field : fields) {
-            if (Modifier.isStatic(field.getModifiers()) && wasFinal(field.getName())) {
+            if (Modifier.isStatic(field.getModifiers()) && wasOriginallyFinal(field.getName())) {
                 UNSAFE.putInt(field, MODIFIERS_OFFSET, field.getModifiers() | Modifier.FINAL);
                 UNSAFE.putBoolean(field, TRUSTED_FINAL_OFFSET, true);
             }
@@ -301,9 +309,9 @@ final class GuardedClass {
     ///
     /// @return false if an identity hash code could not be removed
     boolean reset() {
-        statics.restore();
-        hasFailed = false;
-        isDormant = isGenerated;
+        staticsSnapshot.restore();
+        hasInitialiserFailed = false;
+        isGeneratedOnlyByEarlierProcess = isGeneratedByProgram;
         type.faultlineState = initialState();
         type.cachedConstructor = null;
         type.reflectionData = null;

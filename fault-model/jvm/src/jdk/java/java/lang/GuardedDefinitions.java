@@ -33,7 +33,7 @@ public final class GuardedDefinitions {
             ProtectionDomain domain,
             String source) {
         var reused = ReusedLoader.responsibleFor(loader);
-        var file = reused == null ? null : reused.guard(bytes, from, length);
+        var file = reused == null ? null : reused.addGuards(bytes, from, length);
         if (file == null) {
             return ClassLoader.defineClass1(loader, name, bytes, from, length, domain, source);
         }
@@ -44,7 +44,7 @@ public final class GuardedDefinitions {
         if (type == null) {
             var code = file.bytes();
             type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
-            reused.addNamed(type, file, bytes);
+            reused.addNamedClass(type, file, bytes);
         }
         return type;
     }
@@ -63,7 +63,7 @@ public final class GuardedDefinitions {
             int flags,
             Object data) {
         var reused = ReusedLoader.responsibleFor(loader);
-        var file = reused == null ? null : reused.guard(bytes, from, length);
+        var file = reused == null ? null : reused.addGuards(bytes, from, length);
         if (file == null) {
             return ClassLoader.defineClass0(
                     loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
@@ -77,9 +77,9 @@ public final class GuardedDefinitions {
                     ClassLoader.defineClass0(
                             loader, lookup, name, code, 0, code.length, domain, false, flags, data);
             if ((flags & HIDDEN_CLASS) == 0) {
-                reused.addNamed(type, file, bytes);
+                reused.addNamedClass(type, file, bytes);
             } else {
-                reused.addHidden(type, file, (flags & STRONG_LOADER_LINK) != 0);
+                reused.addHiddenClass(type, file, (flags & STRONG_LOADER_LINK) != 0);
             }
         }
         if (initialise) {
@@ -93,23 +93,23 @@ public final class GuardedDefinitions {
     @Hidden
     @InPlaceOf(ClassLoader.class)
     public static Class<?> findLoadedClass0(ClassLoader loader, String name) {
-        if (ClassGuards.areInUse) {
+        if (ClassGuards.hasDefinedGuardedClass) {
             ProxyNames.checkNoRenamedProxy(name);
         }
         var type = loader.findLoadedClass0(name);
-        if (!ClassGuards.isPending(type)) {
+        if (!ClassGuards.isInitialisationPending(type)) {
             return type;
         }
-        if (GuardedClass.isDormant(type)) {
+        if (GuardedClass.isGeneratedOnlyByEarlierProcess(type)) {
             return null;
         }
-        if (!GuardedClass.of(type).isGenerated && !isLoading(loader, name)) {
+        if (!GuardedClass.of(type).isGeneratedByProgram && !holdsClassLoadingLock(loader, name)) {
             invalidateRunIfReused(loader);
         }
         return type;
     }
 
-    private static boolean isLoading(ClassLoader loader, String name) {
+    private static boolean holdsClassLoadingLock(ClassLoader loader, String name) {
         var isParallel = loader.parallelLockMap != null && !loader.faultlineIsSerial;
         var lock = isParallel ? loader.parallelLockMap.get(name) : loader;
         return lock != null && Thread.holdsLock(lock);
@@ -137,7 +137,7 @@ public final class GuardedDefinitions {
 
     private static void invalidateRunIfReused(ClassLoader loader) {
         if (loader.faultlineReuse instanceof ReusedLoader reused && !reused.isFirstUse()) {
-            reused.reuse.invalidateRun();
+            reused.reuseCallbacks.invalidateRun();
         }
     }
 
@@ -162,14 +162,14 @@ public final class GuardedDefinitions {
     @InPlaceOf(Module.class)
     public static void implAddExportsOrOpens(
             Module module, String name, Module to, boolean isOpen, boolean tellsJvm) {
-        if (ClassGuards.areInUse
+        if (ClassGuards.hasDefinedGuardedClass
                 && module.getLayer() != null
                 && to != null
                 && !to.isNamed()
                 && !"jdk.jfr.internal.event".equals(name)) {
             var reused = ReusedLoader.of(to.getClassLoader());
             if (reused != null) {
-                reused.reuse.retire();
+                reused.reuseCallbacks.retire();
             }
         }
         module.implAddExportsOrOpens(name, to, isOpen, tellsJvm);

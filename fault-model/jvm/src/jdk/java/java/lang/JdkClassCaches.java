@@ -91,17 +91,17 @@ final class JdkClassCaches {
         }
         var value = UNSAFE.getReference(type, UNSAFE.objectFieldOffset(type, names[1]));
         for (int i = 2; i < names.length; i++) {
-            value = UNSAFE.getReference(value, offset(value.getClass(), names[i]));
+            value = UNSAFE.getReference(value, fieldOffset(value.getClass(), names[i]));
         }
         return value;
     }
 
-    private static long offset(Class<?> type, String name) {
+    private static long fieldOffset(Class<?> type, String name) {
         for (var field : type.getDeclaredFields0(false)) {
             if (field.getName().equals(name)) {
                 return UNSAFE.objectFieldOffset(field);
             }
         }
-        return offset(type.getSuperclass(), name);
+        return fieldOffset(type.getSuperclass(), name);
     }
 }

@@ -22,7 +22,7 @@ public final class MemberOrder implements Comparator<Executable> {
     public static Method[] getDeclaredMethods0(Class<?> type, boolean publicOnly) {
         var methods = type.getDeclaredMethods0(publicOnly);
         Arrays.sort(methods, new MemberOrder());
-        SynchronizedMethods.restore(methods);
+        SynchronizedMethods.restoreModifiers(methods);
         return methods;
     }
 

@@ -19,11 +19,11 @@ public final class MonitorWaiters {
     private final List<VirtualThread> unblockedThreads = new ArrayList<>();
 
     /// The thread whose step was cut short by [ExternalContention]; null if there is none.
-    private VirtualThread contender;
+    private VirtualThread externallyBlockedThread;
 
     /// Whether a thread that has just unmounted only had to wait for a thread outside the
     /// simulation. If so, that wait is over, and [#unblockWaiters] continues its step.
-    boolean continuesStep(VirtualThread thread, SimulatedJvm jvm) {
+    boolean continuesAfterExternalWait(VirtualThread thread, SimulatedJvm jvm) {
         if (thread.state != VirtualThread.BLOCKING || jvm.hasTerminated()) {
             return false;
         }
@@ -36,7 +36,7 @@ public final class MonitorWaiters {
             drainUnblockedThreads();
         }
         unblockedThreads.removeIf(other -> other == thread);
-        contender = thread;
+        externallyBlockedThread = thread;
         return true;
     }
 
@@ -65,9 +65,9 @@ public final class MonitorWaiters {
 
     /// Completes the current step, and unblocks the threads whose monitors it has released.
     public void unblockWaiters() {
-        while (contender != null) {
-            var thread = contender;
-            contender = null;
+        while (externallyBlockedThread != null) {
+            var thread = externallyBlockedThread;
+            externallyBlockedThread = null;
             thread.state = VirtualThread.UNBLOCKED;
             thread.runContinuation.run();
         }

@@ -11,8 +11,9 @@ import jdk.internal.vm.annotation.Hidden;
 /// it, and its frame is shown as that native method. All other frames in between are hidden.
 public final class NativeFrames {
 
-    private static final int NATIVE_LINE = -2;
-    private static final String PROGRAM_LOADER = "io.faultline.model.runtime.ProgramLoader";
+    private static final int NATIVE_METHOD_LINE_NUMBER = -2;
+    private static final String PROGRAM_LOADER_CLASS_NAME =
+            "io.faultline.model.runtime.ProgramLoader";
 
     private NativeFrames() {}
 
@@ -67,7 +68,7 @@ public final class NativeFrames {
             StackTraceElement frame, String prefix, String simpleName) {
         frame.declaringClass = (prefix + simpleName).intern();
         frame.fileName = (simpleName + ".java").intern();
-        frame.lineNumber = NATIVE_LINE;
+        frame.lineNumber = NATIVE_METHOD_LINE_NUMBER;
     }
 
     /// The JVM remembers that a class is missing, and then throws without asking the loader. That
@@ -75,7 +76,7 @@ public final class NativeFrames {
     @Hidden
     @InPlaceOf(Throwable.class)
     public static StackTraceElement[] getOurStackTrace(Throwable thrown) {
-        if (ClassGuards.areInUse && thrown.backtrace != null) {
+        if (ClassGuards.hasDefinedGuardedClass && thrown.backtrace != null) {
             ProxyNames.checkNoRenamedProxy(thrown);
             var cause = thrown instanceof NoClassDefFoundError ? thrown.cause : thrown;
             if (cause instanceof ClassNotFoundException missing
@@ -92,12 +93,15 @@ public final class NativeFrames {
             return false;
         }
         var frames = StackTraceElement.of(missing.backtrace, missing.depth);
-        return frames.length == 0 || !isLookup(frames[0].declaringClass, frames[0].methodName);
+        return frames.length == 0
+                || !isClassLookupMethod(frames[0].declaringClass, frames[0].methodName);
     }
 
     /// A method of the program does not count, whatever its name.
-    private static boolean isLookup(String type, String method) {
-        return (type.startsWith("java.") || type.startsWith("jdk.") || PROGRAM_LOADER.equals(type))
+    private static boolean isClassLookupMethod(String type, String method) {
+        return (type.startsWith("java.")
+                        || type.startsWith("jdk.")
+                        || PROGRAM_LOADER_CLASS_NAME.equals(type))
                 && (method.endsWith("Class") || method.startsWith("forName"));
     }
 }

@@ -16,13 +16,13 @@ public final class PinnedMonitors {
 
     private PinnedMonitors() {}
 
-    static void pin() {
+    static void incrementPinCount() {
         if (Thread.currentThread() instanceof VirtualThread thread) {
             thread.faultlinePins++;
         }
     }
 
-    static void unpin() {
+    static void decrementPinCount() {
         if (Thread.currentThread() instanceof VirtualThread thread) {
             thread.faultlinePins--;
         }
@@ -52,7 +52,7 @@ public final class PinnedMonitors {
         boolean hasWaited = false;
         while (ProgramThreads.isHere() && MonitorOwners.isHeldByOther(monitor)) {
             var passed = new OwnedLatch();
-            passed.setOwner(start(new Entrant(monitor, passed)));
+            passed.setOwner(startHelperThread(new Entrant(monitor, passed)));
             passed.await(null);
             hasWaited = true;
         }
@@ -68,7 +68,7 @@ public final class PinnedMonitors {
         }
     }
 
-    private static Thread start(Runnable task) {
+    private static Thread startHelperThread(Runnable task) {
         var name = Thread.currentThread().getName();
         var thread = new VirtualThread(null, name, Thread.NO_INHERIT_THREAD_LOCALS, task);
         thread.start();
@@ -92,7 +92,7 @@ public final class PinnedMonitors {
             inflate(monitor);
         }
         var proxy = new Waiter(monitor, millis, id);
-        proxy.done.await(start(proxy));
+        proxy.done.await(startHelperThread(proxy));
         if (proxy.interruption != null) {
             proxy.interruption.fillInStackTrace();
             throw proxy.interruption;

@@ -35,12 +35,12 @@ public final class ProgramAgents implements Agents.Internals {
 
     /// Returns a class file after the agents' transformations and then Faultline's own. The JVM
     /// decides when classes are loaded, so the transformers take no virtual time.
-    static byte[] transformed(
+    static byte[] applyAgentsAndInstrument(
             ClassLoader loader, String name, ProtectionDomain domain, byte[] original) {
         int slice = TimeSlice.suspend();
         try {
             var changes = (InstrumentingLoader) ProgramThreads.jvm().loader();
-            return changes.apply(here().transform(loader, name, domain, original));
+            return changes.instrument(here().transform(loader, name, domain, original));
         } finally {
             TimeSlice.resume(slice);
         }
@@ -59,7 +59,7 @@ public final class ProgramAgents implements Agents.Internals {
             return loader.loadClass(name, resolve);
         }
         if (isSharedLoader(loader)) {
-            var added = agents.bootstrap().find(name);
+            var added = agents.bootstrapLoader().findInAddedJars(name);
             return added == null ? loader.loadClass(name, resolve) : added;
         }
         var transformed = agents.transformedLoadClass();
@@ -84,14 +84,14 @@ public final class ProgramAgents implements Agents.Internals {
     public static Class<?> findBootstrapClassOrNull(String name) {
         var type = ClassLoader.findBootstrapClassOrNull(name);
         var agents = type == null ? here() : null;
-        return agents == null ? type : agents.bootstrap().find(name);
+        return agents == null ? type : agents.bootstrapLoader().findInAddedJars(name);
     }
 
     @InPlaceOf(value = BootLoader.class, in = "java.lang.ClassLoader")
     public static URL findResource(String name) {
         var found = BootLoader.findResource(name);
         var agents = found == null ? here() : null;
-        return agents == null ? found : agents.bootstrap().findResource(name);
+        return agents == null ? found : agents.bootstrapLoader().findResource(name);
     }
 
     @InPlaceOf(value = BootLoader.class, in = "java.lang.ClassLoader")
@@ -101,29 +101,29 @@ public final class ProgramAgents implements Agents.Internals {
             return BootLoader.findResources(name);
         }
         var all = Collections.list(BootLoader.findResources(name));
-        all.addAll(Collections.list(agents.bootstrap().findResources(name)));
+        all.addAll(Collections.list(agents.bootstrapLoader().findResources(name)));
         return Collections.enumeration(all);
     }
 
     @Hidden
-    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static Class<?> forName(String name, boolean initialize, ClassLoader loader)
             throws ClassNotFoundException {
         var agents = isSharedLoader(loader) ? here() : null;
-        var added = agents == null ? null : agents.bootstrap().find(name);
+        var added = agents == null ? null : agents.bootstrapLoader().findInAddedJars(name);
         return Class.forName(name, initialize, added == null ? loader : added.getClassLoader());
     }
 
     @Hidden
-    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static ClassLoader getClassLoader(Class<?> type) {
         var loader = type.getClassLoader();
         return loader instanceof Agents.Bootstrap ? null : loader;
     }
 
     @Override
-    public void grant(Module module, String name, Module to, boolean isOpen) {
-        ProgramModules.grant(module, name, to, isOpen);
+    public void exportOrOpen(Module module, String name, Module to, boolean isOpen) {
+        ProgramModules.exportOrOpen(module, name, to, isOpen);
     }
 
     @Override

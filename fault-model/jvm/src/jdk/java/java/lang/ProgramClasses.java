@@ -23,7 +23,8 @@ public final class ProgramClasses {
     /// class.
     public static boolean inheritsHashCode(Class<?> type) {
         if (type.faultlineHashCode == 0) {
-            type.faultlineHashCode = hasHashCode(type) ? OVERRIDES_HASH_CODE : INHERITS_HASH_CODE;
+            type.faultlineHashCode =
+                    overridesHashCode(type) ? OVERRIDES_HASH_CODE : INHERITS_HASH_CODE;
         }
         return type.faultlineHashCode == INHERITS_HASH_CODE;
     }
@@ -42,7 +43,7 @@ public final class ProgramClasses {
         return type.faultlineCode;
     }
 
-    private static boolean hasHashCode(Class<?> type) {
+    private static boolean overridesHashCode(Class<?> type) {
         return !type.isArray()
                 && MemberResolution.declarerOfVirtual(type, "hashCode", "()I") != Object.class;
     }
@@ -54,26 +55,26 @@ public final class ProgramClasses {
         return ClassLoaders.appClassLoader();
     }
 
-    @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static Class<?> getClass(Object object) {
         return originalClass(object.getClass());
     }
 
     /// Reflection also lists inherited members along this chain.
-    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS_ONLY)
     @InPlaceOf(value = Class.class, in = "java.lang.Class")
     public static Class<?> getSuperclass(Class<?> type) {
         return originalClass(type.getSuperclass());
     }
 
     /// Netty finds virtual threads in this way, and does not recycle objects on them.
-    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static boolean isInstance(Class<?> type, Object object) {
         return type.isInstance(object)
                 && (!isVirtualThread(type) || ProgramThreads.looksVirtual((Thread) object));
     }
 
-    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static boolean isAssignableFrom(Class<?> type, Class<?> other) {
         return type.isAssignableFrom(other)
                 && !(isVirtualThread(type) && ProgramThread.class.isAssignableFrom(other));
@@ -97,7 +98,7 @@ public final class ProgramClasses {
     @InPlaceOf(Class.class)
     public static String initClassName(Class<?> type) {
         var name = type.initClassName();
-        if (ClassGuards.areInUse && type.isArray()) {
+        if (ClassGuards.hasDefinedGuardedClass && type.isArray()) {
             ProxyNames.onArrayNamed(name);
         }
         var jvm = type.isHidden() ? ProgramThreads.jvm() : null;

@@ -39,7 +39,7 @@ public final class ProgramCounters {
 
     @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static int getPeakThreadCount(Object jvm) {
-        return ProgramThreads.jvm().peakThreads();
+        return ProgramThreads.jvm().peakThreadCount();
     }
 
     @InPlaceOf(type = "sun.management.ThreadImpl", forPrograms = true)
@@ -49,7 +49,7 @@ public final class ProgramCounters {
 
     @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static long getTotalThreadCount(Object jvm) {
-        return ProgramThreads.jvm().startedThreads();
+        return ProgramThreads.jvm().startedThreadCount();
     }
 
     /// As in a JVM that has not collected yet.

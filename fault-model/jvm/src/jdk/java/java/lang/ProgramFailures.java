@@ -49,7 +49,7 @@ public final class ProgramFailures {
         jvm.limitations().onUncaughtException(thrown);
         var name = thread.getName().isEmpty() ? "#" + (int) thread.tid : thread.getName();
         var exception = describe(thrown);
-        var stack = stack(thrown);
+        var stack = formatStackTrace(thrown);
         ProgramThreads.outside(() -> {
             jvm.platform()
                     .onThreadFailure(name, exception, stack, thrown instanceof AssertionError);
@@ -57,7 +57,7 @@ public final class ProgramFailures {
         });
     }
 
-    void forget(Thread terminated) {
+    void forgetThread(Thread terminated) {
         lastReportedByThread.remove(terminated.tid);
     }
 
@@ -72,20 +72,20 @@ public final class ProgramFailures {
         }
     }
 
-    private static String stack(Throwable thrown) {
-        var lines = new ArrayList<>(frames(thrown));
+    private static String formatStackTrace(Throwable thrown) {
+        var lines = new ArrayList<>(frameLines(thrown));
         var cause = thrown.getCause();
         for (int i = 0; i < MAX_CAUSES && cause != null; i++, cause = cause.getCause()) {
             lines.add("Caused by: " + describe(cause));
-            lines.addAll(frames(cause));
+            lines.addAll(frameLines(cause));
         }
         return String.join("\n", lines);
     }
 
     /// Where a stack overflows depends on the JIT compiler, so only the recursion is reported.
-    private static List<String> frames(Throwable thrown) {
+    private static List<String> frameLines(Throwable thrown) {
         if (!(thrown instanceof StackOverflowError)) {
-            return frames(thrown.getStackTrace());
+            return frameLines(thrown.getStackTrace());
         }
         var counts = new TreeMap<String, Integer>();
         for (var frame : thrown.getStackTrace()) {
@@ -96,7 +96,7 @@ public final class ProgramFailures {
     }
 
     /// The lines of a stack trace, without the frames with which the simulation runs a thread.
-    static List<String> frames(StackTraceElement... stack) {
+    static List<String> frameLines(StackTraceElement... stack) {
         int end = stack.length;
         while (end > 0 && isSimulatorFrame(stack[end - 1])) {
             end--;

@@ -135,21 +135,22 @@ public final class ProgramManagement {
     /// Finds the threads that wait for each other's monitors or locks.
     @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static Thread[] findDeadlockedThreads0() {
-        return deadlocked(thread -> isBlocked(thread) || LockOwners.of(thread) != null);
+        return findDeadlockedThreads(thread ->
+                isBlockedOnMonitor(thread) || LockOwners.ownerOfAwaitedLock(thread) != null);
     }
 
     /// Finds the threads that wait for each other's monitors.
     @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static Thread[] findMonitorDeadlockedThreads0() {
-        return deadlocked(ProgramManagement::isBlocked);
+        return findDeadlockedThreads(ProgramManagement::isBlockedOnMonitor);
     }
 
-    private static boolean isBlocked(Thread thread) {
+    private static boolean isBlockedOnMonitor(Thread thread) {
         return thread.threadState() == Thread.State.BLOCKED;
     }
 
     @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // as the JVM does
-    private static Thread[] deadlocked(Predicate<Thread> waits) {
+    private static Thread[] findDeadlockedThreads(Predicate<Thread> waits) {
         var waiting = Arrays.stream(getThreads()).filter(waits).toList();
         int[] owners = lockOwnerIndexes(waiting);
         var found = new ArrayList<Thread>();
@@ -168,16 +169,16 @@ public final class ProgramManagement {
     /// For each waiting thread, the index of the one that holds its monitor or lock, or -1.
     private static int[] lockOwnerIndexes(List<Thread> waiting) {
         var monitors =
-                waiting.stream().anyMatch(ProgramManagement::isBlocked)
+                waiting.stream().anyMatch(ProgramManagement::isBlockedOnMonitor)
                         ? ProgramThreads.outside(() -> waiting.stream().map(Monitors::of).toList())
                         : List.<Monitors>of();
         int[] owners = new int[waiting.size()];
         Arrays.fill(owners, -1);
         for (int i = 0; i < owners.length; i++) {
             for (int other = 0; other < owners.length; other++) {
-                if (isBlocked(waiting.get(i))
+                if (isBlockedOnMonitor(waiting.get(i))
                         ? monitors.get(other).owns(monitors.get(i).awaitedMonitor())
-                        : LockOwners.of(waiting.get(i)) == waiting.get(other)) {
+                        : LockOwners.ownerOfAwaitedLock(waiting.get(i)) == waiting.get(other)) {
                     owners[i] = other;
                 }
             }

@@ -10,7 +10,7 @@ public final class ProgramModules {
     private ProgramModules() {}
 
     /// Called before a loader defines a class.
-    static void prepare(ClassLoader loader) {
+    static void grantAccessToUnnamedModule(ClassLoader loader) {
         if (ProgramAgents.isSharedLoader(loader)
                 || !ProgramThreads.isHere()
                 || !loader.classes.isEmpty()) {
@@ -24,7 +24,7 @@ public final class ProgramModules {
         }
         for (var access : launch.packages()) {
             var module = ModuleLayer.boot().findModule(access.module()).orElseThrow();
-            grant(module, access.name(), unnamed, access.isOpen());
+            exportOrOpen(module, access.name(), unnamed, access.isOpen());
         }
     }
 
@@ -38,7 +38,7 @@ public final class ProgramModules {
     }
 
     /// Exports or opens a package to one module of the calling process.
-    static void grant(Module module, String name, Module to, boolean isOpen) {
+    static void exportOrOpen(Module module, String name, Module to, boolean isOpen) {
         ProgramThreads.outside(() -> {
             module.implAddExportsOrOpens(name, to, isOpen, true);
             return null;

@@ -26,9 +26,9 @@ public final class ProgramProcess {
     }
 
     /// The seconds by which the calling process's start date is after the default one.
-    public static long startDateOffset() {
+    public static long startDateOffsetSeconds() {
         var launch = launch();
-        return launch == null ? 0 : launch.startDateOffset();
+        return launch == null ? 0 : launch.startDateOffsetSeconds();
     }
 
     @InPlaceOf(value = ProcessHandleImpl.class, forPrograms = true)

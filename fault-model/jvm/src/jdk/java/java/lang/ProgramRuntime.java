@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class ProgramRuntime {
 
     /// Fixed, so that a program behaves the same on every real machine.
-    private static final int PROCESSORS = 4;
+    private static final int PROCESSOR_COUNT = 4;
 
     private static final long MEGABYTE = 1 << 20;
 
@@ -22,20 +22,20 @@ public final class ProgramRuntime {
     /// Applies to the whole JVM, because JDK classes cache the value when they are initialised.
     @InPlaceOf(Runtime.class)
     public static int availableProcessors(Runtime runtime) {
-        return PROCESSORS;
+        return PROCESSOR_COUNT;
     }
 
-    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static long maxMemory(Runtime runtime) {
         return ProgramThreads.jvm() == null ? runtime.maxMemory() : 4096 * MEGABYTE;
     }
 
-    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static long totalMemory(Runtime runtime) {
         return ProgramThreads.jvm() == null ? runtime.totalMemory() : 512 * MEGABYTE;
     }
 
-    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static long freeMemory(Runtime runtime) {
         return ProgramThreads.jvm() == null ? runtime.freeMemory() : 256 * MEGABYTE;
     }
@@ -52,7 +52,7 @@ public final class ProgramRuntime {
         }
     }
 
-    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Runtime.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static void halt(Runtime runtime, int status) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {
@@ -71,9 +71,9 @@ public final class ProgramRuntime {
     }
 
     /// Runs the program's shutdown hooks and deletes its delete-on-exit files.
-    public static void runHooks() {
+    public static void runShutdownHooks() {
         ApplicationShutdownHooks.runHooks();
-        FileNames.deleteOnExit();
+        FileNames.deleteFilesRegisteredForExit();
     }
 
     /// Ignores hooks that a JDK initialiser adds on a program's thread. Such a hook would retain

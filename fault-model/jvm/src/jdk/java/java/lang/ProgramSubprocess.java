@@ -20,7 +20,8 @@ import java.util.concurrent.CompletableFuture;
 /// the time that `ProcessBuilder.start` returns, and does not read its standard input.
 public final class ProgramSubprocess extends Process {
 
-    private static final String ENOENT = "Exec failed, error: 2 (No such file or directory) ";
+    private static final String ENOENT_MESSAGE =
+            "Exec failed, error: 2 (No such file or directory) ";
 
     /// Subprocesses are numbered after their parent.
     private static final int PIDS_PER_PARENT = 30_000;
@@ -67,17 +68,17 @@ public final class ProgramSubprocess extends Process {
             }
             var working = directory == null ? new File("/") : directory.getAbsoluteFile();
             if (!working.isDirectory()) {
-                throw new IOException(ENOENT);
+                throw new IOException(ENOENT_MESSAGE);
             }
             var result = launch.run(command, working.getPath());
             if (result.isEmpty()) {
-                throw Limitations.refuse(
+                throw Limitations.recordRefusal(
                         Limitations.Kind.CALL,
                         "starts '"
                                 + program
                                 + "', which its simulated host does not have; give its result in"
                                 + " the program's setting 'commands'",
-                        new IOException(ENOENT));
+                        new IOException(ENOENT_MESSAGE));
             }
             return new ProgramSubprocess(result.get(), redirects, builder.redirectErrorStream());
         } catch (IOException e) {

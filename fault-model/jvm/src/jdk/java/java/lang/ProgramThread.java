@@ -85,7 +85,7 @@ public class ProgramThread extends VirtualThread {
             String name,
             int characteristics) {
         super(
-                ProgramThreads.scheduler(jvm),
+                ProgramThreads.schedulerForNewThread(jvm),
                 name != null ? name : ProgramThreads.genThreadName(),
                 characteristics,
                 body);
@@ -151,7 +151,7 @@ public class ProgramThread extends VirtualThread {
         if (scheduler instanceof SimulatedJvm jvm) {
             jvm.onThreadStarted(this);
         } else if (!isDaemon()) {
-            Carriers.keepAlive(this);
+            Carriers.keepJvmAliveFor(this);
         }
         super.start(container);
     }

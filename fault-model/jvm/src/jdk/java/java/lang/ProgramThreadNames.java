@@ -24,7 +24,7 @@ public final class ProgramThreadNames {
             throw new NullPointerException("name cannot be null");
         }
         if (thread instanceof VirtualThread virtual && virtual.faultlineName != null) {
-            label(virtual, name);
+            labelForDebugger(virtual, name);
             return;
         }
         thread.name = name;
@@ -34,9 +34,9 @@ public final class ProgramThreadNames {
     }
 
     /// Shows a debugger the host of a program's thread, and whether its process has ended.
-    public static void label(Thread thread) {
+    public static void labelForDebugger(Thread thread) {
         if (Debugging.IS_ON) {
-            label((VirtualThread) thread, thread.getName());
+            labelForDebugger((VirtualThread) thread, thread.getName());
         }
     }
 
@@ -46,7 +46,7 @@ public final class ProgramThreadNames {
         return name.isEmpty() ? "#" + ProgramThreads.threadId(thread) : name;
     }
 
-    private static void label(VirtualThread thread, String name) {
+    private static void labelForDebugger(VirtualThread thread, String name) {
         var jvm = (SimulatedJvm) thread.scheduler;
         thread.faultlineName = name;
         thread.name = jvm.host() + (jvm.hasTerminated() ? " (ended)/" : "/") + nameOrNumber(thread);

@@ -41,7 +41,8 @@ public final class ProgramThreads {
     /// Returns the simulated process of the calling thread; null if it has none, or while it
     /// [initialises][Initialising] a JDK class.
     public static SimulatedJvm jvm() {
-        return Thread.currentThread() instanceof VirtualThread thread && !isInitialising(thread)
+        return Thread.currentThread() instanceof VirtualThread thread
+                        && !isInitialisingJdkClass(thread)
                 ? jvm(thread)
                 : null;
     }
@@ -56,7 +57,7 @@ public final class ProgramThreads {
         return Thread.currentThread() instanceof VirtualThread thread ? jvm(thread) : null;
     }
 
-    private static boolean isInitialising(VirtualThread thread) {
+    private static boolean isInitialisingJdkClass(VirtualThread thread) {
         var threads = initialisingThreads;
         return threads != null && threads.contains(thread);
     }
@@ -162,7 +163,7 @@ public final class ProgramThreads {
     @InPlaceOf(VirtualThread.class)
     public static void afterYield(VirtualThread thread) {
         var jvm = jvm(thread);
-        if (jvm != null && jvm.monitorWaiters().continuesStep(thread, jvm)) {
+        if (jvm != null && jvm.monitorWaiters().continuesAfterExternalWait(thread, jvm)) {
             return;
         }
         if (jvm != null && !jvm.isPreempting()) {
@@ -264,7 +265,7 @@ public final class ProgramThreads {
 
     @InPlaceOf(value = Thread.class, member = "isVirtual", in = "java.lang.Thread")
     @InPlaceOf(value = Thread.class, member = "isVirtual", in = "sun.management.ThreadImpl")
-    @InPlaceOf(value = Thread.class, member = "isVirtual", in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Thread.class, member = "isVirtual", in = InPlaceOf.PROGRAMS_ONLY)
     public static boolean looksVirtual(Thread thread) {
         return thread instanceof BaseVirtualThread && thread.holder == null;
     }
@@ -298,7 +299,7 @@ public final class ProgramThreads {
 
     /// Returns the scheduler for a new thread, or null if it inherits its parent's. A thread that a
     /// JDK initialiser creates belongs to the JVM, not to the program that happened to be first.
-    static Executor scheduler(SimulatedJvm given) {
+    static Executor schedulerForNewThread(SimulatedJvm given) {
         return given == null && jvm() != jvmEvenInInitialiser()
                 ? VirtualThread.DEFAULT_SCHEDULER
                 : given;

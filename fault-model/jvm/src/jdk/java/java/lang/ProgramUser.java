@@ -8,7 +8,7 @@ import jdk.internal.misc.Unsafe;
 /// log in.
 public final class ProgramUser {
 
-    private static final String UNIX_SYSTEM = "com.sun.security.auth.module.UnixSystem";
+    private static final String UNIX_SYSTEM_CLASS_NAME = "com.sun.security.auth.module.UnixSystem";
 
     /// The uid and gid, matching the output of the built-in `id` command.
     private static final long USER_ID = 1000;
@@ -16,14 +16,14 @@ public final class ProgramUser {
     private ProgramUser() {}
 
     /// The library only has the function that [#getUnixInfo] replaces.
-    @InPlaceOf(value = System.class, in = UNIX_SYSTEM, forPrograms = true)
+    @InPlaceOf(value = System.class, in = UNIX_SYSTEM_CLASS_NAME, forPrograms = true)
     public static void loadLibrary(String name) {}
 
-    @InPlaceOf(type = UNIX_SYSTEM, forPrograms = true)
+    @InPlaceOf(type = UNIX_SYSTEM_CLASS_NAME, forPrograms = true)
     public static void getUnixInfo(Object system) {
         var unsafe = Unsafe.getUnsafe();
         var type = system.getClass();
-        while (!type.getName().equals(UNIX_SYSTEM)) {
+        while (!type.getName().equals(UNIX_SYSTEM_CLASS_NAME)) {
             type = type.getSuperclass();
         }
         unsafe.putReference(system, unsafe.objectFieldOffset(type, "username"), "user");

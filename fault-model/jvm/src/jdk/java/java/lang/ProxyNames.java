@@ -19,7 +19,7 @@ import java.util.Set;
 /// traces show that name. Where the JVM would use the internal one, the run is invalidated.
 public final class ProxyNames {
 
-    private static final String PREFIX = "$Proxy";
+    private static final String PROXY_NAME_PREFIX = "$Proxy";
 
     private final ReusedLoader loader;
 
@@ -30,7 +30,7 @@ public final class ProxyNames {
 
     /// The internal names of the running process's proxies, by their visible names, if these
     /// differ.
-    private final Map<String, String> aliases = new HashMap<>();
+    private final Map<String, String> internalNamesByVisibleName = new HashMap<>();
 
     /// The numbers in both names of each alias.
     private final Set<String> ambiguousNumbers = new HashSet<>();
@@ -49,19 +49,19 @@ public final class ProxyNames {
     }
 
     private String chooseInternalName(String name, List<Class<?>> interfaces) {
-        var key = name.substring(0, name.lastIndexOf(PREFIX)) + interfaces;
+        var key = name.substring(0, name.lastIndexOf(PROXY_NAME_PREFIX)) + interfaces;
         var internal = internalNames.get(key);
         if (internal == null) {
             internal = usedNames.contains(name) ? name + "_" + usedNames.size() : name;
             internalNames.put(key, internal);
             usedNames.add(internal);
-        } else if (loader.hasGenerated(internal)) {
+        } else if (loader.hasGeneratedClass(internal)) {
             throw loader.reportDivergence(name);
         }
         if (!internal.equals(name)) {
-            aliases.put(name, internal);
-            ambiguousNumbers.add(numberAt(name, name.lastIndexOf(PREFIX)));
-            ambiguousNumbers.add(numberAt(internal, internal.lastIndexOf(PREFIX)));
+            internalNamesByVisibleName.put(name, internal);
+            ambiguousNumbers.add(proxyNumberAt(name, name.lastIndexOf(PROXY_NAME_PREFIX)));
+            ambiguousNumbers.add(proxyNumberAt(internal, internal.lastIndexOf(PROXY_NAME_PREFIX)));
         }
         return internal;
     }
@@ -69,7 +69,9 @@ public final class ProxyNames {
     /// Returns the result of [#chooseInternalName] for a visible name.
     public static String internalNameOf(ClassLoader loader, String name) {
         var reused = ReusedLoader.of(loader);
-        return reused == null ? name : reused.proxyNames.aliases.getOrDefault(name, name);
+        return reused == null
+                ? name
+                : reused.proxyNames.internalNamesByVisibleName.getOrDefault(name, name);
     }
 
     /// Gives a proxy class that has just been defined its visible name.
@@ -85,19 +87,19 @@ public final class ProxyNames {
     }
 
     /// Restores the internal names. No map may have the classes as keys any more.
-    void reset() {
+    void restoreInternalNames() {
         renamedClasses.forEach(type -> setName(type, null));
         renamedClasses.clear();
-        aliases.clear();
+        internalNamesByVisibleName.clear();
         ambiguousNumbers.clear();
     }
 
     /// Invalidates the run if a text that goes to or comes from the JVM names a renamed proxy.
     static void checkNoRenamedProxy(String text) {
-        if (text != null && text.contains(PREFIX)) {
+        if (text != null && text.contains(PROXY_NAME_PREFIX)) {
             var reused = ReusedLoader.here();
             if (reused != null && reused.proxyNames.hasAmbiguousName(text)) {
-                reused.reuse.invalidateRun();
+                reused.reuseCallbacks.invalidateRun();
             }
         }
     }
@@ -120,7 +122,7 @@ public final class ProxyNames {
 
     @AddedTo(Throwable.class)
     public static String getMessage(Throwable thrown) {
-        if (ClassGuards.areInUse) {
+        if (ClassGuards.hasDefinedGuardedClass) {
             checkNoRenamedProxy(thrown);
         }
         return thrown.detailMessage;
@@ -128,16 +130,18 @@ public final class ProxyNames {
 
     /// An array class keeps its name, which contains the internal name of its elements.
     static void onArrayNamed(String name) {
-        var reused = name.contains(PREFIX) ? ReusedLoader.here() : null;
+        var reused = name.contains(PROXY_NAME_PREFIX) ? ReusedLoader.here() : null;
         if (reused != null) {
             checkNoRenamedProxy(name);
-            reused.reuse.retire();
+            reused.reuseCallbacks.retire();
         }
     }
 
     private boolean hasAmbiguousName(String text) {
-        for (int at = text.indexOf(PREFIX); at >= 0; at = text.indexOf(PREFIX, at + 1)) {
-            if (ambiguousNumbers.contains(numberAt(text, at))) {
+        for (int at = text.indexOf(PROXY_NAME_PREFIX);
+                at >= 0;
+                at = text.indexOf(PROXY_NAME_PREFIX, at + 1)) {
+            if (ambiguousNumbers.contains(proxyNumberAt(text, at))) {
                 return true;
             }
         }
@@ -145,8 +149,8 @@ public final class ProxyNames {
     }
 
     /// Includes letters, so that `$Proxy1BeanInfo` is not taken for `$Proxy1`.
-    private static String numberAt(String text, int prefix) {
-        int start = prefix + PREFIX.length();
+    private static String proxyNumberAt(String text, int prefix) {
+        int start = prefix + PROXY_NAME_PREFIX.length();
         int end = start;
         while (end < text.length() && Character.isLetterOrDigit(text.charAt(end))) {
             end++;

@@ -22,15 +22,17 @@ public final class RelinkedSwitch {
 
     public static CallSite enumSwitch(
             Lookup caller, String name, MethodType type, Object... labels) {
-        return of(caller, () -> SwitchBootstraps.enumSwitch(caller, name, type, labels));
+        return createCallSite(
+                caller, () -> SwitchBootstraps.enumSwitch(caller, name, type, labels));
     }
 
     public static CallSite typeSwitch(
             Lookup caller, String name, MethodType type, Object... labels) {
-        return of(caller, () -> SwitchBootstraps.typeSwitch(caller, name, type, labels));
+        return createCallSite(
+                caller, () -> SwitchBootstraps.typeSwitch(caller, name, type, labels));
     }
 
-    private static CallSite of(Lookup caller, Supplier<CallSite> bootstrap) {
+    private static CallSite createCallSite(Lookup caller, Supplier<CallSite> bootstrap) {
         var relinked = new RelinkedSwitch(bootstrap);
         var loader = caller.lookupClass().getClassLoader();
         if (loader.faultlineReuse instanceof ReusedLoader reused) {

@@ -22,12 +22,12 @@ public final class ReusedLoader {
     /// Generated classes accumulate if each process gives them new names.
     private static final int MAX_GENERATED_CLASSES = 5_000;
 
-    final ClassReuse reuse;
+    final ClassReuse reuseCallbacks;
     final Map<String, Module> proxyModules = new HashMap<>();
     final ProxyNames proxyNames = new ProxyNames(this);
 
     private final ClassLoader loader;
-    private final List<GuardedClass> classes = new ArrayList<>();
+    private final List<GuardedClass> guardedClasses = new ArrayList<>();
     private final Map<String, GuardedClass> classesByName = new HashMap<>();
     private final List<RelinkedSwitch> switches = new ArrayList<>();
     private boolean isFirstUse = true;
@@ -35,19 +35,20 @@ public final class ReusedLoader {
     /// The classes that were added after the first process, and are not from the class path.
     private int generatedClassCount;
 
-    private ReusedLoader(ClassLoader loader, ClassReuse reuse) {
+    private ReusedLoader(ClassLoader loader, ClassReuse reuseCallbacks) {
         this.loader = loader;
-        this.reuse = reuse;
+        this.reuseCallbacks = reuseCallbacks;
     }
 
     /// Returns null unless this is the loader of a class path, and defines guarded classes.
     static ReusedLoader of(ClassLoader loader) {
-        if (!(loader instanceof InstrumentingLoader changes) || !changes.isGuarded()) {
+        if (!(loader instanceof InstrumentingLoader changes)
+                || !changes.hasInitialisationGuards()) {
             return null;
         }
         if (loader.faultlineReuse == null) {
-            ClassGuards.areInUse = true;
-            loader.faultlineReuse = new ReusedLoader(loader, changes.reuse());
+            ClassGuards.hasDefinedGuardedClass = true;
+            loader.faultlineReuse = new ReusedLoader(loader, changes.reuseCallbacks());
         }
         return (ReusedLoader) loader.faultlineReuse;
     }
@@ -69,13 +70,13 @@ public final class ReusedLoader {
     static void invalidateCurrentRun() {
         var reused = here();
         if (reused != null) {
-            reused.reuse.invalidateRun();
+            reused.reuseCallbacks.invalidateRun();
         }
     }
 
     /// Invalidates the run, and returns an error with which the thread leaves the JDK.
     LinkageError reportDivergence(String name) {
-        reuse.invalidateRun();
+        reuseCallbacks.invalidateRun();
         return new LinkageError(name + " cannot be reused; the run is repeated with new classes");
     }
 
@@ -84,10 +85,10 @@ public final class ReusedLoader {
     }
 
     /// Returns null, and invalidates the run, if a class cannot be guarded.
-    GuardedFile guard(byte[] bytes, int from, int length) {
-        var file = reuse.guard(Arrays.copyOfRange(bytes, from, from + length));
+    GuardedFile addGuards(byte[] bytes, int from, int length) {
+        var file = reuseCallbacks.addGuards(Arrays.copyOfRange(bytes, from, from + length));
         if (file == null) {
-            reuse.invalidateRun();
+            reuseCallbacks.invalidateRun();
         }
         return file;
     }
@@ -96,33 +97,38 @@ public final class ReusedLoader {
     /// is to define the class, or to reject it as a duplicate.
     Class<?> previouslyGeneratedClass(ClassLoader definer, GuardedFile file) {
         var earlier = definer == loader ? classesByName.get(file.name()) : null;
-        if (earlier == null || isFirstUse || earlier.isGenerated && !earlier.isDormant) {
+        if (earlier == null
+                || isFirstUse
+                || earlier.isGeneratedByProgram && !earlier.isGeneratedOnlyByEarlierProcess) {
             return null;
         }
-        if (!earlier.isDormant || !Arrays.equals(earlier.file.bytes(), file.bytes())) {
+        if (!earlier.isGeneratedOnlyByEarlierProcess
+                || !Arrays.equals(earlier.file.bytes(), file.bytes())) {
             throw reportDivergence(file.name());
         }
-        reuse.onClassDefinition(file.name(), true);
-        earlier.isDormant = false;
+        reuseCallbacks.onClassDefinition(file.name(), true);
+        earlier.isGeneratedOnlyByEarlierProcess = false;
         return earlier.type;
     }
 
     /// Whether the running process has generated a class of this name.
-    boolean hasGenerated(String name) {
+    boolean hasGeneratedClass(String name) {
         var guarded = classesByName.get(name);
-        return guarded != null && guarded.isGenerated && !guarded.isDormant;
+        return guarded != null
+                && guarded.isGeneratedByProgram
+                && !guarded.isGeneratedOnlyByEarlierProcess;
     }
 
     /// @param original the class file without guards
-    void addNamed(Class<?> type, GuardedFile file, byte[] original) {
+    void addNamedClass(Class<?> type, GuardedFile file, byte[] original) {
         if (type.getClassLoader() != loader) {
             new GuardedClass(type, file, this, true);
             return;
         }
-        reuse.onClassDefinition(file.name(), false);
-        var listed = reuse.findOnClassPath(file.name()).orElse(null);
+        reuseCallbacks.onClassDefinition(file.name(), false);
+        var listed = reuseCallbacks.findOnClassPath(file.name()).orElse(null);
         if (listed != null && !Arrays.equals(listed, original)) {
-            reuse.retire(); // The program has replaced a class of its class path.
+            reuseCallbacks.retire(); // The program has replaced a class of its class path.
         }
         var guarded = new GuardedClass(type, file, this, listed == null);
         classesByName.put(file.name(), guarded);
@@ -130,7 +136,7 @@ public final class ReusedLoader {
     }
 
     /// @param isStrong whether the class lives as long as its loader, like that of a lambda
-    void addHidden(Class<?> type, GuardedFile file, boolean isStrong) {
+    void addHiddenClass(Class<?> type, GuardedFile file, boolean isStrong) {
         var guarded = new GuardedClass(type, file, this, false);
         if (isStrong && type.getClassLoader() == loader) {
             add(guarded);
@@ -138,8 +144,8 @@ public final class ReusedLoader {
     }
 
     private void add(GuardedClass guarded) {
-        classes.add(guarded);
-        if (!isFirstUse && (guarded.isGenerated || guarded.type.isHidden())) {
+        guardedClasses.add(guarded);
+        if (!isFirstUse && (guarded.isGeneratedByProgram || guarded.type.isHidden())) {
             generatedClassCount++;
         }
     }
@@ -150,9 +156,11 @@ public final class ReusedLoader {
 
     /// Whether the running process has certainly loaded a class of a package.
     boolean hasUsedPackage(String name) {
-        for (var guarded : classes) {
+        for (var guarded : guardedClasses) {
             boolean isUsed =
-                    guarded.isGenerated ? !guarded.isDormant : !ClassGuards.isPending(guarded.type);
+                    guarded.isGeneratedByProgram
+                            ? !guarded.isGeneratedOnlyByEarlierProcess
+                            : !ClassGuards.isInitialisationPending(guarded.type);
             if (isUsed && guarded.type.getPackageName().equals(name)) {
                 return true;
             }
@@ -176,7 +184,7 @@ public final class ReusedLoader {
         isFirstUse = false;
         switches.forEach(RelinkedSwitch::relink);
         boolean isClean = true;
-        for (var guarded : classes) {
+        for (var guarded : guardedClasses) {
             isClean &= guarded.reset();
         }
         loader.parallelLockMap.clear();
@@ -184,9 +192,9 @@ public final class ReusedLoader {
         loader.classAssertionStatus = null;
         loader.packageAssertionStatus = null;
         loader.defaultAssertionStatus = false;
-        ClassPaths.forgetResources(loader);
+        ClassPaths.forgetResourceJars(loader);
         JdkClassCaches.evict(loader);
-        proxyNames.reset();
+        proxyNames.restoreInternalNames();
         return isClean;
     }
 
@@ -197,12 +205,13 @@ public final class ReusedLoader {
             return true;
         }
         var locked = new ArrayList<Object>(List.of(loader));
-        classes.forEach(guarded -> locked.add(guarded.type));
+        guardedClasses.forEach(guarded -> locked.add(guarded.type));
         locked.removeIf(HashCodes::isUnlocked);
-        return !locked.isEmpty() && threads.stream().anyMatch(it -> mayUse(it, locked));
+        return !locked.isEmpty()
+                && threads.stream().anyMatch(it -> mayHoldOrAwaitMonitor(it, locked));
     }
 
-    private static boolean mayUse(Thread thread, List<Object> locked) {
+    private static boolean mayHoldOrAwaitMonitor(Thread thread, List<Object> locked) {
         int state = ((VirtualThread) thread).state;
         if (state == VirtualThread.TERMINATED || state == VirtualThread.STARTED) {
             return false;

@@ -9,18 +9,18 @@ import jdk.internal.loader.ClassLoaders;
 final class SavedThreadState {
 
     private final Thread thread;
-    private final long seed;
-    private final int probe;
+    private final long threadLocalRandomSeed;
+    private final int threadLocalRandomProbe;
     private final int secondarySeed;
-    private final ClassLoader loader;
+    private final ClassLoader contextClassLoader;
 
     /// Saves the state and replaces it with that of a new thread of the JVM.
     SavedThreadState(Thread thread) {
         this.thread = thread;
-        this.seed = thread.threadLocalRandomSeed;
-        this.probe = thread.threadLocalRandomProbe;
+        this.threadLocalRandomSeed = thread.threadLocalRandomSeed;
+        this.threadLocalRandomProbe = thread.threadLocalRandomProbe;
         this.secondarySeed = thread.threadLocalRandomSecondarySeed;
-        this.loader = thread.contextClassLoader;
+        this.contextClassLoader = thread.contextClassLoader;
         thread.threadLocalRandomSeed = 0;
         thread.threadLocalRandomProbe = 0;
         thread.threadLocalRandomSecondarySeed = 0;
@@ -28,9 +28,9 @@ final class SavedThreadState {
     }
 
     void restore() {
-        thread.threadLocalRandomSeed = seed;
-        thread.threadLocalRandomProbe = probe;
+        thread.threadLocalRandomSeed = threadLocalRandomSeed;
+        thread.threadLocalRandomProbe = threadLocalRandomProbe;
         thread.threadLocalRandomSecondarySeed = secondarySeed;
-        thread.contextClassLoader = loader;
+        thread.contextClassLoader = contextClassLoader;
     }
 }

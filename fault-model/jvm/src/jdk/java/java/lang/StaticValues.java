@@ -14,38 +14,38 @@ final class StaticValues {
 
     private final Class<?> type;
     private final List<StaticField> fields;
-    private final long[] offsets;
-    private final long[] primitives;
-    private final Object[] references;
+    private final long[] fieldOffsets;
+    private final long[] primitiveValues;
+    private final Object[] referenceValues;
 
     /// Reads the fields without reflection, which would load their types.
     StaticValues(Class<?> type, List<StaticField> fields) {
         this.type = type;
         this.fields = fields;
-        offsets = new long[fields.size()];
-        primitives = new long[fields.size()];
-        references = new Object[fields.size()];
-        for (int i = 0; i < offsets.length; i++) {
-            offsets[i] = UNSAFE.objectFieldOffset(type, fields.get(i).name());
-            switch (fields.get(i).kind()) {
-                case 'Z', 'B' -> primitives[i] = UNSAFE.getByte(type, offsets[i]);
-                case 'C', 'S' -> primitives[i] = UNSAFE.getShort(type, offsets[i]);
-                case 'I', 'F' -> primitives[i] = UNSAFE.getInt(type, offsets[i]);
-                case 'J', 'D' -> primitives[i] = UNSAFE.getLong(type, offsets[i]);
-                default -> references[i] = UNSAFE.getReference(type, offsets[i]);
+        fieldOffsets = new long[fields.size()];
+        primitiveValues = new long[fields.size()];
+        referenceValues = new Object[fields.size()];
+        for (int i = 0; i < fieldOffsets.length; i++) {
+            fieldOffsets[i] = UNSAFE.objectFieldOffset(type, fields.get(i).name());
+            switch (fields.get(i).descriptorChar()) {
+                case 'Z', 'B' -> primitiveValues[i] = UNSAFE.getByte(type, fieldOffsets[i]);
+                case 'C', 'S' -> primitiveValues[i] = UNSAFE.getShort(type, fieldOffsets[i]);
+                case 'I', 'F' -> primitiveValues[i] = UNSAFE.getInt(type, fieldOffsets[i]);
+                case 'J', 'D' -> primitiveValues[i] = UNSAFE.getLong(type, fieldOffsets[i]);
+                default -> referenceValues[i] = UNSAFE.getReference(type, fieldOffsets[i]);
             }
         }
     }
 
     /// Writes the copied values back.
     void restore() {
-        for (int i = 0; i < offsets.length; i++) {
-            switch (fields.get(i).kind()) {
-                case 'Z', 'B' -> UNSAFE.putByte(type, offsets[i], (byte) primitives[i]);
-                case 'C', 'S' -> UNSAFE.putShort(type, offsets[i], (short) primitives[i]);
-                case 'I', 'F' -> UNSAFE.putInt(type, offsets[i], (int) primitives[i]);
-                case 'J', 'D' -> UNSAFE.putLong(type, offsets[i], primitives[i]);
-                default -> UNSAFE.putReference(type, offsets[i], references[i]);
+        for (int i = 0; i < fieldOffsets.length; i++) {
+            switch (fields.get(i).descriptorChar()) {
+                case 'Z', 'B' -> UNSAFE.putByte(type, fieldOffsets[i], (byte) primitiveValues[i]);
+                case 'C', 'S' -> UNSAFE.putShort(type, fieldOffsets[i], (short) primitiveValues[i]);
+                case 'I', 'F' -> UNSAFE.putInt(type, fieldOffsets[i], (int) primitiveValues[i]);
+                case 'J', 'D' -> UNSAFE.putLong(type, fieldOffsets[i], primitiveValues[i]);
+                default -> UNSAFE.putReference(type, fieldOffsets[i], referenceValues[i]);
             }
         }
     }

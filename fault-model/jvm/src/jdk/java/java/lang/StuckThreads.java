@@ -43,7 +43,7 @@ public final class StuckThreads {
             case RUNNABLE -> BUSY_DESCRIPTION;
             case BLOCKED -> "waits for a monitor that another thread has";
             case WAITING ->
-                    LockOwners.of(thread) instanceof Thread owner
+                    LockOwners.ownerOfAwaitedLock(thread) instanceof Thread owner
                             ? "waits for a lock that thread '"
                                     + owner.getName()
                                     + (owner.isAlive() ? "' has" : "' had when it ended")

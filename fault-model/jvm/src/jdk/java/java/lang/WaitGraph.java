@@ -32,7 +32,7 @@ public final class WaitGraph {
     public static void externalSubmitRunContinuationOrThrow(VirtualThread thread) {
         if (thread.scheduler instanceof SimulatedJvm jvm) {
             jvm.waitGraph().liveThreads.put(thread.tid, thread);
-            ProgramThreadNames.label(thread);
+            ProgramThreadNames.labelForDebugger(thread);
         }
         thread.externalSubmitRunContinuationOrThrow();
     }
@@ -42,7 +42,7 @@ public final class WaitGraph {
     public static void afterDone(VirtualThread thread, boolean notifyContainer) {
         if (thread.scheduler instanceof SimulatedJvm jvm) {
             jvm.waitGraph().liveThreads.remove(thread.tid);
-            jvm.failures().forget(thread);
+            jvm.failures().forgetThread(thread);
             jvm.onStepTerminated(thread.runContinuation);
         }
         thread.afterDone(notifyContainer);
@@ -57,7 +57,7 @@ public final class WaitGraph {
     /// of the program.
     public Optional<String> describeHang() {
         if (liveThreads.isEmpty()
-                || !liveThreads.values().stream().allMatch(WaitGraph::needsAnotherThread)) {
+                || !liveThreads.values().stream().allMatch(WaitGraph::needsAnotherThreadToWake)) {
             return Optional.empty();
         }
         var first = liveThreads.firstEntry().getValue();
@@ -68,7 +68,7 @@ public final class WaitGraph {
                         + StuckThreads.topApplicationFrame(first));
     }
 
-    private static boolean needsAnotherThread(VirtualThread thread) {
+    private static boolean needsAnotherThreadToWake(VirtualThread thread) {
         return switch (thread.state) {
             case VirtualThread.BLOCKED, VirtualThread.WAIT -> true;
             case VirtualThread.PARKED, VirtualThread.PINNED -> !waitsForIo(thread);
@@ -97,7 +97,7 @@ public final class WaitGraph {
             if (path.contains(at)) {
                 var cycle = path.subList(path.indexOf(at), path.size());
                 deadlockedThreadIds.addAll(cycle);
-                found.add(describe(cycle));
+                found.add(describeDeadlock(cycle));
             }
         }
         return found;
@@ -107,7 +107,7 @@ public final class WaitGraph {
     private SortedMap<Long, Long> lockOwnersByWaiter() {
         var waiting = liveThreads.values().stream().filter(WaitGraph::waitsForLock).toList();
         var monitors = new HashMap<Long, Monitors>();
-        if (waiting.size() > 1 && waiting.stream().anyMatch(WaitGraph::isBlocked)) {
+        if (waiting.size() > 1 && waiting.stream().anyMatch(WaitGraph::isBlockedOnMonitor)) {
             waiting.forEach(thread -> monitors.put(thread.tid, Monitors.of(thread)));
         }
         var holders =
@@ -116,8 +116,8 @@ public final class WaitGraph {
                         .toList();
         var owners = new TreeMap<Long, Long>();
         for (var thread : waiting) {
-            if (!isBlocked(thread)) {
-                owners.put(thread.tid, LockOwners.of(thread).tid);
+            if (!isBlockedOnMonitor(thread)) {
+                owners.put(thread.tid, LockOwners.ownerOfAwaitedLock(thread).tid);
             } else if (!monitors.isEmpty()) {
                 var wanted = monitors.get(thread.tid).awaitedMonitor();
                 holders.stream()
@@ -133,14 +133,15 @@ public final class WaitGraph {
     private static boolean waitsForLock(VirtualThread thread) {
         boolean isParked =
                 thread.state == VirtualThread.PARKED || thread.state == VirtualThread.PINNED;
-        return isBlocked(thread) || isParked && LockOwners.of(thread) != null;
+        return isBlockedOnMonitor(thread)
+                || isParked && LockOwners.ownerOfAwaitedLock(thread) != null;
     }
 
-    private static boolean isBlocked(VirtualThread thread) {
+    private static boolean isBlockedOnMonitor(VirtualThread thread) {
         return thread.state == VirtualThread.BLOCKED;
     }
 
-    private Deadlock describe(List<Long> cycle) {
+    private Deadlock describeDeadlock(List<Long> cycle) {
         var names = new ArrayList<String>();
         var stacks = new ArrayList<String>();
         for (int i = 0; i < cycle.size(); i++) {
@@ -151,9 +152,9 @@ public final class WaitGraph {
                     "thread '%s' waits for a %s held by '%s'"
                             .formatted(
                                     thread.getName(),
-                                    isBlocked(thread) ? "monitor" : "lock",
+                                    isBlockedOnMonitor(thread) ? "monitor" : "lock",
                                     owner.getName()));
-            stacks.addAll(ProgramFailures.frames(thread.getStackTrace()));
+            stacks.addAll(ProgramFailures.frameLines(thread.getStackTrace()));
         }
         return new Deadlock(String.join(", ", names), String.join("\n", stacks));
     }

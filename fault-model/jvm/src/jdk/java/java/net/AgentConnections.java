@@ -13,17 +13,17 @@ public final class AgentConnections {
     private AgentConnections() {}
 
     /// Returns null if the handler's own connection is to be used.
-    private static MethodHandle constructor(URLStreamHandler handler) {
+    private static MethodHandle transformedConnectionConstructor(URLStreamHandler handler) {
         var agents = ProgramAgents.here();
         return agents != null && handler.getClass() == sun.net.www.protocol.http.Handler.class
-                ? agents.transformedHttpConnection()
+                ? agents.transformedHttpConnectionConstructor()
                 : null;
     }
 
     @Hidden
     @InPlaceOf(value = URLStreamHandler.class, in = "java.net.URL")
     public static URLConnection openConnection(URLStreamHandler handler, URL url) throws Throwable {
-        var constructor = constructor(handler);
+        var constructor = transformedConnectionConstructor(handler);
         return constructor == null
                 ? handler.openConnection(url)
                 : (URLConnection) constructor.invoke(url, (Proxy) null, handler);
@@ -33,7 +33,7 @@ public final class AgentConnections {
     @InPlaceOf(value = URLStreamHandler.class, in = "java.net.URL")
     public static URLConnection openConnection(URLStreamHandler handler, URL url, Proxy proxy)
             throws Throwable {
-        var constructor = constructor(handler);
+        var constructor = transformedConnectionConstructor(handler);
         return constructor == null
                 ? handler.openConnection(url, proxy)
                 : (URLConnection) constructor.invoke(url, proxy, handler);

@@ -14,7 +14,7 @@ public final class ClassPaths {
     }
 
     /// Forgets the jars from which a process has read resources, before its loader is reused.
-    public static void forgetResources(ClassLoader loader) {
+    public static void forgetResourceJars(ClassLoader loader) {
         if (loader instanceof URLClassLoader own) {
             own.closeables.clear();
         }

@@ -18,7 +18,7 @@ import java.util.List;
 public final class NameCalls {
 
     private static final String RESOLVER_CLASS = "java.net.Inet4AddressImpl";
-    private static final String JNDI = "com.sun.jndi.dns.";
+    private static final String JNDI_DNS_PACKAGE = "com.sun.jndi.dns.";
 
     private NameCalls() {}
 
@@ -26,8 +26,8 @@ public final class NameCalls {
         return ProgramThreads.jvm().platform();
     }
 
-    private static List<HostsEntry> hostsFile() {
-        return HostsEntry.parse(ProgramThreads.outside(platform()::hostsFile));
+    private static List<HostsEntry> hostsFileEntries() {
+        return HostsEntry.parse(ProgramThreads.outside(platform()::hostsFileText));
     }
 
     @InPlaceOf(type = "java.net.InetAddressImpl", forPrograms = true)
@@ -40,21 +40,21 @@ public final class NameCalls {
     public static InetAddress[] lookupAllHostAddr(Object resolver, String name)
             throws UnknownHostException {
         var found = new ArrayList<InetAddress>();
-        for (var entry : hostsFile()) {
+        for (var entry : hostsFileEntries()) {
             var address = new Inet4Address(name, entry.address);
             if (entry.name.equalsIgnoreCase(name) && !found.contains(address)) {
                 found.add(address);
             }
         }
         if (found.isEmpty()) {
-            for (int address : query(name)) {
+            for (int address : queryDns(name)) {
                 found.add(new Inet4Address(name, address));
             }
         }
         return found.toArray(new InetAddress[0]);
     }
 
-    private static int[] query(String name) throws UnknownHostException {
+    private static int[] queryDns(String name) throws UnknownHostException {
         boolean isLocal =
                 name.equalsIgnoreCase("localhost") || name.equalsIgnoreCase(platform().hostName());
         if (!isLocal && !awaitDnsResponse()) {
@@ -91,7 +91,7 @@ public final class NameCalls {
             throw new UnknownHostException();
         }
         int host = ByteBuffer.wrap(address).getInt();
-        for (var entry : hostsFile()) {
+        for (var entry : hostsFileEntries()) {
             if (entry.address == host) {
                 return entry.name;
             }
@@ -109,12 +109,12 @@ public final class NameCalls {
     }
 
     /// JNDI's DNS provider picks source ports from this range, which must not be the real host's.
-    @InPlaceOf(value = PortConfig.class, in = JNDI)
+    @InPlaceOf(value = PortConfig.class, in = JNDI_DNS_PACKAGE)
     public static int getLower() {
         return 32_768;
     }
 
-    @InPlaceOf(value = PortConfig.class, in = JNDI)
+    @InPlaceOf(value = PortConfig.class, in = JNDI_DNS_PACKAGE)
     public static int getUpper() {
         return 60_999;
     }

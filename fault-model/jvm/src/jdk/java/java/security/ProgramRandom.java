@@ -11,7 +11,7 @@ public final class ProgramRandom {
     @InPlaceOf(SecureRandomSpi.class)
     public static void engineNextBytes(SecureRandomSpi spi, byte[] bytes) {
         // SHA1PRNG is deterministic once seeded, and `seed` below covers its self-seeding.
-        if (spi instanceof sun.security.provider.SecureRandom || !fill(bytes)) {
+        if (spi instanceof sun.security.provider.SecureRandom || !fillIfInProgram(bytes)) {
             spi.engineNextBytes(bytes);
         }
     }
@@ -21,7 +21,7 @@ public final class ProgramRandom {
             member = "engineNextBytes",
             in = "sun.security.provider.SecureRandom")
     public static void seed(sun.security.provider.SecureRandom seeder, byte[] bytes) {
-        if (!fill(bytes)) {
+        if (!fillIfInProgram(bytes)) {
             seeder.engineNextBytes(bytes);
         }
     }
@@ -31,16 +31,16 @@ public final class ProgramRandom {
     public static void engineNextBytes(
             SecureRandomSpi spi, byte[] bytes, SecureRandomParameters parameters) {
         spi.engineNextBytes(bytes, parameters);
-        fill(bytes);
+        fillIfInProgram(bytes);
     }
 
     @InPlaceOf(SecureRandomSpi.class)
     public static byte[] engineGenerateSeed(SecureRandomSpi spi, int count) {
         var bytes = new byte[count];
-        return fill(bytes) ? bytes : spi.engineGenerateSeed(count);
+        return fillIfInProgram(bytes) ? bytes : spi.engineGenerateSeed(count);
     }
 
-    private static boolean fill(byte[] bytes) {
+    private static boolean fillIfInProgram(byte[] bytes) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {
             return false;

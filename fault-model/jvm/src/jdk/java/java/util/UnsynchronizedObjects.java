@@ -10,14 +10,14 @@ public final class UnsynchronizedObjects {
     private UnsynchronizedObjects() {}
 
     /// Returns the object that holds the state of a call's receiver, or null if it has no points.
-    public static Object stateOf(Object receiver) {
+    public static Object backingObjectOf(Object receiver) {
         if (receiver instanceof HashSet<?> set) {
             return set.map;
         }
         if (receiver instanceof TreeSet<?> set) {
-            return stateOf(set.m);
+            return backingObjectOf(set.m);
         }
-        return isCollection(receiver) || isText(receiver) ? receiver : null;
+        return isCollection(receiver) || isStringBuilderOrFormat(receiver) ? receiver : null;
     }
 
     private static boolean isCollection(Object object) {
@@ -30,7 +30,7 @@ public final class UnsynchronizedObjects {
                 || object instanceof BitSet;
     }
 
-    private static boolean isText(Object object) {
+    private static boolean isStringBuilderOrFormat(Object object) {
         return object instanceof StringBuilder
                 || object instanceof SimpleDateFormat
                 || object instanceof DecimalFormat;

@@ -11,8 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// such as `call 7 returned`.
 public final class Calls {
 
-    private static final int RADIX = 36;
-    private static final int INCARNATION_ID_BOUND = RADIX * RADIX * RADIX * RADIX;
+    private static final int INCARNATION_ID_RADIX = 36;
+    private static final int INCARNATION_ID_BOUND =
+            INCARNATION_ID_RADIX
+                    * INCARNATION_ID_RADIX
+                    * INCARNATION_ID_RADIX
+                    * INCARNATION_ID_RADIX;
     private static final AtomicInteger CALL_COUNTER = new AtomicInteger();
 
     private Calls() {}
@@ -42,9 +46,11 @@ public final class Calls {
     }
 
     /// Returns a name for this incarnation of the client, to keep its written values unique.
-    static String newName() {
+    static String newIncarnationName() {
         var start =
-                Integer.toString(ThreadLocalRandom.current().nextInt(INCARNATION_ID_BOUND), RADIX);
+                Integer.toString(
+                        ThreadLocalRandom.current().nextInt(INCARNATION_ID_BOUND),
+                        INCARNATION_ID_RADIX);
         try {
             return InetAddress.getLocalHost().getHostName() + "-" + start;
         } catch (UnknownHostException e) {

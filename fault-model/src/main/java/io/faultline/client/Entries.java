@@ -33,7 +33,7 @@ public final class Entries {
     ///
     /// @param pause the time between two writes
     public static void write(Duration pause, Write write) throws InterruptedException {
-        var name = Calls.newName();
+        var name = Calls.newIncarnationName();
         for (int i = 1; true; i++) {
             var entry = name + "-" + i;
             Calls.make(

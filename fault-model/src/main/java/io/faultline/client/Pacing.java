@@ -8,7 +8,7 @@ public final class Pacing {
 
     /// Epoch milliseconds and relative rates in turn, as in `T0 0.0 T1 2.5 T2`. The rate is 1
     /// before the first time and after the last.
-    private static final String PROFILE = "faultline.load";
+    private static final String LOAD_PROFILE_PROPERTY = "faultline.load";
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -17,7 +17,7 @@ public final class Pacing {
     /// Sleeps for the pause, or with `programs.varyLoad`, for less during a burst and until the end
     /// of an idle period.
     public static void sleep(Duration pause) throws InterruptedException {
-        var profile = System.getProperty(PROFILE);
+        var profile = System.getProperty(LOAD_PROFILE_PROPERTY);
         Thread.sleep(
                 profile == null ? pause : scalePause(pause, profile, System.currentTimeMillis()));
     }

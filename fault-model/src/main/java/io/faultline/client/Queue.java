@@ -19,7 +19,7 @@ public interface Queue {
     /// @param name the same for all clients that use this queue
     /// @param pause the time between two jobs
     static void fill(String name, Duration pause, Queue queue) throws InterruptedException {
-        var writer = Calls.newName();
+        var writer = Calls.newIncarnationName();
         for (int i = 1; true; i++) {
             var job = writer + "-" + i;
             Calls.make(

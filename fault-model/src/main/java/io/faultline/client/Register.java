@@ -20,7 +20,7 @@ public interface Register {
     /// @param name the same for all clients that use this register
     /// @param pause the time between two calls
     static void use(String name, Duration pause, Register register) throws InterruptedException {
-        var writer = Calls.newName();
+        var writer = Calls.newIncarnationName();
         for (int i = 1; true; i++) {
             if (ThreadLocalRandom.current().nextBoolean()) {
                 Calls.make("read " + name, register::read);

@@ -21,7 +21,7 @@ public record Backoff(
     }
 
     /// Whether the delay increases until it reaches `cap`.
-    public boolean grows() {
+    public boolean hasGrowingDelay() {
         return factor > 1 && base.isPositive();
     }
 
@@ -30,18 +30,18 @@ public record Backoff(
     /// @param attempt the attempt that failed, from 1
     public Duration after(int attempt) {
         double nanos = base.toNanos();
-        for (int i = 1; grows() && i < attempt && nanos < cap.toNanos(); i++) {
+        for (int i = 1; hasGrowingDelay() && i < attempt && nanos < cap.toNanos(); i++) {
             nanos *= factor;
         }
         return Duration.ofNanos(Math.min(Math.round(nanos), cap.toNanos()));
     }
 
     /// Returns the sum of the delays after this many failed attempts, before jitter.
-    public double totalNanos(int attempts) {
+    public double totalDelayNanos(int attempts) {
         double total = 0;
         double wait = base.toNanos();
         for (int i = 0; i < attempts; i++) {
-            if (!grows() || wait >= cap.toNanos()) {
+            if (!hasGrowingDelay() || wait >= cap.toNanos()) {
                 return total + (attempts - i) * Math.min(wait, cap.toNanos());
             }
             total += wait;

@@ -22,8 +22,9 @@ public final class RecordCopier {
 
     /// The accessors and canonical constructor of a record class.
     ///
-    /// @param names the component names, in order
-    private record Shape(List<String> names, Method[] accessors, Constructor<?> constructor) {
+    /// @param componentNames the component names, in order
+    private record Shape(
+            List<String> componentNames, Method[] accessors, Constructor<?> constructor) {
 
         static Shape of(Class<?> type) {
             var components = type.getRecordComponents();
@@ -67,7 +68,7 @@ public final class RecordCopier {
             throw new AssertionError(e);
         }
         for (int i = 0; i < changes.length; i += 2) {
-            int at = shape.names.indexOf(changes[i]);
+            int at = shape.componentNames.indexOf(changes[i]);
             if (at < 0) {
                 throw new IllegalArgumentException(type + " has no " + changes[i]);
             }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /// that preserve the partial ordering*, ACSC 1988; Mattern, *Virtual time and global states of
 /// distributed systems*, 1989).
 ///
-/// An actor takes the [next][#next] clock for each of its events, sends it with its messages, and
-/// [joins][#join] the clocks that it receives.
+/// An actor takes the [next][#increment] clock for each of its events, sends it with its messages,
+/// and [joins][#join] the clocks that it receives.
 ///
 /// @param counts the event count of each actor with at least one known event
 public record VectorClock(SortedMap<String, Long> counts) {
@@ -26,7 +26,7 @@ public record VectorClock(SortedMap<String, Long> counts) {
     }
 
     /// The clock of the next event of an actor.
-    public VectorClock next(String actor) {
+    public VectorClock increment(String actor) {
         var next = new TreeMap<>(counts);
         next.merge(actor, 1L, Long::sum);
         return new VectorClock(next);

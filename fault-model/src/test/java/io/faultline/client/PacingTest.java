@@ -19,7 +19,7 @@ class PacingTest {
         "3490, 100, 60", // out of the burst
         "4000, 100, 100"
     })
-    void aPauseElapsesAtTheCurrentRate(long now, long pause, long expected) {
+    void aPauseIsScaledByTheRatesOfTheLoadProfile(long now, long pause, long expected) {
         assertThat(Pacing.scalePause(Duration.ofMillis(pause), "1000 0.0 3000 5.0 3500", now))
                 .isEqualTo(Duration.ofMillis(expected));
     }

@@ -75,7 +75,7 @@ class PartTest {
         }
     }
 
-    private static TestRun crash(Part... more) {
+    private static TestRun runWithP1Crash(Part... more) {
         return new TestRun(SETTINGS, more)
                 .at(1200, new Crash(TestRun.partitions(1), Selector.NOBODY))
                 .until(10_000);
@@ -84,8 +84,11 @@ class PartTest {
     /// The failure is declared at 6100, and the recovery takes 225 ms.
     @Test
     void anActorOfACustomPartReactsToTheStatusChangesItSubscribedTo() {
-        assertThat(crash().brief(NodeRestarted.class)).containsExactly("6325 NodeRestarted n1 2");
-        assertThat(crash(new WatchdogSettings(Duration.ofMillis(20))).brief(NodeRestarted.class))
+        assertThat(runWithP1Crash().brief(NodeRestarted.class))
+                .containsExactly("6325 NodeRestarted n1 2");
+        assertThat(
+                        runWithP1Crash(new WatchdogSettings(Duration.ofMillis(20)))
+                                .brief(NodeRestarted.class))
                 .containsExactly("6120 NodeRestarted n1 2");
     }
 
@@ -101,7 +104,7 @@ class PartTest {
     }
 
     @Test
-    void partsAreInstalledIntroducedAndStartedInTheirOrder() {
+    void partsGoThroughEachLifecycleStageInTheOrderTheyAreListed() {
         var lines = new ArrayList<String>();
         new TestRun(Settings.of(2), new Diary("one", lines), new Diary("other", lines)).until(1);
         assertThat(lines)

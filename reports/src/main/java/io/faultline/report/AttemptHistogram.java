@@ -109,7 +109,7 @@ public record AttemptHistogram(
         var range =
                 Stream.of(answered.counts().keySet(), abandoned.counts().keySet(), markers.values())
                         .flatMap(Collection::stream)
-                        .mapToDouble(AttemptHistogram::decades)
+                        .mapToDouble(AttemptHistogram::log10Nanos)
                         .summaryStatistics();
         int low = (int) Math.floor(range.getMin());
         int high = (int) Math.floor(range.getMax()) + 1;
@@ -133,31 +133,31 @@ public record AttemptHistogram(
                     left, left, bottom - HEIGHT, bottom + 3);
             html.write(
                     "<text class=\"f-muted\" x=\"%s\" y=\"%s\" text-anchor=\"middle\">%s</text>",
-                    left, bottom + LINE_HEIGHT + 3, label(decade));
+                    left, bottom + LINE_HEIGHT + 3, tickLabel(decade));
         }
         writeBars(x, bottom, html);
         writeMarkers(x, bottom, html);
-        html.raw("</svg></div></figure>\n");
+        html.appendRaw("</svg></div></figure>\n");
     }
 
-    private static double decades(long nanos) {
+    private static double log10Nanos(long nanos) {
         return StrictMath.log10(Math.max(MICROSECOND, nanos));
     }
 
-    private static String label(double decades) {
+    private static String tickLabel(double decades) {
         return Quantity.time(Math.round(StrictMath.pow(10, decades)))
                 .replaceFirst("\\.0+(?=\\D)", "");
     }
 
-    private static SortedMap<Integer, Long> bins(Samples samples) {
+    private static SortedMap<Integer, Long> countsByBin(Samples samples) {
         var bins = new TreeMap<Integer, Long>();
         samples.forEach((nanos, count) ->
-                bins.merge((int) (decades(nanos) * BINS_PER_DECADE), count, Long::sum));
+                bins.merge((int) (log10Nanos(nanos) * BINS_PER_DECADE), count, Long::sum));
         return bins;
     }
 
     private void writeBars(DoubleToLongFunction x, int bottom, Html html) {
-        var series = List.of(bins(answered), bins(abandoned));
+        var series = List.of(countsByBin(answered), countsByBin(abandoned));
         long most =
                 series.stream().flatMap(it -> it.values().stream()).max(Long::compare).orElse(1L);
         for (int i = 0; i < series.size(); i++) {
@@ -180,8 +180,8 @@ public record AttemptHistogram(
                         bottom - height,
                         own,
                         height,
-                        label(from),
-                        label(to),
+                        tickLabel(from),
+                        tickLabel(to),
                         Quantity.count(bin.getValue()),
                         i == 0 ? "answered" : "abandoned");
             }
@@ -191,7 +191,7 @@ public record AttemptHistogram(
     private void writeMarkers(DoubleToLongFunction x, int bottom, Html html) {
         int y = 0;
         for (var marker : markers.entrySet()) {
-            long left = x.applyAsLong(decades(marker.getValue()));
+            long left = x.applyAsLong(log10Nanos(marker.getValue()));
             boolean isRight = left > WIDTH / 2;
             html.write(
                     "<line class=\"s-bad\" stroke-dasharray=\"4 3\" x1=\"%s\" x2=\"%s\" y1=\"%s\""

@@ -18,16 +18,16 @@ import java.util.function.Consumer;
 /// that cover many runs, in the same style as the report of a single run.
 public final class CampaignHtml {
 
-    private static final int SHADES = 6;
+    private static final int SHADE_COUNT = 6;
 
     private CampaignHtml() {}
 
     /// Renders a self-contained document.
-    public static String page(String title, Consumer<Html> main) {
-        return Html.page(
+    public static String renderPage(String title, Consumer<Html> main) {
+        return Html.renderPage(
                 title + " – Faultline",
-                Html.resource("report.css") + Html.resource("campaign.css"),
-                List.of(Html.resource("campaign.js")),
+                Html.readResource("report.css") + Html.readResource("campaign.css"),
+                List.of(Html.readResource("campaign.js")),
                 Optional.empty(),
                 main);
     }
@@ -36,13 +36,13 @@ public final class CampaignHtml {
     /// until the final report replaces it.
     ///
     /// @param howFar the progress; empty once the campaign has finished
-    public static String page(String title, Optional<String> howFar, Consumer<Html> main) {
+    public static String renderPage(String title, Optional<String> howFar, Consumer<Html> main) {
         return howFar.isEmpty()
-                ? page(title, main)
+                ? renderPage(title, main)
                 : Html.inProgressPage(
                         title + " – Faultline",
-                        Html.resource("report.css") + Html.resource("campaign.css"),
-                        List.of(Html.resource("campaign.js")),
+                        Html.readResource("report.css") + Html.readResource("campaign.css"),
+                        List.of(Html.readResource("campaign.js")),
                         main);
     }
 
@@ -77,41 +77,41 @@ public final class CampaignHtml {
 
         /// @param counts numbers to show beside the headline, by label
         public void write(SequencedMap<String, Long> counts, Html html) {
-            html.raw("<header class=\"banner " + tone + "\">\n");
-            html.raw("<div class=\"mark\" aria-hidden=\"true\">" + mark + "</div>");
-            html.raw("<div><p class=\"kicker\">Faultline · ");
-            html.text(reportKind);
-            html.raw("</p>\n<h1><span class=\"word\">");
-            html.text(resultLabel);
-            html.raw("</span> ");
-            html.text(name);
-            html.raw("</h1>\n");
-            html.element("p", sentence);
-            html.raw("</div>\n");
+            html.appendRaw("<header class=\"banner " + tone + "\">\n");
+            html.appendRaw("<div class=\"mark\" aria-hidden=\"true\">" + mark + "</div>");
+            html.appendRaw("<div><p class=\"kicker\">Faultline · ");
+            html.appendText(reportKind);
+            html.appendRaw("</p>\n<h1><span class=\"word\">");
+            html.appendText(resultLabel);
+            html.appendRaw("</span> ");
+            html.appendText(name);
+            html.appendRaw("</h1>\n");
+            html.appendElement("p", sentence);
+            html.appendRaw("</div>\n");
             if (!counts.isEmpty()) {
-                html.raw("<div class=\"tally\">");
+                html.appendRaw("<div class=\"tally\">");
                 counts.forEach((what, count) -> {
-                    html.raw("<div class=\"none\">");
-                    html.element("b", Quantity.count(count));
-                    html.element("span", what);
-                    html.raw("</div>");
+                    html.appendRaw("<div class=\"none\">");
+                    html.appendElement("b", Quantity.count(count));
+                    html.appendElement("span", what);
+                    html.appendRaw("</div>");
                 });
-                html.raw("</div>\n");
+                html.appendRaw("</div>\n");
             }
-            html.raw("</header>\n");
+            html.appendRaw("</header>\n");
         }
     }
 
     /// Writes a list of short facts, one per line.
     public static void writeFacts(SequencedMap<String, String> facts, Html html) {
-        html.raw("<dl class=\"facts\">");
+        html.appendRaw("<dl class=\"facts\">");
         facts.forEach((name, value) -> {
-            html.raw("<div class=\"wide\">");
-            html.element("dt", name);
-            html.element("dd", value);
-            html.raw("</div>\n");
+            html.appendRaw("<div class=\"wide\">");
+            html.appendElement("dt", name);
+            html.appendElement("dd", value);
+            html.appendRaw("</div>\n");
         });
-        html.raw("</dl>\n");
+        html.appendRaw("</dl>\n");
     }
 
     /// Writes the cluster diagram of a system that has not run yet.
@@ -126,79 +126,80 @@ public final class CampaignHtml {
         var keys = figures.stream().map(name -> name.replaceFirst("[{ ].*", "")).toList();
         var metrics = Metric.all().stream().filter(it -> keys.contains(it.key())).toList();
         if (!metrics.isEmpty()) {
-            html.raw("<details><summary>Metric definitions</summary><dl class=\"meanings\">");
+            html.appendRaw("<details><summary>Metric definitions</summary><dl class=\"meanings\">");
             for (var metric : metrics) {
-                html.raw("<dt><code>");
-                html.text(metric.key());
-                html.raw("</code></dt>");
-                html.element("dd", Html.capitalise(metric.description()) + ".");
+                html.appendRaw("<dt><code>");
+                html.appendText(metric.key());
+                html.appendRaw("</code></dt>");
+                html.appendElement("dd", Html.capitalise(metric.description()) + ".");
             }
-            html.raw("</dl></details>\n");
+            html.appendRaw("</dl></details>\n");
         }
     }
 
     /// Writes a section heading.
     public static void writeSectionHeading(String title, Html html) {
-        html.element("h2", title);
-        html.raw("\n");
+        html.appendElement("h2", title);
+        html.appendRaw("\n");
     }
 
     /// Writes a command with a copy button.
     ///
     /// @param what a one-word label
     public static void writeCommand(String what, String command, Html html) {
-        html.raw("<div class=\"command\">");
+        html.appendRaw("<div class=\"command\">");
         html.write("<span class=\"what\">%s</span>", what);
-        html.element("code", command);
+        html.appendElement("code", command);
         writeCopyButton(what, html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     /// Writes a multi-line text with a copy button.
     ///
     /// @param what the label of the text
     public static void writeCopyableText(String what, String text, Html html) {
-        html.raw("<div class=\"text\">");
-        html.element("pre", text);
+        html.appendRaw("<div class=\"text\">");
+        html.appendElement("pre", text);
         writeCopyButton(what, html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void writeCopyButton(String what, Html html) {
-        html.raw("<button type=\"button\" data-copy hidden aria-label=\"Copy: ");
-        html.text(what);
-        html.raw("\">Copy</button>");
+        html.appendRaw("<button type=\"button\" data-copy hidden aria-label=\"Copy: ");
+        html.appendText(what);
+        html.appendRaw("\">Copy</button>");
     }
 
     /// The CSS class of a heat map cell: the larger the fraction, the darker the cell.
     ///
     /// @param share in [0, 1]
     public static String shadeClass(double share) {
-        return "h-" + Math.clamp(1 + (int) (share * SHADES), 1, SHADES);
+        return "h-" + Math.clamp(1 + (int) (share * SHADE_COUNT), 1, SHADE_COUNT);
     }
 
     /// Writes a small histogram, with the lowest bin on the left.
     public static void distribution(long[] counts, Html html) {
         long most = Math.max(1, Arrays.stream(counts).max().orElse(0));
-        html.raw("<svg class=\"spread\" viewBox=\"0 0 " + counts.length + " 100\"");
-        html.raw(" preserveAspectRatio=\"none\" aria-hidden=\"true\">");
+        html.appendRaw("<svg class=\"spread\" viewBox=\"0 0 " + counts.length + " 100\"");
+        html.appendRaw(" preserveAspectRatio=\"none\" aria-hidden=\"true\">");
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] > 0) {
                 // A minimum height keeps rare values visible.
                 long height = Math.max(8, 100 * counts[i] / most);
-                html.raw("<rect class=\"f-curve-4\" x=\"" + i + "\" y=\"" + (100 - height));
-                html.raw("\" width=\"1\" height=\"" + height + "\"/>");
+                html.appendRaw("<rect class=\"f-curve-4\" x=\"" + i + "\" y=\"" + (100 - height));
+                html.appendRaw("\" width=\"1\" height=\"" + height + "\"/>");
             }
         }
-        html.raw("</svg>");
+        html.appendRaw("</svg>");
     }
 
     /// Writes a bar that fills a fraction of its cell.
     ///
     /// @param share in [0, 1]
     public static void writeBar(double share, Html html) {
-        html.raw("<svg viewBox=\"0 0 1000 10\" preserveAspectRatio=\"none\" aria-hidden=\"true\">");
-        html.raw("<rect class=\"f-curve-4\" height=\"10\" width=\"");
-        html.raw(Math.round(1000 * share) + "\"/></svg>");
+        html.appendRaw(
+                "<svg viewBox=\"0 0 1000 10\" preserveAspectRatio=\"none\" aria-hidden=\"true\">");
+        html.appendRaw("<rect class=\"f-curve-4\" height=\"10\" width=\"");
+        html.appendRaw(Math.round(1000 * share) + "\"/></svg>");
     }
 }

@@ -28,7 +28,7 @@ public record DetectorTable() implements Report {
 
     private static final String ALL_SHARDS_LABEL = "all";
     private static final String ACTIVE_CONTROLLER_LABEL = "in-charge";
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     /// The kinds of message that failure detection sends.
     private static final Set<MessageKind> DETECTOR_MESSAGE_KINDS =
@@ -61,33 +61,33 @@ public record DetectorTable() implements Report {
 
     @Override
     public Path write(Result result, Path folder) throws IOException {
-        return WholeFile.write(folder.resolve("detector.csv"), of(result));
+        return WholeFile.write(folder.resolve("detector.csv"), toCsv(result));
     }
 
-    private static String of(Result result) {
+    private static String toCsv(Result result) {
         long end = result.outcome().clock().nanos();
         var rows = new ArrayList<String>();
         rows.add(CSV_HEADER);
-        rows.addAll(rows(ACTIVE_CONTROLLER_LABEL, result.reading(), end));
+        rows.addAll(formatRows(ACTIVE_CONTROLLER_LABEL, result.reading(), end));
         var handlers = new TreeSet<String>();
         result.trace().all(HandlerPlaced.class).forEach(placed -> handlers.add(placed.handler()));
         for (var handler : handlers) {
-            rows.addAll(rows(handler, Authority.named(handler, result.trace()), end));
+            rows.addAll(formatRows(handler, Authority.named(handler, result.trace()), end));
         }
         return String.join("\n", rows) + "\n";
     }
 
-    private static List<String> rows(String controller, Trace trace, long end) {
+    private static List<String> formatRows(String controller, Trace trace, long end) {
         var rows = new ArrayList<String>();
         var pairs = DetectorQuality.of(trace, end);
         pairs.forEach((partition, quality) -> {
             if (quality.hasFaultOrSuspicion()) {
-                rows.add(row(controller, partition.toString(), quality, ""));
+                rows.add(formatRow(controller, partition.toString(), quality, ""));
             }
         });
         boolean isCounted = controller.equals(ACTIVE_CONTROLLER_LABEL);
         rows.add(
-                row(
+                formatRow(
                         controller,
                         ALL_SHARDS_LABEL,
                         DetectorQuality.merge(pairs.values()),
@@ -108,7 +108,7 @@ public record DetectorTable() implements Report {
         return DETECTOR_MESSAGE_KINDS.contains(kind);
     }
 
-    private static String row(
+    private static String formatRow(
             String controller, String partition, DetectorQuality quality, String messages) {
         var detection = quality.detectionTimes();
         double up = quality.uptimeNanos();
@@ -118,34 +118,34 @@ public record DetectorTable() implements Report {
                 ",",
                 controller,
                 partition,
-                seconds(up),
+                formatSeconds(up),
                 Long.toString(detection.completeCount() + detection.cut()),
                 Long.toString(detection.cut()),
-                seconds(detection.mean()),
-                seconds(detection.percentile(50)),
-                seconds(detection.percentile(99)),
+                formatSeconds(detection.mean()),
+                formatSeconds(detection.kaplanMeierPercentile(50)),
+                formatSeconds(detection.kaplanMeierPercentile(99)),
                 Integer.toString(begun),
-                rate.isEmpty() ? "" : number(rate.perDay()),
-                rate.isEmpty() ? "" : number(rate.upperBoundPerDay()),
-                begun == 0 ? "" : seconds(up / begun),
-                seconds(quality.mistakeDurations().mean()),
-                up == 0 ? "" : String.format(Locale.ROOT, "%.6f", quality.accuracy()),
+                rate.isEmpty() ? "" : formatNumber(rate.perDay()),
+                rate.isEmpty() ? "" : formatNumber(rate.upperBoundPerDay()),
+                begun == 0 ? "" : formatSeconds(up / begun),
+                formatSeconds(quality.mistakeDurations().mean()),
+                up == 0 ? "" : String.format(Locale.ROOT, "%.6f", quality.queryAccuracy()),
                 messages);
     }
 
-    private static String seconds(OptionalDouble nanos) {
-        return nanos.isEmpty() ? "" : seconds(nanos.getAsDouble());
+    private static String formatSeconds(OptionalDouble nanos) {
+        return nanos.isEmpty() ? "" : formatSeconds(nanos.getAsDouble());
     }
 
-    private static String seconds(OptionalLong nanos) {
-        return nanos.isEmpty() ? "" : seconds((double) nanos.getAsLong());
+    private static String formatSeconds(OptionalLong nanos) {
+        return nanos.isEmpty() ? "" : formatSeconds((double) nanos.getAsLong());
     }
 
-    private static String seconds(double nanos) {
-        return number(nanos / SECOND);
+    private static String formatSeconds(double nanos) {
+        return formatNumber(nanos / NANOS_PER_SECOND);
     }
 
-    private static String number(double value) {
+    private static String formatNumber(double value) {
         return String.format(Locale.ROOT, "%.3f", value);
     }
 }

@@ -34,43 +34,43 @@ final class EventLines {
     /// The capacity of the name cache. Further names are encoded each time.
     private static final int MAX_CACHED_NAMES = 1 << 18;
 
-    private static final byte[] INDEX = ascii("{\"i\":");
-    private static final byte[] TIME = ascii(",\"t\":");
-    private static final byte[] AT = ascii(",\"at\":\"");
-    private static final byte[] ACTOR = ascii("\",\"actor\":");
-    private static final byte[] CAUSE = ascii("},\"cause\":");
+    private static final byte[] INDEX_PREFIX = ascii("{\"i\":");
+    private static final byte[] TIME_PREFIX = ascii(",\"t\":");
+    private static final byte[] AT_PREFIX = ascii(",\"at\":\"");
+    private static final byte[] ACTOR_PREFIX = ascii("\",\"actor\":");
+    private static final byte[] CAUSE_PREFIX = ascii("},\"cause\":");
     private static final byte[] NO_CAUSE = ascii("}");
-    private static final byte[] END = ascii("}\n");
+    private static final byte[] LINE_END = ascii("}\n");
     private static final byte[] COMMA = ascii(",");
 
     private final OutputStream out;
     private final byte[] buffer = new byte[BUFFER_SIZE];
     private int bufferedBytes;
 
-    private final ByteArrayOutputStream encoded;
+    private final ByteArrayOutputStream encoderOutput;
     private final JsonGenerator json;
-    private final Map<Object, byte[]> names = new HashMap<>(); // looked up, never iterated
+    private final Map<Object, byte[]> encodedNames = new HashMap<>(); // looked up, never iterated
     private final Map<Class<?>, Shape> shapes = new HashMap<>(); // looked up, never iterated
 
     /// The encoded kind and keys that all lines of one observation type share.
     private final class Shape {
-        private final byte[] kind;
+        private final byte[] encodedKind;
         private final Accessor[] components;
-        private final byte[][] keys;
+        private final byte[][] encodedKeys;
 
         Shape(Class<?> type) {
-            kind = utf8(",\"kind\":" + quoted(Kind.name(type)) + ",\"what\":{");
+            encodedKind = utf8(",\"kind\":" + quoted(Kind.name(type)) + ",\"what\":{");
             components = Accessor.of(type).toArray(Accessor[]::new);
-            keys = new byte[components.length][];
-            for (int i = 0; i < keys.length; i++) {
-                keys[i] = utf8(quoted(Kind.kebab(components[i].name())) + ":");
+            encodedKeys = new byte[components.length][];
+            for (int i = 0; i < encodedKeys.length; i++) {
+                encodedKeys[i] = utf8(quoted(Kind.kebab(components[i].name())) + ":");
             }
         }
     }
 
-    private EventLines(OutputStream out, ByteArrayOutputStream encoded, JsonGenerator json) {
+    private EventLines(OutputStream out, ByteArrayOutputStream encoderOutput, JsonGenerator json) {
         this.out = out;
-        this.encoded = encoded;
+        this.encoderOutput = encoderOutput;
         this.json = json;
     }
 
@@ -87,22 +87,22 @@ final class EventLines {
     }
 
     private void writeLine(Trace.Entry entry) throws IOException {
-        put(INDEX);
-        put(entry.index());
-        put(TIME);
-        put(entry.time().nanos());
-        put(AT);
-        put(ascii(entry.time().toString()));
-        put(ACTOR);
-        put(encodedName(entry.actor()));
+        append(INDEX_PREFIX);
+        append(entry.index());
+        append(TIME_PREFIX);
+        append(entry.time().nanos());
+        append(AT_PREFIX);
+        append(ascii(entry.time().toString()));
+        append(ACTOR_PREFIX);
+        append(encodedName(entry.actor()));
         writeObservation(entry.what());
         if (entry.cause() == Trace.NO_CAUSE) {
-            put(NO_CAUSE);
+            append(NO_CAUSE);
         } else {
-            put(CAUSE);
-            put(entry.cause());
+            append(CAUSE_PREFIX);
+            append(entry.cause());
         }
-        put(END);
+        append(LINE_END);
     }
 
     private void writeObservation(Object what) throws IOException {
@@ -111,16 +111,16 @@ final class EventLines {
             shape = new Shape(what.getClass());
             shapes.put(what.getClass(), shape);
         }
-        put(shape.kind);
+        append(shape.encodedKind);
         boolean isFirst = true;
         for (int i = 0; i < shape.components.length; i++) {
             var value = shape.components[i].value(what);
             if (!shape.components[i].isUsual(value)) {
                 if (!isFirst) {
-                    put(COMMA);
+                    append(COMMA);
                 }
                 isFirst = false;
-                put(shape.keys[i]);
+                append(shape.encodedKeys[i]);
                 writeValue(value);
             }
         }
@@ -128,24 +128,24 @@ final class EventLines {
 
     private void writeValue(Object value) throws IOException {
         if (value instanceof PartitionId || value instanceof NodeId || value instanceof Enum) {
-            put(encodedName(value));
+            append(encodedName(value));
         } else if (value instanceof Duration span) {
-            put(span.toNanos());
+            append(span.toNanos());
         } else if (value instanceof SimTime time) {
-            put(time.nanos());
+            append(time.nanos());
         } else if (value instanceof Long || value instanceof Integer) {
-            put(((Number) value).longValue());
+            append(((Number) value).longValue());
         } else {
-            put(encode(value));
+            append(encode(value));
         }
     }
 
     private byte[] encodedName(Object name) {
-        var known = names.get(name);
+        var known = encodedNames.get(name);
         if (known == null) {
             known = encode(name);
-            if (names.size() < MAX_CACHED_NAMES) {
-                names.put(name, known);
+            if (encodedNames.size() < MAX_CACHED_NAMES) {
+                encodedNames.put(name, known);
             }
         }
         return known;
@@ -156,20 +156,20 @@ final class EventLines {
     }
 
     private byte[] encode(Object value) {
-        encoded.reset();
+        encoderOutput.reset();
         RecordJson.write(json, value);
         json.flush();
-        return encoded.toByteArray();
+        return encoderOutput.toByteArray();
     }
 
-    private void put(long number) throws IOException {
+    private void append(long number) throws IOException {
         if (bufferedBytes > BUFFER_SIZE - MAX_NUMBER_LENGTH) {
             flush();
         }
         bufferedBytes = NumberOutput.outputLong(number, buffer, bufferedBytes);
     }
 
-    private void put(byte[] bytes) throws IOException {
+    private void append(byte[] bytes) throws IOException {
         if (bytes.length > BUFFER_SIZE - bufferedBytes) {
             flush();
         }

@@ -37,9 +37,10 @@ public record HistogramLogs() implements Report {
         for (var latency : result.latencies().entrySet()) {
             if (!latency.getValue().isEmpty()) {
                 var parts = result.parts().getOrDefault(latency.getKey(), NO_PARTS);
-                var name = names.of(latency.getKey());
+                var name = names.fileNameFor(latency.getKey());
                 log(result, latency.getValue(), parts, hist.resolve(name + ".hlog"));
-                WholeFile.write(hist.resolve(name + ".hgrm"), percentiles.of(latency.getValue()));
+                WholeFile.write(
+                        hist.resolve(name + ".hgrm"), percentiles.formatTable(latency.getValue()));
             }
         }
         return hist;

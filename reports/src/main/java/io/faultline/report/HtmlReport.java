@@ -53,16 +53,18 @@ public record HtmlReport() implements Report {
                 Kind.name(result.verdict().answer()) + ": " + result.scenario() + " – Faultline";
         var programs = result.programs();
         if (programs.isPresent()) {
-            return ProgramReport.page(title, result, programs.get());
+            return ProgramReport.renderPage(title, result, programs.get());
         }
         var cluster = ClusterMap.of(result);
-        return Html.page(
+        return Html.renderPage(
                 title,
-                Html.resource("report.css") + Html.resource("timeline.css") + UPlot.style(),
+                Html.readResource("report.css")
+                        + Html.readResource("timeline.css")
+                        + UPlot.styleSheet(),
                 List.of(
                         UPlot.script(),
                         SynchronizedTimelines.singleRunScript(),
-                        Html.resource("report.js")),
+                        Html.readResource("report.js")),
                 Optional.of(TimelineData.toJson(result, cluster)),
                 html -> fill(result, cluster, html));
     }
@@ -73,10 +75,10 @@ public record HtmlReport() implements Report {
         var figures = Figure.all();
         section("when", "Timeline", html);
         // The script fills it, and closes what shows the same without one.
-        html.raw("<div class=\"card live\" id=\"live\" hidden></div>\n");
-        html.raw("<details id=\"fixed\" open><summary>Static timeline</summary>\n");
+        html.appendRaw("<div class=\"card live\" id=\"live\" hidden></div>\n");
+        html.appendRaw("<details id=\"fixed\" open><summary>Static timeline</summary>\n");
         figure(figures.get(0), result, html);
-        html.raw("</details>\n");
+        html.appendRaw("</details>\n");
         cluster.ifPresent(map -> new ClusterCard(map, times(result)).write(html));
         alerts(Alert.of(result.trace()), times(result), html);
         expectations(result, html);
@@ -104,14 +106,14 @@ public record HtmlReport() implements Report {
         var answer = Kind.name(verdict.answer());
         html.write("<header class=\"banner %s\">\n", answer);
         html.write("<div class=\"mark\" aria-hidden=\"true\">%s</div>", verdict.answer().mark());
-        html.raw("<div><p class=\"kicker\">Faultline · run report</p>\n");
+        html.appendRaw("<div><p class=\"kicker\">Faultline · run report</p>\n");
         html.write(
                 "<h1><span class=\"word\">%s</span> %s</h1>\n",
                 Html.capitalise(answer), result.scenario());
         result.reason()
                 .ifPresentOrElse(
                         reason -> reason(reason, times, html),
-                        () -> html.element("p", "Every expectation was exercised and held."));
+                        () -> html.appendElement("p", "Every expectation was exercised and held."));
         var grave = Finding.grave(result.findings(), result.outcome().clock());
         if (!grave.isEmpty()) {
             found(
@@ -122,7 +124,7 @@ public record HtmlReport() implements Report {
         } else {
             result.behind().ifPresent(behind -> found("Found:", behind.sentence(), times, html));
         }
-        html.raw("</div>\n<div class=\"tally\">");
+        html.appendRaw("</div>\n<div class=\"tally\">");
         for (var counted : List.of(Answer.VIOLATED, Answer.INCONCLUSIVE, Answer.HELD)) {
             long count = verdict.count(counted);
             html.write(
@@ -132,7 +134,7 @@ public record HtmlReport() implements Report {
                     counted.mark(),
                     Kind.name(counted));
         }
-        html.raw("</div>\n</header>\n");
+        html.appendRaw("</div>\n</header>\n");
     }
 
     /// The first thing that was asked for and failed, or was left open.
@@ -160,7 +162,7 @@ public record HtmlReport() implements Report {
         facts.put("Exit code", Integer.toString(result.verdict().exitCode()));
         facts.put("Version", result.version());
         result.authority().ifPresent(who -> facts.put("Viewpoint", who));
-        html.raw("<dl class=\"facts\">");
+        html.appendRaw("<dl class=\"facts\">");
         facts.forEach(
                 (name, value) -> html.write("<div><dt>%s</dt><dd>%s</dd></div>", name, value));
         html.write(
@@ -187,7 +189,7 @@ public record HtmlReport() implements Report {
                     "<details%s><summary>%s held</summary>\n",
                     urgent.isEmpty() ? " open" : "", Quantity.count(held.size(), "expectation"));
             judgements(held, result, html);
-            html.raw("</details>\n");
+            html.appendRaw("</details>\n");
         }
         for (var note : result.verdict().notes()) {
             html.write(
@@ -200,18 +202,18 @@ public record HtmlReport() implements Report {
         var meaning = new TermDefinitions(result.definitions());
         var times = times(result);
         var table =
-                html.table("judgements", judgements)
+                html.startTable("judgements", judgements)
                         .textColumns("Result", "Expectation", "Concern", "Finding");
         table.writeRows(judgement -> {
             var answer = Kind.name(judgement.answer());
             html.write(
                     "<td><span class=\"badge %s\">%s %s</span></td><td>",
                     answer, judgement.answer().mark(), answer);
-            meaning.write(judgement.check(), html);
+            meaning.writeExpandableTerm(judgement.check(), html);
             html.write("</td><td>%s</td>", Kind.name(judgement.concern()));
-            html.element("td", times.in(Html.capitalise(judgement.remark())));
+            html.appendElement("td", times.in(Html.capitalise(judgement.remark())));
         });
-        html.raw("\n");
+        html.appendRaw("\n");
     }
 
     static void findings(Result result, Html html) {
@@ -226,7 +228,7 @@ public record HtmlReport() implements Report {
                     .add(i);
         }
         for (var found : result.found()) {
-            html.raw("<div class=\"card finding\">");
+            html.appendRaw("<div class=\"card finding\">");
             var indices = kinds.remove(found.name() + Certainty.FOUND);
             if (indices == null) {
                 broken(found, result, html);
@@ -234,12 +236,12 @@ public record HtmlReport() implements Report {
                 findings(indices, result, html);
             }
             speaking(found, html);
-            html.raw("</div>\n");
+            html.appendRaw("</div>\n");
         }
         for (var indices : kinds.values()) {
-            html.raw("<div class=\"card finding\">");
+            html.appendRaw("<div class=\"card finding\">");
             findings(indices, result, html);
-            html.raw("</div>\n");
+            html.appendRaw("</div>\n");
         }
     }
 
@@ -247,13 +249,15 @@ public record HtmlReport() implements Report {
         if (result.findings().isEmpty() && result.found().isEmpty()) {
             return;
         }
-        html.raw(
+        html.appendRaw(
                 "<p class=\"note\">Faultline checks every run for known failure patterns and"
                         + " lists");
-        html.raw(" the most severe first. A finding affects the verdict only if the scenario");
-        html.raw(" has an expectation about it. The timeline uses the same numbers. B is the");
-        html.raw(" upper bound on recovery time with these settings. <code>result.json");
-        html.raw("</code> contains the full certificates.</p>\n");
+        html.appendRaw(
+                " the most severe first. A finding affects the verdict only if the scenario");
+        html.appendRaw(
+                " has an expectation about it. The timeline uses the same numbers. B is the");
+        html.appendRaw(" upper bound on recovery time with these settings. <code>result.json");
+        html.appendRaw("</code> contains the full certificates.</p>\n");
     }
 
     private static void threadFailures(Result result, Html html) {
@@ -269,14 +273,15 @@ public record HtmlReport() implements Report {
         boolean isPromise =
                 found.check().filter(it -> it.kind() == CheckKind.INVARIANT).isPresent();
         html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
-        new TermDefinitions(result.definitions()).write(found.name(), html);
-        html.raw("</h3>\n");
-        html.element("p", Html.withFullStop(times(result).in(Html.capitalise(found.sentence()))));
+        new TermDefinitions(result.definitions()).writeExpandableTerm(found.name(), html);
+        html.appendRaw("</h3>\n");
+        html.appendElement(
+                "p", Html.withFullStop(times(result).in(Html.capitalise(found.sentence()))));
     }
 
     /// How a scenario speaks of what was found.
     private static void speaking(UnexpectedFinding found, Html html) {
-        html.raw("<p class=\"speak\">");
+        html.appendRaw("<p class=\"speak\">");
         found.yamlToForbid().ifPresent(line -> html.write("To fail on it: <code>%s</code> ", line));
         html.write(
                 "To accept it: <code>%s</code> under <code>expect</code></p>\n", found.accepts());
@@ -288,8 +293,8 @@ public record HtmlReport() implements Report {
         html.write(
                 "<h3><span class=\"badge %s\">%s</span> ",
                 first.isCertain() ? "violated" : "inconclusive", Kind.name(first.certainty()));
-        new TermDefinitions(result.definitions()).write(first.label(), html);
-        html.raw("</h3>\n");
+        new TermDefinitions(result.definitions()).writeExpandableTerm(first.label(), html);
+        html.appendRaw("</h3>\n");
         for (int index : indices.subList(0, Math.min(MAX_FINDINGS, indices.size()))) {
             var finding = result.findings().get(index);
             int number = index + 1;
@@ -302,7 +307,8 @@ public record HtmlReport() implements Report {
             certificate(finding.certificate(), result, html);
         }
         if (indices.size() > MAX_FINDINGS) {
-            html.element("p", "… and " + Quantity.count(indices.size() - MAX_FINDINGS) + " more.");
+            html.appendElement(
+                    "p", "… and " + Quantity.count(indices.size() - MAX_FINDINGS) + " more.");
         }
     }
 
@@ -315,27 +321,27 @@ public record HtmlReport() implements Report {
                 facts.isEmpty() ? "" : ", " + Quantity.count(facts.size(), "fact"));
         var inShort = certificate.inShort(result.reading());
         if (!inShort.isEmpty()) {
-            html.raw("<ul>");
-            inShort.forEach(line -> html.element("li", Html.capitalise(line)));
-            html.raw("</ul>\n");
+            html.appendRaw("<ul>");
+            inShort.forEach(line -> html.appendElement("li", Html.capitalise(line)));
+            html.appendRaw("</ul>\n");
         }
         if (!facts.isEmpty()) {
             facts(facts.subList(0, Math.min(MAX_FACTS, facts.size())), result, html);
         }
         if (facts.size() > MAX_FACTS) {
-            html.element("p", "… and " + Quantity.count(facts.size() - MAX_FACTS) + " more.");
+            html.appendElement("p", "… and " + Quantity.count(facts.size() - MAX_FACTS) + " more.");
         }
         if (!certificate.details().isEmpty()) {
-            html.raw("<ol>");
-            certificate.details().forEach(detail -> html.element("li", detail));
-            html.raw("</ol>\n");
+            html.appendRaw("<ol>");
+            certificate.details().forEach(detail -> html.appendElement("li", detail));
+            html.appendRaw("</ol>\n");
         }
-        html.raw("</details>\n");
+        html.appendRaw("</details>\n");
     }
 
     private static void facts(List<Fact> facts, Result result, Html html) {
         var table =
-                html.table("numbers", facts)
+                html.startTable("numbers", facts)
                         .numberColumns("Time", "Entry")
                         .textColumns("Fact", "Observation");
         table.writeRows(fact -> {
@@ -352,7 +358,7 @@ public record HtmlReport() implements Report {
                             .map(Html::capitalise)
                             .orElse("–"));
         });
-        html.raw("\n");
+        html.appendRaw("\n");
     }
 
     private static void figure(Figure figure, Result result, Html html) {
@@ -360,27 +366,28 @@ public record HtmlReport() implements Report {
         html.write(
                 "<figure class=\"card\" id=\"%s\">\n<figcaption><h3>%s</h3><p class=\"look\">",
                 figure.name(), figure.title());
-        html.raw(drawing.isEmpty() ? "" : "<b>What to look for.</b> ");
+        html.appendRaw(drawing.isEmpty() ? "" : "<b>What to look for.</b> ");
         html.write(
                 "%s%s</p></figcaption>\n",
                 drawing.lookFor(),
                 result.authority().map(who -> " Shows the view of " + who + ".").orElse(""));
         if (drawing.isEmpty()) {
-            html.raw("</figure>\n");
+            html.appendRaw("</figure>\n");
             return;
         }
-        html.raw("<div class=\"scroll\">" + drawing.svg() + "</div>\n");
+        html.appendRaw("<div class=\"scroll\">" + drawing.svg() + "</div>\n");
         legend(drawing.legend(), html);
-        html.raw("<p class=\"source\">");
+        html.appendRaw("<p class=\"source\">");
         var csv = drawing.csv().getBytes(StandardCharsets.UTF_8);
         if (csv.length <= MAX_CSV) {
             html.write(
                     "<a download=\"%s-%s-%s.csv\" href=\"data:text/csv;charset=utf-8;base64,",
                     result.scenario(), result.seed(), figure.name());
-            html.raw(Base64.getEncoder().encodeToString(csv) + "\">Download the data (CSV)</a>");
+            html.appendRaw(
+                    Base64.getEncoder().encodeToString(csv) + "\">Download the data (CSV)</a>");
         } else {
-            html.raw("<span>The data is too large to embed; see <code>events.ndjson");
-            html.raw("</code>.</span>");
+            html.appendRaw("<span>The data is too large to embed; see <code>events.ndjson");
+            html.appendRaw("</code>.</span>");
         }
         html.write("<span>Generated by <code>%s</code></span></p>\n</figure>\n", result.replay());
     }
@@ -389,9 +396,9 @@ public record HtmlReport() implements Report {
         if (alerts.isEmpty()) {
             return;
         }
-        html.raw("<div class=\"card\" id=\"alerts\"><h3>Monitor alerts</h3>");
+        html.appendRaw("<div class=\"card\" id=\"alerts\"><h3>Monitor alerts</h3>");
         var table =
-                html.table("numbers", alerts)
+                html.startTable("numbers", alerts)
                         .textColumns("Alert", "Reading")
                         .numberColumns("Raised", "Cleared");
         table.writeRows(alert -> {
@@ -401,16 +408,16 @@ public record HtmlReport() implements Report {
             html.numberCell("Raised", times.format(alert.from()));
             html.numberCell("Cleared", alert.until().map(times::format).orElse("–"));
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void legend(List<Legend> legend, Html html) {
-        html.raw("<ul class=\"legend\">");
+        html.appendRaw("<ul class=\"legend\">");
         for (var entry : legend) {
-            html.raw("<li>" + entry.sign());
+            html.appendRaw("<li>" + entry.sign());
             html.write("<span>%s</span></li>", entry.meaning());
         }
-        html.raw("</ul>\n");
+        html.appendRaw("</ul>\n");
     }
 
     private static void timeline(Result result, Html html) {
@@ -419,7 +426,7 @@ public record HtmlReport() implements Report {
         var first = new ArrayList<Trace.Entry>();
         var last = new ArrayDeque<Trace.Entry>();
         int all = 0;
-        for (var entry : Narration.candidates(result.reading())) {
+        for (var entry : Narration.narratableEntries(result.reading())) {
             if (Narration.of(entry.what()).isPresent()) {
                 all++;
                 if (first.size() < head) {
@@ -434,9 +441,9 @@ public record HtmlReport() implements Report {
         }
         int left = all - first.size() - last.size();
         // Without its script the page has no filter.
-        html.raw(
+        html.appendRaw(
                 "<div class=\"filter\"><input id=\"filter\" type=\"search\" hidden placeholder=\"");
-        html.raw("Filter, for example P3 or recovery\" aria-label=\"Filter events\">");
+        html.appendRaw("Filter, for example P3 or recovery\" aria-label=\"Filter events\">");
         html.write(
                 "<span id=\"shown\" role=\"status\">%s%s</span></div>\n",
                 Quantity.count(all, "event"), left == 0 ? "" : ", " + MAX_EVENTS + " shown");
@@ -450,13 +457,13 @@ public record HtmlReport() implements Report {
         }
         last.forEach(entry -> row(entry, times(result), rows));
         var table =
-                html.table("events", List.of(rows.toString()))
+                html.startTable("events", List.of(rows.toString()))
                         .limitHeight("events")
                         .numberColumns("Time");
-        table.textColumns("Topic", "Event", "Actor").writeBody("\n", html::raw);
-        html.raw("\n<div id=\"leftout\"></div>\n");
-        html.raw("<p class=\"note\">Successful messages, operations and rounds are omitted");
-        html.raw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
+        table.textColumns("Topic", "Event", "Actor").writeBody("\n", html::appendRaw);
+        html.appendRaw("\n<div id=\"leftout\"></div>\n");
+        html.appendRaw("<p class=\"note\">Successful messages, operations and rounds are omitted");
+        html.appendRaw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
     }
 
     private static void row(Trace.Entry entry, TimestampFormat times, Html html) {
@@ -474,13 +481,15 @@ public record HtmlReport() implements Report {
 
     static void next(Result result, Html html) {
         section("next", "Reproduce the run", html);
-        html.raw("<div class=\"card\"><p>This command reproduces the run exactly:</p>");
+        html.appendRaw("<div class=\"card\"><p>This command reproduces the run exactly:</p>");
         html.write("<div class=\"command\"><code id=\"command\">%s</code>", result.replay());
-        html.raw("<button type=\"button\" id=\"copy\" hidden>Copy</button></div>\n");
-        html.raw("<p class=\"note\">The same Faultline version and seed always produce the same");
-        html.raw(" fingerprint. In this directory, <code>result.json</code> contains all metrics,");
-        html.raw(" <code>events.ndjson</code> all observations and <code>hist/</code> the");
-        html.raw(" histograms.</p></div>\n");
+        html.appendRaw("<button type=\"button\" id=\"copy\" hidden>Copy</button></div>\n");
+        html.appendRaw(
+                "<p class=\"note\">The same Faultline version and seed always produce the same");
+        html.appendRaw(
+                " fingerprint. In this directory, <code>result.json</code> contains all metrics,");
+        html.appendRaw(" <code>events.ndjson</code> all observations and <code>hist/</code> the");
+        html.appendRaw(" histograms.</p></div>\n");
     }
 
     static void section(String id, String title, Html html) {

@@ -71,7 +71,7 @@ public record JsonResult() implements Report {
                         "threadFailures",
                         Optional.of(ThreadFailure.in(result.trace()))
                                 .filter(failures -> !failures.isEmpty())
-                                .map(failures -> failures.stream().map(ThreadFailure::json)))
+                                .map(failures -> failures.stream().map(ThreadFailure::toJson)))
                 .with("evidence", Optional.of(result.evidence()).filter(it -> !it.isEmpty()))
                 .with("metrics", measurements(result.measurements()));
     }
@@ -121,7 +121,7 @@ public record JsonResult() implements Report {
                 .with(
                         "certificate",
                         new JsonObject()
-                                .with("kind", RecordJson.kind(finding.certificate()).getValue())
+                                .with("kind", RecordJson.kindName(finding.certificate()).getValue())
                                 .with("what", new RecordJson.Observed(finding.certificate())));
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /// Each name expands to its definition; metrics that are zero or have no samples are collapsed.
 final class MetricsSection {
 
-    private static final List<String> STATISTICS =
+    private static final List<String> STATISTIC_NAMES =
             List.of("min", "mean", "p50", "p90", "p99", "p99.9", "max");
 
     /// The formatted values that mean zero or not measured.
@@ -55,8 +55,8 @@ final class MetricsSection {
     }
 
     private void beginSection(String title) {
-        html.raw("<div class=\"card\"><h3>" + title + "</h3>");
-        html.raw("<p class=\"look\">Click a name to see its definition.</p>");
+        html.appendRaw("<div class=\"card\"><h3>" + title + "</h3>");
+        html.appendRaw("<p class=\"look\">Click a name to see its definition.</p>");
     }
 
     /// @param withParts whether each latency is followed by its tagged parts
@@ -82,25 +82,27 @@ final class MetricsSection {
                 });
         if (!rows.isEmpty()) {
             var table =
-                    html.table("latencies", rows.keySet()).textColumns("Metric").numberColumns("n");
-            STATISTICS.forEach(table::numberColumns);
+                    html.startTable("latencies", rows.keySet())
+                            .textColumns("Metric")
+                            .numberColumns("n");
+            STATISTIC_NAMES.forEach(table::numberColumns);
             table.writeRows(name -> writeRow(name, rows.get(name)));
-            html.raw("\n");
+            html.appendRaw("\n");
         }
         if (!without.isEmpty()) {
             html.write(
                     "<details><summary>%s without samples</summary><div class=\"counts\">",
                     Quantity.count(without.size(), "latency"));
             without.forEach(name -> writeWithDefinition(name, "–"));
-            html.raw("</div></details>\n");
+            html.appendRaw("</div></details>\n");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeRow(String name, Samples samples) {
-        html.cell(() -> writeWithDefinition(name, ""));
+        html.appendCell(() -> writeWithDefinition(name, ""));
         html.numberCell("n", Quantity.count(samples.count()));
-        for (var statistic : STATISTICS) {
+        for (var statistic : STATISTIC_NAMES) {
             var value = samples.value(Statistic.parse(statistic));
             html.numberCell(
                     statistic,
@@ -119,21 +121,21 @@ final class MetricsSection {
         beginSection("Counts");
         writeCounts(values, false);
         if (values.values().stream().anyMatch(EMPTY_VALUES::contains)) {
-            html.raw("<details><summary>Counts that are zero or were not measured</summary>");
+            html.appendRaw("<details><summary>Counts that are zero or were not measured</summary>");
             writeCounts(values, true);
-            html.raw("</details>\n");
+            html.appendRaw("</details>\n");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeCounts(Map<String, String> values, boolean areNone) {
-        html.raw("<div class=\"counts\">");
+        html.appendRaw("<div class=\"counts\">");
         values.forEach((name, value) -> {
             if (EMPTY_VALUES.contains(value) == areNone) {
                 writeWithDefinition(name, value);
             }
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static String formatValue(Measurement measurement) {
@@ -156,7 +158,7 @@ final class MetricsSection {
     private void writeWithDefinition(String name, String value) {
         html.write("<details><summary><code>%s</code>", name);
         if (!value.isEmpty()) {
-            html.element("b", value);
+            html.appendElement("b", value);
         }
         var description = Html.capitalise(result.metric(name).description());
         html.write("</summary><p>%s.</p></details>", description);

@@ -42,8 +42,8 @@ public record Narration(Topic topic, Supplier<String> sentence) {
             case OwnObservation own -> Optional.of(fromToString(own));
             case Observed observed ->
                     SentenceTemplate.of(observed.getClass())
-                            .filter(it -> it.describes(observed))
-                            .map(it -> new Narration(it.topic(), () -> it.write(observed)));
+                            .filter(it -> it.hasTextFor(observed))
+                            .map(it -> new Narration(it.topic(), () -> it.render(observed)));
             default -> Optional.of(fromToString(observation));
         };
     }
@@ -58,7 +58,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
     }
 
     /// The entries of a trace that may have a narration. Most kinds never have one.
-    public static Iterable<Trace.Entry> candidates(Trace trace) {
+    public static Iterable<Trace.Entry> narratableEntries(Trace trace) {
         return trace.from(
                 0,
                 kind ->

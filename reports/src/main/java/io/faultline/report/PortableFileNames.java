@@ -16,14 +16,14 @@ final class PortableFileNames {
     private final Set<String> usedNames = new HashSet<>();
 
     /// The file name for a text, without an extension.
-    String of(String text) {
+    String fileNameFor(String text) {
         var fit = UNSAFE_CHARACTER.matcher(text).replaceAll("_");
         var name = fit.substring(0, Math.min(fit.length(), MAX_LENGTH));
-        var unique = name.equals(text) ? name : numbered(name, text);
-        return usedNames.add(unique.toLowerCase(Locale.ROOT)) ? unique : numbered(name, text);
+        var unique = name.equals(text) ? name : withHashSuffix(name, text);
+        return usedNames.add(unique.toLowerCase(Locale.ROOT)) ? unique : withHashSuffix(name, text);
     }
 
-    private static String numbered(String name, String text) {
+    private static String withHashSuffix(String name, String text) {
         return name + "-" + Integer.toHexString(text.hashCode());
     }
 }

@@ -24,20 +24,20 @@ import java.util.Optional;
 final class ProgramReport {
 
     /// Leaves room for styles and scripts.
-    private static final int CONTENT_BYTES = 4_700_000;
+    private static final int MAX_CONTENT_BYTES = 4_700_000;
 
-    private static final int STACK_BYTES = 300_000;
+    private static final int MAX_STACK_BYTES = 300_000;
 
     /// A longer trace has no room for the data that `compare` reads.
     private static final int MAX_COMPARABLE_ENTRIES = 200_000;
 
     private ProgramReport() {}
 
-    static String page(String title, Result whole, ProgramRun run) {
-        var result = withShortSentences(whole);
+    static String renderPage(String title, Result whole, ProgramRun run) {
+        var result = withTruncatedSentences(whole);
         var above = Html.fragment();
         HtmlReport.banner(result, above);
-        run.impact().ifPresent(table -> table.write(above));
+        run.impactTable().ifPresent(table -> table.write(above));
         var below = Html.fragment();
         HtmlReport.expectations(result, below);
         HtmlReport.findings(result, below);
@@ -50,25 +50,25 @@ final class ProgramReport {
         ProgramHtml.write(
                 run,
                 result.verdict(),
-                bars(result.findings()),
-                CONTENT_BYTES - Excerpts.utf8Length(above) - Excerpts.utf8Length(below),
+                findingBars(result.findings()),
+                MAX_CONTENT_BYTES - Excerpts.utf8Length(above) - Excerpts.utf8Length(below),
                 middle);
         var content = above.toString() + middle + below;
         // The marks of the timeline grow by their fill attributes.
-        long room = CONTENT_BYTES - Excerpts.utf8Length(content) * 5L / 4;
-        return Html.page(
+        long room = MAX_CONTENT_BYTES - Excerpts.utf8Length(content) * 5L / 4;
+        return Html.renderPage(
                 title,
-                Html.resource("report.css") + Html.resource("program.css"),
-                List.of(Html.resource("program.js"), Html.resource("report.js")),
+                Html.readResource("report.css") + Html.readResource("program.css"),
+                List.of(Html.readResource("program.js"), Html.readResource("report.js")),
                 Optional.of(result)
                         .filter(_ -> result.trace().size() <= MAX_COMPARABLE_ENTRIES)
                         .map(TimelineData::toJson)
                         .filter(data -> Excerpts.utf8Length(data) <= room),
-                html -> html.raw(content));
+                html -> html.appendRaw(content));
     }
 
     /// Numbered as in the list of findings. A cascade is followed by a bar for each of its hosts.
-    private static List<FindingBar> bars(List<Finding> findings) {
+    private static List<FindingBar> findingBars(List<Finding> findings) {
         var bars = new ArrayList<FindingBar>();
         for (int i = 0; i < findings.size(); i++) {
             var finding = findings.get(i);
@@ -107,7 +107,7 @@ final class ProgramReport {
     }
 
     /// A sentence may quote the message of an exception, which has any length.
-    private static Result withShortSentences(Result result) {
+    private static Result withTruncatedSentences(Result result) {
         var checks =
                 result.verdict().judgements().stream()
                         .map(it -> it.withFinding(Excerpts.truncateSentence(it.finding())))
@@ -128,14 +128,14 @@ final class ProgramReport {
             return;
         }
         HtmlReport.section("threads", "Stack traces", html);
-        int left = STACK_BYTES;
+        int left = MAX_STACK_BYTES;
         int omitted = 0;
         for (var failure : failures) {
             var card = Html.fragment();
             failure.write(card);
             if (Excerpts.utf8Length(card) <= left) {
                 left -= Excerpts.utf8Length(card);
-                html.raw(card.toString());
+                html.appendRaw(card.toString());
             } else {
                 omitted++;
             }

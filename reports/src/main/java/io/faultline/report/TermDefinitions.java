@@ -20,10 +20,11 @@ import java.util.regex.Pattern;
 ///   occurrences
 record TermDefinitions(Map<String, String> extraDefinitions) {
 
-    private static final Pattern NAME = Pattern.compile("([a-z][a-z0-9.-]*).*");
-    private static final Map<String, String> DEFINITIONS = all(); // looked up, never iterated
+    private static final Pattern NAME_PATTERN = Pattern.compile("([a-z][a-z0-9.-]*).*");
+    private static final Map<String, String> DEFINITIONS =
+            definitionsByName(); // looked up, never iterated
 
-    private static Map<String, String> all() {
+    private static Map<String, String> definitionsByName() {
         var all = new HashMap<String, String>();
         Metric.all().forEach(it -> all.put(it.key(), it.description()));
         Diagnosis.all().forEach(it -> all.put(it.name(), it.description()));
@@ -41,8 +42,8 @@ record TermDefinitions(Map<String, String> extraDefinitions) {
 
     /// The definition of a name such as `quorum-lost`, `recovery.latency p99<10s` or
     /// `quorum-loss{permanent}`; empty if the name is unknown.
-    Optional<String> of(String name) {
-        var matcher = NAME.matcher(name);
+    Optional<String> definitionOf(String name) {
+        var matcher = NAME_PATTERN.matcher(name);
         return matcher.matches()
                 ? Optional.ofNullable(extraDefinitions.get(matcher.group(1)))
                         .or(() -> Optional.ofNullable(DEFINITIONS.get(matcher.group(1))))
@@ -51,23 +52,23 @@ record TermDefinitions(Map<String, String> extraDefinitions) {
     }
 
     /// Writes a name that expands to its definition.
-    void write(String name, Html html) {
-        write(name, of(name), html);
+    void writeExpandableTerm(String name, Html html) {
+        writeExpandableTerm(name, definitionOf(name), html);
     }
 
     /// Writes the name of a check, with the meaning of its key.
-    void write(CheckId check, Html html) {
+    void writeExpandableTerm(CheckId check, Html html) {
         var term =
                 switch (check.kind()) {
                     case NEVER, SOMETIMES, EVENTUALLY -> check.key();
                     default -> check.name();
                 };
-        write(check.name(), of(term), html);
+        writeExpandableTerm(check.name(), definitionOf(term), html);
     }
 
-    private static void write(String name, Optional<String> meaning, Html html) {
+    private static void writeExpandableTerm(String name, Optional<String> meaning, Html html) {
         if (meaning.isEmpty()) {
-            html.element("code", name);
+            html.appendElement("code", name);
             return;
         }
         html.write(

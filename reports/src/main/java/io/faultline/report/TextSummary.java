@@ -81,7 +81,7 @@ public record TextSummary(boolean colour) {
         int heading = lines.size();
         int room = MAX_LINES - heading;
         result.impact().map(ImpactWording::table).ifPresent(table -> impact(table, lines));
-        result.programs().flatMap(ProgramRun::impact).ifPresent(table -> impact(table, lines));
+        result.programs().flatMap(ProgramRun::impactTable).ifPresent(table -> impact(table, lines));
         int most = MAX_LINES + (result.impact().isPresent() ? 0 : lines.size() - heading);
         var below = new ArrayList<String>();
         result.verdict().notes().stream()
@@ -210,7 +210,7 @@ public record TextSummary(boolean colour) {
     }
 
     private static void impact(ImpactTable table, List<String> lines) {
-        lines.addAll(table.lines(MAX_IMPACT, "report.html"));
+        lines.addAll(table.terminalLines(MAX_IMPACT, "report.html"));
         lines.add("");
     }
 

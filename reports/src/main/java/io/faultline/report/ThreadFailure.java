@@ -21,9 +21,9 @@ import java.util.List;
 ///
 /// @param first the earliest failure of the group
 /// @param threads the thread or threads of the earliest failure
-/// @param lines its exception and stack trace
+/// @param stackTraceLines its exception and stack trace
 /// @param count the number of failures in the group
-record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int count) {
+record ThreadFailure(Trace.Entry first, String threads, List<String> stackTraceLines, int count) {
 
     /// How many frames of each exception or thread the terminal shows.
     private static final int MAX_FRAMES = 5;
@@ -54,37 +54,38 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
             case UncaughtException it -> of(entry, it.thread(), it.exception(), it.stack());
             case AssertionFailed it -> of(entry, it.thread(), it.exception(), it.stack());
             case ThreadDeadlock it ->
-                    new ThreadFailure(entry, "threads " + it.threads(), lines(it.stacks()), 1);
+                    new ThreadFailure(
+                            entry, "threads " + it.threads(), stackTraceLines(it.stacks()), 1);
             default -> throw new IllegalArgumentException(entry + " is not a thread failure");
         };
     }
 
     private static ThreadFailure of(
             Trace.Entry entry, String thread, String exception, String stack) {
-        var lines = lines(Printable.sanitize(exception) + "\n" + stack);
+        var lines = stackTraceLines(Printable.sanitize(exception) + "\n" + stack);
         return new ThreadFailure(entry, "thread '" + thread + "'", lines, 1);
     }
 
-    private static List<String> lines(String text) {
+    private static List<String> stackTraceLines(String text) {
         return text.lines().map(Printable::sanitize).toList();
     }
 
-    private static boolean isFrame(String line) {
+    private static boolean isStackFrame(String line) {
         return line.startsWith("\tat ");
     }
 
     /// The program, the class of the exception and the frames. Messages vary with the data.
     private List<String> groupingKey() {
-        var origin = new ArrayList<>(List.of(first.actor(), kind()));
+        var origin = new ArrayList<>(List.of(first.actor(), expectationName()));
         if (!(first.what() instanceof ThreadDeadlock)) {
-            origin.add(lines.getFirst().split(":", 2)[0]);
+            origin.add(stackTraceLines.getFirst().split(":", 2)[0]);
         }
-        lines.stream().filter(ThreadFailure::isFrame).forEach(origin::add);
+        stackTraceLines.stream().filter(ThreadFailure::isStackFrame).forEach(origin::add);
         return origin;
     }
 
     private ThreadFailure withAnotherOccurrence() {
-        return new ThreadFailure(first, threads, lines, count + 1);
+        return new ThreadFailure(first, threads, stackTraceLines, count + 1);
     }
 
     boolean isUncaught() {
@@ -92,7 +93,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
     }
 
     /// Its name in expectations.
-    private String kind() {
+    private String expectationName() {
         return Kind.name(first.what());
     }
 
@@ -113,8 +114,10 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
             if (i <= MAX_FAILURES_WITH_FRAMES) {
                 text.add("");
             }
-            text.add("  " + failure.kind() + " " + failure.describeLocation());
-            (i < MAX_FAILURES_WITH_FRAMES ? failure.shortenedLines() : failure.lines.subList(0, 1))
+            text.add("  " + failure.expectationName() + " " + failure.describeLocation());
+            (i < MAX_FAILURES_WITH_FRAMES
+                            ? failure.shortenedLines()
+                            : failure.stackTraceLines.subList(0, 1))
                     .forEach(line -> text.add("    " + line.replace("\t", "    ")));
         }
         if (failures.size() > MAX_FAILURES_WITH_FRAMES) {
@@ -128,8 +131,8 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
     private List<String> shortenedLines() {
         var shown = new ArrayList<String>();
         int frames = 0;
-        for (var line : lines) {
-            frames = isFrame(line) ? frames + 1 : 0;
+        for (var line : stackTraceLines) {
+            frames = isStackFrame(line) ? frames + 1 : 0;
             if (frames <= MAX_FRAMES + 1) {
                 shown.add(frames <= MAX_FRAMES ? line : "\t…");
             }
@@ -141,16 +144,16 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         html.write(
                 "<div class=\"card finding\"><h3><code>%s</code> %s</h3>\n<pre"
                         + " class=\"scroll\">%s</pre></div>\n",
-                kind(), describeLocation(), String.join("\n", lines));
+                expectationName(), describeLocation(), String.join("\n", stackTraceLines));
     }
 
-    JsonObject json() {
+    JsonObject toJson() {
         return new JsonObject()
-                .with("kind", kind())
+                .with("kind", expectationName())
                 .with("program", first.actor())
                 .with("threads", threads)
                 .with("time", first.time())
                 .with("count", count)
-                .with("stack", lines);
+                .with("stack", stackTraceLines);
     }
 }

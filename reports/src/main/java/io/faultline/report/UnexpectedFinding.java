@@ -94,7 +94,7 @@ public record UnexpectedFinding(
                                 worst.from(),
                                 worst.sentence().replaceFirst("; .*", ""),
                                 more > 0 ? " (and " + Quantity.count(more) + " more)" : ""),
-                kind.concern().map(_ -> CheckKind.NEVER.of(worst.label())),
+                kind.concern().map(_ -> CheckKind.NEVER.idWithKey(worst.label())),
                 "tolerates: " + yamlList(worst.label()),
                 worst.witness());
     }
@@ -111,7 +111,7 @@ public record UnexpectedFinding(
                 at,
                 at,
                 judgement.finding(),
-                Optional.of(CheckKind.INVARIANT.of(promise)),
+                Optional.of(CheckKind.INVARIANT.idWithKey(promise)),
                 "tolerates: [" + promise + "]",
                 judgement.witness().getAsInt());
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 ///
 /// It is the program that the system property `chromium` names, or `chromium` on the `PATH`. Tests
 /// that ask for one are skipped where there is none. It resolves no host name, so that a page which
-/// asks for something finds nothing, and [Tab#requests] tells of it.
+/// asks for something finds nothing, and [Tab#requestedUrls] tells of it.
 public final class Browser implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -42,7 +42,7 @@ public final class Browser implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 60;
 
     private final Process process;
-    private final Path profile;
+    private final Path profileDirectory;
     private final WebSocket socket;
     private final Map<Integer, CompletableFuture<JsonNode>> pendingResponses =
             new ConcurrentHashMap<>();
@@ -50,8 +50,11 @@ public final class Browser implements AutoCloseable {
     private int lastRequestId;
 
     private Browser(Path program) throws IOException {
-        profile = Files.createTempDirectory("faultline-browser");
-        process = new ProcessBuilder(command(program, profile)).redirectErrorStream(true).start();
+        profileDirectory = Files.createTempDirectory("faultline-browser");
+        process =
+                new ProcessBuilder(launchCommand(program, profileDirectory))
+                        .redirectErrorStream(true)
+                        .start();
         var address = readDevToolsAddress(process.inputReader());
         socket =
                 HttpClient.newHttpClient()
@@ -85,7 +88,7 @@ public final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    private static List<String> command(Path program, Path profile) {
+    private static List<String> launchCommand(Path program, Path profile) {
         var command = new ArrayList<String>();
         command.add(program.toString());
         command.addAll(
@@ -181,7 +184,7 @@ public final class Browser implements AutoCloseable {
         process.destroy();
         try {
             process.waitFor();
-            try (var files = Files.walk(profile)) {
+            try (var files = Files.walk(profileDirectory)) {
                 files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
             }
         } catch (InterruptedException e) {
@@ -207,14 +210,14 @@ public final class Browser implements AutoCloseable {
     }
 
     private final class Listener implements WebSocket.Listener {
-        private final StringBuilder text = new StringBuilder();
+        private final StringBuilder partialMessage = new StringBuilder();
 
         @Override
         public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean isLast) {
-            text.append(part);
+            partialMessage.append(part);
             if (isLast) {
-                var message = JSON.readTree(text.toString());
-                text.setLength(0);
+                var message = JSON.readTree(partialMessage.toString());
+                partialMessage.setLength(0);
                 onMessage(message);
             }
             from.request(1);

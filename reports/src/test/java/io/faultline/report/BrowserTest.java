@@ -34,8 +34,8 @@ class BrowserTest {
     void aValidPageHasNoErrorsRequestsClippedOrFaintText() throws IOException {
         try (var tab =
                 openPage("<p>Fine</p><svg><rect width='90' height='20' fill='#fff'/></svg>")) {
-            assertThat(tab.errors()).isEmpty();
-            assertThat(tab.requests()).isEmpty();
+            assertThat(tab.consoleErrors()).isEmpty();
+            assertThat(tab.requestedUrls()).isEmpty();
             assertThat(tab.clippedElements()).isEmpty();
             assertThat(tab.lowContrastTexts()).isEmpty();
         }
@@ -47,8 +47,8 @@ class BrowserTest {
                 openPage(
                         "<img src='http://nowhere.invalid/a.png'><script>throw new"
                                 + " Error('oh')</script>")) {
-            assertThat(tab.errors()).anyMatch(error -> error.contains("oh"));
-            assertThat(tab.requests()).containsExactly("http://nowhere.invalid/a.png");
+            assertThat(tab.consoleErrors()).anyMatch(error -> error.contains("oh"));
+            assertThat(tab.requestedUrls()).containsExactly("http://nowhere.invalid/a.png");
         }
     }
 
@@ -69,7 +69,7 @@ class BrowserTest {
     }
 
     @Test
-    void faintTextIsFound() throws IOException {
+    void lowContrastTextIsDetected() throws IOException {
         try (var tab =
                 openPage(
                         "<p style='color: #999'>Grey</p><p style='color: #999; background:"
@@ -83,7 +83,7 @@ class BrowserTest {
     }
 
     @Test
-    void keysAndMouseReachThePage() throws IOException {
+    void keyboardAndMouseEventsReachThePage() throws IOException {
         try (var tab =
                 openPage(
                         "<button onclick='this.textContent += 1'>b</button><input><script>var wheel"
@@ -92,7 +92,7 @@ class BrowserTest {
             tab.press("Tab", "x", "y");
             tab.pressShiftTab();
             tab.press("Enter");
-            tab.wheel("button", 0.5, 100);
+            tab.turnWheel("button", 0.5, 100);
 
             assertThat(tab.evaluate("document.querySelector('button').textContent").stringValue())
                     .isEqualTo("b11");

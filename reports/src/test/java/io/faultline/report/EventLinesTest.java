@@ -91,7 +91,7 @@ class EventLinesTest {
                 json.writeNumberProperty("t", entry.time().nanos());
                 json.writeStringProperty("at", entry.time().toString());
                 json.writeStringProperty("actor", entry.actor());
-                json.writeStringProperty("kind", RecordJson.kind(entry.what()).getValue());
+                json.writeStringProperty("kind", RecordJson.kindName(entry.what()).getValue());
                 json.writeName("what");
                 RecordJson.write(json, entry.what());
                 if (entry.cause() != Trace.NO_CAUSE) {

@@ -38,7 +38,7 @@ class EvidenceTest {
 
     private static final String DURABILITY_CHECK = "no-acknowledged-write-lost";
 
-    private static Evidence evidence(ProgramTrace trace) {
+    private static Evidence evidenceOf(ProgramTrace trace) {
         return trace.result().evidence().getFirst();
     }
 
@@ -48,7 +48,7 @@ class EvidenceTest {
 
     @Test
     void aDuplicateShowsEveryLineWithItsExactValueButNoPrefixMatches() {
-        var evidence = evidence(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK));
+        var evidence = evidenceOf(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK));
 
         assertThat(evidence.operations())
                 .extracting(Operation::text, Operation::witness)
@@ -67,12 +67,12 @@ class EvidenceTest {
     }
 
     @Test
-    void aForbiddenLineLeadsToTheWriteOfItsValue() {
+    void aForbiddenLogLineShowsTheWriteOfTheValueItContains() {
         var evidence =
-                evidence(
+                evidenceOf(
                         ProgramTrace.withDuplicatedWrite()
                                 .print(50_002, "client", "TWICE order-1 on node-77")
-                                .violates("no printed"));
+                                .addViolation("no printed"));
 
         assertThat(evidence.witness()).map(Line::text).contains("TWICE order-1 on node-77");
         assertThat(evidence.values()).containsExactly("order-1");
@@ -94,7 +94,7 @@ class EvidenceTest {
         trace.print(9000, "client", "call 6: list log server")
                 .print(9001, "client", "call 6 returned entry-1 entry-4");
 
-        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).losses()))
+        assertThat(texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).losses()))
                 .containsExactly(
                         "server crashed 10ms after the last of 2 missing writes: entry-2 to"
                                 + " entry-3, acknowledged from 2.001s to 3.001s",
@@ -105,12 +105,12 @@ class EvidenceTest {
     void aFaultDuringTheMissingWritesIsNamedAndDrawn() {
         var trace =
                 new ProgramTrace("a", "client")
-                        .fault(1, "slow-disk", "SlowDisk[nodes=[a]]")
+                        .injectFault(1, "slow-disk", "SlowDisk[nodes=[a]]")
                         .print(2, "client", "call 1: add log entry-1")
                         .print(3, "client", "call 1 returned")
                         .print(4, "client", "call 2: list log a")
                         .print(5, "client", "call 2 returned");
-        var evidence = evidence(trace.applyCheck(DURABILITY_CHECK));
+        var evidence = evidenceOf(trace.applyCheck(DURABILITY_CHECK));
 
         assertThat(texts(evidence.losses()))
                 .containsExactly(
@@ -132,7 +132,7 @@ class EvidenceTest {
                         .print(5, "client", "call 2 returned")
                         .print(6, "client", "call 3: read x")
                         .print(7, "client", "call 3 returned 1");
-        var evidence = evidence(trace.applyCheck("linearizable"));
+        var evidence = evidenceOf(trace.applyCheck("linearizable"));
 
         assertThat(evidence.operations())
                 .extracting(Operation::text)
@@ -146,14 +146,21 @@ class EvidenceTest {
     void aHangShowsTheThreadsOfAllHostsThatAreStillBlocked() {
         var trace =
                 new ProgramTrace("a", "b", "c")
-                        .at(10, "a", new ThreadDeadlock("'x' and 'y'", "'x'\n\tat A.run(A.java:3)"))
-                        .at(10, "b", new ThreadStuck("w", "spins"), new ProgramHung("main waits"))
-                        .at(10, "c", new ProgramHung("main waits"))
-                        .at(20, "b", new ThreadFreed("w"))
+                        .observeAt(
+                                10,
+                                "a",
+                                new ThreadDeadlock("'x' and 'y'", "'x'\n\tat A.run(A.java:3)"))
+                        .observeAt(
+                                10,
+                                "b",
+                                new ThreadStuck("w", "spins"),
+                                new ProgramHung("main waits"))
+                        .observeAt(10, "c", new ProgramHung("main waits"))
+                        .observeAt(20, "b", new ThreadFreed("w"))
                         .outage(30, "kill", "c")
-                        .violates("programs-up", "not reached", OptionalInt.empty());
+                        .addViolation("programs-up", "not reached", OptionalInt.empty());
 
-        assertThat(texts(evidence(trace).threads()))
+        assertThat(texts(evidenceOf(trace).threads()))
                 .containsExactly(
                         "a deadlock between threads 'x' and 'y'\n'x'\n\tat A.run(A.java:3)",
                         "b hung: no thread can run again, and main waits");
@@ -164,7 +171,7 @@ class EvidenceTest {
         var trace =
                 new ProgramTrace("a")
                         .print(1, "a", "ERROR before the first fault")
-                        .fault(2, "slow-disk", "SlowDisk[nodes=[a]]")
+                        .injectFault(2, "slow-disk", "SlowDisk[nodes=[a]]")
                         .print(3, "a", "[main] INFO App - state is ERROR")
                         .print(3, "a", "\u001b[33mWARN\u001b[0m coloured")
                         .print(3, "a", "{\"level\":\"error\",\"msg\":\"json\"}")
@@ -172,10 +179,10 @@ class EvidenceTest {
                         .print(3, "a", "\tat App.main(App.java:1)")
                         .print(3, "a", "NO_ERROR")
                         .print(4, "a", "done")
-                        .violates("no printed")
+                        .addViolation("no printed")
                         .print(5, "a", "ERROR after the failure");
 
-        assertThat(texts(evidence(trace).warnings()))
+        assertThat(texts(evidenceOf(trace).warnings()))
                 .containsExactly(
                         "a WARN coloured",
                         "a {\"level\":\"error\",\"msg\":\"json\"}",
@@ -188,14 +195,14 @@ class EvidenceTest {
         var trace =
                 new ProgramTrace("a", "b")
                         .with(new Roles(Map.of("leader", leader)))
-                        .at(1000, "a", new PortOpened(2888))
+                        .observeAt(1000, "a", new PortOpened(2888))
                         .outage(2000, "kill", "a")
-                        .at(3000, "b", new PortOpened(2888))
+                        .observeAt(3000, "b", new PortOpened(2888))
                         .print(4000, "b", "bad")
-                        .violates("no printed")
-                        .at(5000, "a", new PortOpened(2888));
+                        .addViolation("no printed")
+                        .observeAt(5000, "a", new PortOpened(2888));
 
-        assertThat(texts(evidence(trace).roles().orElseThrow()))
+        assertThat(texts(evidenceOf(trace).roles().orElseThrow()))
                 .containsExactly("a leader, until 2.000s", "b leader");
     }
 
@@ -205,7 +212,8 @@ class EvidenceTest {
         for (char c = 'a'; c <= 'z'; c++) {
             trace.print(c, "a", "WARN about x" + c);
         }
-        var warnings = evidence(trace.print(200, "a", "bad").violates("no printed")).warnings();
+        var warnings =
+                evidenceOf(trace.print(200, "a", "bad").addViolation("no printed")).warnings();
 
         assertThat(texts(warnings))
                 .startsWith("a ERROR digest mismatch")
@@ -222,7 +230,7 @@ class EvidenceTest {
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
 
-        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).warnings()))
+        assertThat(texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).warnings()))
                 .contains("db WARN truncating the log");
     }
 
@@ -234,7 +242,7 @@ class EvidenceTest {
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
 
-        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow()))
+        assertThat(texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow()))
                 .containsExactly(
                         "peer INFO sync to 0x10093",
                         "peer INFO sync to 0x10094",
@@ -243,7 +251,7 @@ class EvidenceTest {
     }
 
     @Test
-    void theRelatedLinesGoBackToWhereTheOtherHostGotItsState() {
+    void relatedLinesIncludeTheOtherHostsEarlierLinesAboutItsState() {
         var trace = new ProgramTrace("db", "leader", "peer");
         trace.print(1, "leader", "[main] INFO org.acme.Log - received 0x100ca");
         trace.print(2, "leader", "[main] INFO org.acme.Log - received 0x10fff");
@@ -253,7 +261,7 @@ class EvidenceTest {
         trace.print(7, "db", "12:00:01.5 [a[id=1]] WARN truncating to 0x10093");
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
-        var evidence = evidence(trace.applyCheck(DURABILITY_CHECK));
+        var evidence = evidenceOf(trace.applyCheck(DURABILITY_CHECK));
 
         assertThat(evidence.identifier()).contains("0x10093");
         assertThat(texts(evidence.related().orElseThrow()))
@@ -277,7 +285,7 @@ class EvidenceTest {
         trace.print(302, "db", "WARN got 0x60001 expected 0x5000e");
         trace.print(400, "client", "call 2: list s db").print(401, "client", "call 2 returned");
 
-        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow()))
+        assertThat(texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow()))
                 .containsExactly(
                         "leader INFO at 0x3000f",
                         "leader WARN got 0x4000e expected 0x1",
@@ -295,7 +303,7 @@ class EvidenceTest {
         trace.print(10, "leader", "INFO receiving up to " + received);
         trace.print(11, "leader", "INFO got 0x4000e").print(30, "db", "WARN expected 0x4000e");
         trace.print(40, "client", "call 4: list s db").print(41, "client", "call 4 returned");
-        return texts(evidence(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow())
+        return texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow())
                 .getLast()
                 .strip();
     }
@@ -315,7 +323,7 @@ class EvidenceTest {
                 ProgramTrace.withDuplicatedWrite()
                         .print(50_000.5, "a", "order 5 failed with ERROR 7");
 
-        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).warnings()))
+        assertThat(texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).warnings()))
                 .contains("a order 5 failed with ERROR 7");
     }
 
@@ -326,7 +334,7 @@ class EvidenceTest {
         trace.crash(3, "c").crash(4, "a");
         trace.print(5, "client", "call 2: list s a").print(6, "client", "call 2 returned");
         trace.print(7, "client", "call 3: list s b").print(8, "client", "call 3 returned x");
-        var evidence = evidence(trace.applyCheck(DURABILITY_CHECK));
+        var evidence = evidenceOf(trace.applyCheck(DURABILITY_CHECK));
 
         assertThat(texts(evidence.replicas().orElseThrow()))
                 .containsExactly("client a lacks the write", "client b has the write");
@@ -335,21 +343,24 @@ class EvidenceTest {
     }
 
     @Test
-    void aColouredValueIsFound() {
+    void aValueInsideAnsiColourCodesIsFoundInTheLog() {
         var trace =
                 ProgramTrace.withDuplicatedWrite()
                         .print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 
-        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).mentions()))
+        assertThat(texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).mentions()))
                 .contains("a again order-1");
     }
 
     @Test
-    void anExceptionLeadsToTheValueInItsMessage() {
+    void anExceptionShowsTheLogLinesThatMentionTheValueInItsMessage() {
         var thrown = new UncaughtException("main", "a.Base64Exception: no order-15", "");
-        var trace = ProgramTrace.withDuplicatedWrite().at(50_002, "a", thrown).violates("never");
+        var trace =
+                ProgramTrace.withDuplicatedWrite()
+                        .observeAt(50_002, "a", thrown)
+                        .addViolation("never");
 
-        assertThat(texts(evidence(trace).mentions())).contains("a DEBUG stored order-15");
+        assertThat(texts(evidenceOf(trace).mentions())).contains("a DEBUG stored order-15");
     }
 
     private static LostWrite lostWrite(double millis, String data) {
@@ -374,7 +385,7 @@ class EvidenceTest {
                         .print(500, "client", "call 2: list log a")
                         .print(501, "client", "call 2 returned")
                         .crash(600, "a", lostWrite(550, "after the failure"));
-        return texts(evidence(trace.applyCheck(DURABILITY_CHECK)).discarded().orElseThrow());
+        return texts(evidenceOf(trace.applyCheck(DURABILITY_CHECK)).discarded().orElseThrow());
     }
 
     @Test
@@ -403,20 +414,20 @@ class EvidenceTest {
     }
 
     @Test
-    void eachHangGetsTheDumpOfItsTimeOnceAndOtherFailuresNone() {
+    void eachThreadDumpIsAttachedOnlyToTheFirstHangAtItsTime() {
         var trace =
                 new ProgramTrace("a")
                         .with(new HangDumps(dumpAt(10), dumpAt(30), dumpAt(60_000)))
                         .print(5, "a", "bad")
-                        .violates("no printed")
-                        .at(10, "a", new ThreadDeadlock("'x' and 'y'", ""))
-                        .violates("never thread-deadlock")
-                        .violates(
-                                CheckKind.EVENTUALLY.of("programs-up"),
+                        .addViolation("no printed")
+                        .observeAt(10, "a", new ThreadDeadlock("'x' and 'y'", ""))
+                        .addViolation("never thread-deadlock")
+                        .addViolation(
+                                CheckKind.EVENTUALLY.idWithKey("programs-up"),
                                 "reached late",
                                 OptionalInt.empty())
-                        .violates("program-exited", "none", OptionalInt.empty())
-                        .violates("printed", "none", OptionalInt.empty());
+                        .addViolation("program-exited", "none", OptionalInt.empty())
+                        .addViolation("printed", "none", OptionalInt.empty());
         var evidence = trace.result().evidence();
 
         assertThat(evidence)
@@ -437,7 +448,8 @@ class EvidenceTest {
         stacks.add(
                 Stack.of("x\n", State.BLOCKED, List.of("- waiting to lock <A> held by \"owner\"")));
         var dump =
-                HostStacks.grouped(TraceBuilder.time(1), List.of(new Host("a", "up", stacks, 0)));
+                HostStacks.withGroupedStacks(
+                        TraceBuilder.time(1), List.of(new Host("a", "up", stacks, 0)));
 
         assertThat(dump.hosts().getFirst().stacks())
                 .extracting(Stack::threads, Stack::count)
@@ -449,7 +461,7 @@ class EvidenceTest {
     }
 
     @Test
-    void linesThatDifferOnlyInVariablePartsAreNotDueToAFault() {
+    void theLogDifferenceIgnoresLinesThatDifferOnlyInVariableParts() {
         var with =
                 new ProgramTrace("a", "b")
                         .print(1, "a", "only before the fault")

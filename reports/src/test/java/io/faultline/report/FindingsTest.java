@@ -66,7 +66,7 @@ class FindingsTest {
                 IntStream.range(0, 30)
                         .mapToObj(i ->
                                 new Judgement(
-                                        CheckKind.INVARIANT.of("safe " + i),
+                                        CheckKind.INVARIANT.idWithKey("safe " + i),
                                         Concern.SAFETY,
                                         Answer.HELD,
                                         "fine"))

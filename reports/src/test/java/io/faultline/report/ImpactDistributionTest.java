@@ -22,7 +22,7 @@ import java.util.Random;
 class ImpactDistributionTest {
 
     /// A run of 100 s with ten shards, in which one fault makes one of them unavailable.
-    private static ImpactDistribution run(
+    private static ImpactDistribution singleRunImpact(
             long seed, String kind, String target, ServiceBack back, long millis) {
         var outage = Duration.ofMillis(millis);
         var detected = Optional.of(outage.dividedBy(2));
@@ -65,19 +65,19 @@ class ImpactDistributionTest {
                         List.of(fault)));
     }
 
-    private static List<String> lines(ImpactDistribution all, long runs) {
-        return all.table(runs).orElseThrow().lines(8, "summary.html");
+    private static List<String> tableLines(ImpactDistribution all, long runs) {
+        return all.toTable(runs).orElseThrow().terminalLines(8, "summary.html");
     }
 
     @Test
-    void cellsHaveTheMedianAndTheWorstRun() {
+    void tableCellsShowTheMedianAndTheWorstValue() {
         var all =
                 ImpactDistribution.merge(
                         List.of(
-                                run(1, "crash", "n1", ServiceBack.RECOVERED, 2000),
-                                run(2, "crash", "n1", ServiceBack.NEVER, 50_000),
-                                run(3, "crash", "n1", ServiceBack.RECOVERED, 4000)));
-        assertThat(lines(all, 3))
+                                singleRunImpact(1, "crash", "n1", ServiceBack.RECOVERED, 2000),
+                                singleRunImpact(2, "crash", "n1", ServiceBack.NEVER, 50_000),
+                                singleRunImpact(3, "crash", "n1", ServiceBack.RECOVERED, 4000)));
+        assertThat(tableLines(all, 3))
                 .containsExactly(
                         "  fault     detected  service back  shards  down for  failed",
                         "  crash n1  2s / 25s  never (1×)    1       4s / 50s  40 / 500",
@@ -88,10 +88,15 @@ class ImpactDistributionTest {
     }
 
     @Test
-    void runsThatDidNotRecordTheirImpactAreNotPassedOffAsCovered() {
-        assertThat(String.join("\n", lines(run(1, "crash", "n1", ServiceBack.NEVER, 2000), 7)))
+    void theTableStatesHowManyRunsHaveImpactData() {
+        assertThat(
+                        String.join(
+                                "\n",
+                                tableLines(
+                                        singleRunImpact(1, "crash", "n1", ServiceBack.NEVER, 2000),
+                                        7)))
                 .contains("the 1 of 7 runs with impact data");
-        assertThat(ImpactDistribution.EMPTY.table(7)).isEmpty();
+        assertThat(ImpactDistribution.EMPTY.toTable(7)).isEmpty();
     }
 
     /// With more runs than samples are kept exactly.
@@ -101,7 +106,7 @@ class ImpactDistributionTest {
         var parts = new ArrayList<ImpactDistribution>();
         for (int seed = 0; seed < 2500; seed++) {
             parts.add(
-                    run(
+                    singleRunImpact(
                             seed,
                             random.nextBoolean() ? "crash" : "pause",
                             "n" + random.nextInt(2),
@@ -116,8 +121,8 @@ class ImpactDistributionTest {
             some.clear();
             parts.add(merged);
         }
-        assertThat(parts.getFirst().json().orElseThrow().toIndentedJson())
-                .isEqualTo(expected.json().orElseThrow().toIndentedJson());
-        assertThat(lines(parts.getFirst(), 2500)).isEqualTo(lines(expected, 2500));
+        assertThat(parts.getFirst().toJson().orElseThrow().toIndentedJson())
+                .isEqualTo(expected.toJson().orElseThrow().toIndentedJson());
+        assertThat(tableLines(parts.getFirst(), 2500)).isEqualTo(tableLines(expected, 2500));
     }
 }

@@ -31,17 +31,22 @@ import javax.xml.parsers.DocumentBuilderFactory;
 /// xUnit plugin name.
 class JUnitXmlTest {
 
-    private static final String REPLAY = "./faultline run three-regions --seed 42";
+    private static final String REPLAY_COMMAND = "./faultline run three-regions --seed 42";
     private static final Judgement HELD = judgement("never quorum-lost", Answer.HELD, "it is not");
 
     @Test
     void theFailureReasonIsInBothTheMessageAttributeAndTheElementText() throws Exception {
-        var suite = read(REPLAY, judgement("no loss", Answer.VIOLATED, "3 < 4 & more"));
+        var suite =
+                renderAndParseXml(
+                        REPLAY_COMMAND, judgement("no loss", Answer.VIOLATED, "3 < 4 & more"));
         var failure = (Element) suite.getElementsByTagName("failure").item(0);
         assertThat(failure.getAttribute("message")).isEqualTo("3 < 4 & more");
         assertThat(failure.getTextContent())
-                .isEqualTo("3 < 4 & more\n\nreproduce: " + REPLAY + "\n");
-        var open = read(REPLAY, judgement("no loss", Answer.INCONCLUSIVE, "nothing was lost"));
+                .isEqualTo("3 < 4 & more\n\nreproduce: " + REPLAY_COMMAND + "\n");
+        var open =
+                renderAndParseXml(
+                        REPLAY_COMMAND,
+                        judgement("no loss", Answer.INCONCLUSIVE, "nothing was lost"));
         assertThat(open.getElementsByTagName("error").item(0).getTextContent())
                 .startsWith("nothing was lost\n");
     }
@@ -67,15 +72,15 @@ class JUnitXmlTest {
                         .replaceAll(path ->
                                 Matcher.quoteReplacement(
                                         ShellWords.quoted(path.group().replace("HERE", here))));
-        assertThat(cases(read(command, HELD)))
+        assertThat(testCases(renderAndParseXml(command, HELD)))
                 .extracting(test -> test.getAttribute("classname"))
                 .containsExactly(name);
     }
 
     /// GitLab ignores all but the first.
     @Test
-    void noTwoTestCasesHaveOneName() throws Exception {
-        assertThat(cases(read(REPLAY, HELD, HELD, HELD)))
+    void testCaseNamesAreUnique() throws Exception {
+        assertThat(testCases(renderAndParseXml(REPLAY_COMMAND, HELD, HELD, HELD)))
                 .extracting(test -> test.getAttribute("name"))
                 .containsExactly(HELD.name(), HELD.name() + " (2)", HELD.name() + " (3)");
     }
@@ -86,13 +91,13 @@ class JUnitXmlTest {
         int witness = trace.size() / 2;
         var violated =
                 new Judgement(
-                        CheckKind.INVARIANT.of("no loss"),
+                        CheckKind.INVARIANT.idWithKey("no loss"),
                         Concern.SAFETY,
                         Answer.VIOLATED,
                         "lost",
                         OptionalInt.of(witness));
         var seconds =
-                cases(read(REPLAY, HELD, violated)).stream()
+                testCases(renderAndParseXml(REPLAY_COMMAND, HELD, violated)).stream()
                         .map(test -> Double.parseDouble(test.getAttribute("time")))
                         .toList();
         assertThat(seconds).containsExactly(60.0, trace.get(witness).time().nanos() / 1e9);
@@ -105,7 +110,10 @@ class JUnitXmlTest {
         var text = new StringBuilder("ü€😀\ud800<&>\"']]>");
         IntStream.range(0, 0x20).forEach(text::appendCodePoint);
         text.appendCodePoint(0xFFFE).appendCodePoint(0xFFFF).append('.');
-        var suite = read(REPLAY + text, judgement("a" + text, Answer.VIOLATED, text.toString()));
+        var suite =
+                renderAndParseXml(
+                        REPLAY_COMMAND + text,
+                        judgement("a" + text, Answer.VIOLATED, text.toString()));
         var expected = "ü€😀\ufffd<&>\"']]>" + "\ufffd".repeat(9) + "\t\n";
         assertThat(suite.getElementsByTagName("failure").item(0).getTextContent())
                 .startsWith("ü€😀\ufffd<&>\"']]>\\u0000") // A finding escapes control characters.
@@ -114,9 +122,11 @@ class JUnitXmlTest {
     }
 
     @Test
-    void jenkinsKnowsEveryAttribute() throws Exception {
-        var suite = read(REPLAY, HELD, judgement("no loss", Answer.VIOLATED, "lost"));
-        for (var test : cases(suite)) {
+    void testCasesHaveOnlyAttributesOfTheJenkinsSchema() throws Exception {
+        var suite =
+                renderAndParseXml(
+                        REPLAY_COMMAND, HELD, judgement("no loss", Answer.VIOLATED, "lost"));
+        for (var test : testCases(suite)) {
             var names = new ArrayList<String>();
             for (int i = 0; i < test.getAttributes().getLength(); i++) {
                 names.add(test.getAttributes().item(i).getNodeName());
@@ -128,7 +138,7 @@ class JUnitXmlTest {
     }
 
     private static Judgement judgement(String name, Answer answer, String finding) {
-        return new Judgement(CheckKind.INVARIANT.of(name), Concern.SAFETY, answer, finding);
+        return new Judgement(CheckKind.INVARIANT.idWithKey(name), Concern.SAFETY, answer, finding);
     }
 
     /// A run that was repeated by a certain command.
@@ -148,13 +158,14 @@ class JUnitXmlTest {
                 run.version());
     }
 
-    private static Element read(String replay, Judgement... judgements) throws Exception {
+    private static Element renderAndParseXml(String replay, Judgement... judgements)
+            throws Exception {
         var xml = JUnitXml.of(result(replay, judgements));
         var parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
         return parser.parse(new InputSource(new StringReader(xml))).getDocumentElement();
     }
 
-    private static List<Element> cases(Element suite) {
+    private static List<Element> testCases(Element suite) {
         var nodes = suite.getElementsByTagName("testcase");
         return IntStream.range(0, nodes.getLength())
                 .mapToObj(i -> (Element) nodes.item(i))

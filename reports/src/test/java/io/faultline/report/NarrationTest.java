@@ -35,9 +35,9 @@ class NarrationTest {
             view-stable vote-given
             """;
 
-    private static Stream<Class<?>> kinds(Class<?> family) {
+    private static Stream<Class<?>> leafSubtypes(Class<?> family) {
         return family.isSealed()
-                ? Stream.of(family.getPermittedSubclasses()).flatMap(NarrationTest::kinds)
+                ? Stream.of(family.getPermittedSubclasses()).flatMap(NarrationTest::leafSubtypes)
                 : Stream.of(family);
     }
 
@@ -45,7 +45,7 @@ class NarrationTest {
     @Test
     void eachKindOfObservationHasASentenceOrIsKnownToNeedNone() {
         assertThat(
-                        kinds(Observed.class)
+                        leafSubtypes(Observed.class)
                                 .filter(kind -> kind != OwnObservation.class)
                                 .filter(kind -> SentenceTemplate.of(kind).isEmpty())
                                 .map(Kind::name)
@@ -68,7 +68,7 @@ class NarrationTest {
     }
 
     @Test
-    void manyPartitionsAreNamedAsRanges() {
+    void longShardListsAreAbbreviatedAsRanges() {
         var missing = IntStream.range(0, 13).mapToObj(PartitionId::new).toList();
         assertThat(narrationOf(new RoundBroken(1, missing))).endsWith("missing P0–P12");
         assertThat(narrationOf(new RoundBroken(1, missing.subList(0, 3))))

@@ -16,7 +16,7 @@ class PortableFileNamesTest {
 
     @Test
     void aValidFileNameIsUnchanged() {
-        assertThat(new PortableFileNames().of("com.acme.Slow(than=5ms)"))
+        assertThat(new PortableFileNames().fileNameFor("com.acme.Slow(than=5ms)"))
                 .isEqualTo("com.acme.Slow(than=5ms)");
     }
 
@@ -35,7 +35,7 @@ class PortableFileNamesTest {
                         "Slow(of=" + "x".repeat(1000) + "a)",
                         "Slow(of=" + "x".repeat(1000) + "b)");
         for (var text : texts) {
-            Files.createFile(folder.resolve(names.of(text) + ".hlog"));
+            Files.createFile(folder.resolve(names.fileNameFor(text) + ".hlog"));
         }
         try (var files = Files.list(folder)) {
             assertThat(files.map(file -> file.toString().toLowerCase(java.util.Locale.ROOT)))

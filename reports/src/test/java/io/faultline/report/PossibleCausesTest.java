@@ -16,7 +16,7 @@ import java.util.Optional;
 /// The evidence for a failure begins with what led to it, and ranks nothing that cannot have.
 class PossibleCausesTest {
 
-    private static Evidence evidence(ProgramTrace trace) {
+    private static Evidence evidenceOf(ProgramTrace trace) {
         return trace.result().evidence().getFirst();
     }
 
@@ -33,17 +33,17 @@ class PossibleCausesTest {
                 new ProgramTrace("db", "client")
                         .outage(500, "kill", "db")
                         .print(1000, "client", "call 1: write x 1")
-                        .violates("clients make progress")
+                        .addViolation("clients make progress")
                         .outage(1036, "crash", "db");
 
-        assertThat(texts(evidence(trace).causes()))
+        assertThat(texts(evidenceOf(trace).causes()))
                 .containsExactly("fault 1: crash of db begins while 'call 1: write x 1' waits");
     }
 
     @Test
-    void aValueOfAnotherKeyShowsItsWriteAndTheReadThatGotNoResponse() {
+    void readingAnotherKeysValueShowsItsWriteAndTheUnansweredRead() {
         var evidence =
-                evidence(
+                evidenceOf(
                         new ProgramTrace("client")
                                 .print(1, "client", "call 1: write y v1")
                                 .print(2, "client", "call 1 returned")
@@ -66,7 +66,7 @@ class PossibleCausesTest {
     void anEarlierExceptionIsAPossibleCauseAndALaterOneIsNot() {
         var trace =
                 new ProgramTrace("api")
-                        .at(
+                        .observeAt(
                                 1000,
                                 "api",
                                 new UncaughtException(
@@ -74,15 +74,18 @@ class PossibleCausesTest {
                                         "TypeError: no socket",
                                         "\tat write (db.js:7)\n\tat run (app.js:1)"))
                         .print(2000, "api", "wrong total")
-                        .violates("no printed")
-                        .at(3000, "api", new UncaughtException("main", "RangeError: later", ""));
+                        .addViolation("no printed")
+                        .observeAt(
+                                3000,
+                                "api",
+                                new UncaughtException("main", "RangeError: later", ""));
 
-        assertThat(texts(evidence(trace).causes()))
+        assertThat(texts(evidenceOf(trace).causes()))
                 .containsExactly("api uncaught TypeError: no socket\n\tat write (db.js:7)");
     }
 
     @Test
-    void aWarningOfEveryStartIsNotRankedButOneOfTheRestartIs() {
+    void aStartupWarningIsASuspectOnlyIfItIsNewAfterTheRestart() {
         var trace =
                 new ProgramTrace("db")
                         .print(1, "db", "WARN overcommit is disabled")
@@ -90,9 +93,10 @@ class PossibleCausesTest {
                         .print(5101, "db", "WARN overcommit is disabled")
                         .print(5110, "db", "WARN truncating the log")
                         .print(9000, "db", "wrong total")
-                        .violates("no printed");
+                        .addViolation("no printed");
 
-        assertThat(texts(evidence(trace).suspects())).containsExactly("db WARN truncating the log");
+        assertThat(texts(evidenceOf(trace).suspects()))
+                .containsExactly("db WARN truncating the log");
     }
 
     @Test
@@ -113,9 +117,9 @@ class PossibleCausesTest {
                                 trace.result()
                                         .programs()
                                         .orElseThrow()
-                                        .impact()
+                                        .impactTable()
                                         .orElseThrow()
-                                        .lines(5, "")))
+                                        .terminalLines(5, "")))
                 .containsPattern("kill of db at 1.000s +no outage +0\n")
                 .endsWith("longest outage 501ms, at 9.000s while no fault was active");
     }
@@ -132,16 +136,16 @@ class PossibleCausesTest {
                 trace.print(100 * i + 2, "worker", "done " + line);
             }
         }
-        trace.print(9000, "client", "wrong total").violates("no printed");
+        trace.print(9000, "client", "wrong total").addViolation("no printed");
 
         assertThat(
-                        texts(evidence(trace).causes()).stream()
+                        texts(evidenceOf(trace).causes()).stream()
                                 .anyMatch(it -> it.startsWith("worker fell silent")))
                 .isEqualTo(isReported);
     }
 
     @Test
-    void aFaultThatBeginsDuringAnOutageIsChargedOnlyWithTheRest() {
+    void aFaultThatBeginsDuringAnOutageIsBlamedOnlyForTheRemainingTime() {
         var trace =
                 new ProgramTrace("db", "client")
                         .outage(1000, "kill", "db")
@@ -157,9 +161,9 @@ class PossibleCausesTest {
                                 trace.result()
                                         .programs()
                                         .orElseThrow()
-                                        .impact()
+                                        .impactTable()
                                         .orElseThrow()
-                                        .lines(5, "")))
+                                        .terminalLines(5, "")))
                 .containsPattern("kill of db at 1.000s +4.000s")
                 .containsPattern("crash of db at 4.000s +1.100s")
                 .endsWith("longest outage 4.000s");

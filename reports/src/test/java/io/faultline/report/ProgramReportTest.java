@@ -43,8 +43,8 @@ class ProgramReportTest {
 
     @TempDir private Path directory;
 
-    private String report(ProgramTrace trace) throws IOException {
-        return Files.readString(trace.report(directory));
+    private String renderReport(ProgramTrace trace) throws IOException {
+        return Files.readString(trace.writeReport(directory));
     }
 
     @Test
@@ -54,13 +54,13 @@ class ProgramReportTest {
         var trace =
                 new ProgramTrace("a", "b")
                         .with(new Roles(Map.of("leader", leader)))
-                        .at(1000, "a", new PortOpened(2888))
+                        .observeAt(1000, "a", new PortOpened(2888))
                         .outage(2000, "kill", "a")
                         .outage(3000, "crash", "b")
-                        .at(4000, "b", new NodePaused(B))
-                        .at(5000, "b", new NodeResumed(B))
-                        .fault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
-                        .fault(
+                        .observeAt(4000, "b", new NodePaused(B))
+                        .observeAt(5000, "b", new NodeResumed(B))
+                        .injectFault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
+                        .injectFault(
                                 7000,
                                 "network-split",
                                 new NetworkSplit(sides, true, List.of()).toString())
@@ -70,10 +70,11 @@ class ProgramReportTest {
                                         sides,
                                         List.of(new NetworkPartitionState.Way(0, 1))))
                         .print(8000, "a", "call 1: write x 1")
-                        .at(8500, "network of a", new ConnectionFailed(A, B, 80, Failure.RESET))
+                        .observeAt(
+                                8500, "network of a", new ConnectionFailed(A, B, 80, Failure.RESET))
                         .print(9000, "a", "call 1 has no answer");
 
-        assertThat(report(trace))
+        assertThat(renderReport(trace))
                 .contains(
                         "a: leader, 1.000s to 2.000s",
                         "a: killed, 2.000s to 2.100s",
@@ -89,8 +90,8 @@ class ProgramReportTest {
     }
 
     @Test
-    void theLogHasLinesOfEveryLevelAndCompareStillFindsItsData() throws IOException {
-        var report = report(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK));
+    void theReportContainsLogLinesOfEveryLevelAndExtractableTimelineData() throws IOException {
+        var report = renderReport(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK));
 
         assertThat(report)
                 .contains("DEBUG stored order-15", "INFO stored <mark>order-1</mark>.")
@@ -99,16 +100,16 @@ class ProgramReportTest {
     }
 
     @Test
-    void programOutputStaysText() throws IOException {
+    void programOutputIsHtmlEscaped() throws IOException {
         var value = "</script><img/src=x>";
         var trace =
                 new ProgramTrace("a")
                         .print(1, "a", "call 1: add s " + value)
                         .print(2, "a", "call 1 returned")
                         .print(3, "a", "ERROR " + value + " %s \u0007")
-                        .violates("no printed");
+                        .addViolation("no printed");
 
-        assertThat(report(trace))
+        assertThat(renderReport(trace))
                 .contains("<mark>&lt;/script&gt;&lt;img/src=x&gt;</mark> %s \\u0007")
                 .doesNotContain("<img", "\u0007");
     }
@@ -119,7 +120,7 @@ class ProgramReportTest {
                         Files.readString(
                                 ProgramTrace.withDuplicatedWrite()
                                         .applyCheck(DURABILITY_CHECK)
-                                        .report(directory)))
+                                        .writeReport(directory)))
                 .containsSubsequence("<h2 id=\"when\"", "href=\"#witness\"", "<h2 id=\"witness\"");
     }
 
@@ -132,7 +133,7 @@ class ProgramReportTest {
                     .print(50_000 + i, "a", noise)
                     .print(50_000.5 + i, "client", "call " + i + " returned");
         }
-        var file = trace.report(directory);
+        var file = trace.writeReport(directory);
 
         assertThat(Files.size(file)).isLessThan(5_000_000);
         assertThat(Files.readString(file))
@@ -141,21 +142,22 @@ class ProgramReportTest {
     }
 
     @Test
-    void hugeStacksStayTextAndUnderFiveMegabytes() throws IOException {
+    void hugeStacksAreEscapedAndKeepTheReportUnderFiveMegabytes() throws IOException {
         var frames = Collections.nCopies(70, "at <img>" + "\"".repeat(400));
         var trace = new ProgramTrace("a");
         var stacks = new ArrayList<Stack>();
         for (int i = 0; i < 60; i++) {
-            trace.at(1, "a", new ThreadDeadlock("'x' and 'y'", String.join("\n", frames)));
+            trace.observeAt(1, "a", new ThreadDeadlock("'x' and 'y'", String.join("\n", frames)));
             stacks.add(Stack.of("<img>", Thread.State.WAITING, frames.subList(i, 70)));
         }
         var dump =
-                HostStacks.grouped(TraceBuilder.time(2), List.of(new Host("a", "up", stacks, 0)));
+                HostStacks.withGroupedStacks(
+                        TraceBuilder.time(2), List.of(new Host("a", "up", stacks, 0)));
         trace.with(new HangDumps(Optional.empty(), Optional.empty(), Optional.of(dump)));
         for (int i = 0; i < 5; i++) {
-            trace.violates("printed " + i, "none", OptionalInt.empty());
+            trace.addViolation("printed " + i, "none", OptionalInt.empty());
         }
-        var file = trace.report(directory);
+        var file = trace.writeReport(directory);
 
         assertThat(Files.size(file)).isLessThan(5_000_000);
         assertThat(Files.readString(file))
@@ -168,10 +170,13 @@ class ProgramReportTest {
         var message = "\"".repeat(900_000);
         var trace =
                 new ProgramTrace("a")
-                        .at(1, "a", new UncaughtException("main", message, "\tat A.main(A.java:1)"))
-                        .violates("never uncaught-exception", message, OptionalInt.of(1));
+                        .observeAt(
+                                1,
+                                "a",
+                                new UncaughtException("main", message, "\tat A.main(A.java:1)"))
+                        .addViolation("never uncaught-exception", message, OptionalInt.of(1));
 
-        assertThat(report(trace))
+        assertThat(renderReport(trace))
                 .hasSizeLessThan(5_000_000)
                 .contains("at A.main(A.java:1)", "Omitted: 1 stack trace");
     }
@@ -179,9 +184,11 @@ class ProgramReportTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void theLogFollowsItsFiltersAndTheTimeline() throws IOException {
+    void theLogViewRespondsToFiltersAndTimelineSelection() throws IOException {
         var file =
-                ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK).report(directory);
+                ProgramTrace.withDuplicatedWrite()
+                        .applyCheck(DURABILITY_CHECK)
+                        .writeReport(directory);
         try (var browser = Browser.start()) {
             for (int width : List.of(1440, 390)) {
                 try (var tab = browser.open(file, width, width == 390)) {
@@ -200,8 +207,8 @@ class ProgramReportTest {
                     assertThat(visibleLogLines(tab, "")).hasSize(2);
                     selectOption(tab, "text", "RETRY 2");
                     assertThat(visibleLogLines(tab, "")).containsExactly("WARN retry 2 took 31 ms");
-                    assertThat(tab.errors()).isEmpty();
-                    assertThat(tab.requests()).isEmpty();
+                    assertThat(tab.consoleErrors()).isEmpty();
+                    assertThat(tab.requestedUrls()).isEmpty();
                 }
             }
         }

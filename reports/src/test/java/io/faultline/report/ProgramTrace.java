@@ -42,18 +42,18 @@ final class ProgramTrace {
     private final List<Judgement> violations = new ArrayList<>();
     private final List<NetworkPartitionState> networkPartitions = new ArrayList<>();
     private Optional<Roles> roles = Optional.empty();
-    private final List<DiskLoss> losses = new ArrayList<>();
+    private final List<DiskLoss> diskLosses = new ArrayList<>();
     private HangDumps dumps = HangDumps.NONE;
     private int faultCount;
 
     ProgramTrace(String... hosts) {
         for (var host : hosts) {
-            at(0, host, new ProgramStarted(1));
+            observeAt(0, host, new ProgramStarted(1));
         }
     }
 
     /// Each observation is caused by the one before it.
-    ProgramTrace at(double millis, String actor, Observation... observations) {
+    ProgramTrace observeAt(double millis, String actor, Observation... observations) {
         int cause = Trace.NO_CAUSE;
         for (var what : observations) {
             int index = entries.trace().size();
@@ -65,25 +65,25 @@ final class ProgramTrace {
     }
 
     ProgramTrace print(double millis, String host, String line) {
-        return at(millis, host, new Printed(line, false));
+        return observeAt(millis, host, new Printed(line, false));
     }
 
     /// A `crash` or `kill` that lasts 100 ms.
     ProgramTrace outage(double millis, String kind, String host) {
         int fault = faultCount++;
-        at(
+        observeAt(
                 millis,
                 host,
                 new FaultInjected(fault, kind, "", List.of()),
                 new FaultTookEffect(fault),
                 new NodeCrashed(new NodeId(host)));
-        return at(millis + 100, host, new FaultHealed(fault, kind), new ProgramStarted(2));
+        return observeAt(millis + 100, host, new FaultHealed(fault, kind), new ProgramStarted(2));
     }
 
     /// A fault that changes no host's state, and never ends.
-    ProgramTrace fault(double millis, String kind, String detail) {
+    ProgramTrace injectFault(double millis, String kind, String detail) {
         int fault = faultCount++;
-        return at(
+        return observeAt(
                 millis,
                 "faults",
                 new FaultInjected(fault, kind, detail, List.of()),
@@ -97,9 +97,13 @@ final class ProgramTrace {
 
     /// A crash that discards changes.
     ProgramTrace crash(double millis, String host, DiskLoss.Change... changes) {
-        losses.add(
+        diskLosses.add(
                 new DiskLoss(
-                        host, losses.size() + 1, TraceBuilder.time(millis), List.of(changes), 0));
+                        host,
+                        diskLosses.size() + 1,
+                        TraceBuilder.time(millis),
+                        List.of(changes),
+                        0));
         return outage(millis, "crash", host);
     }
 
@@ -114,15 +118,15 @@ final class ProgramTrace {
     }
 
     /// The last entry violates a check.
-    ProgramTrace violates(String check) {
-        return violates(check, "failed", OptionalInt.of(entries.trace().size() - 1));
+    ProgramTrace addViolation(String check) {
+        return addViolation(check, "failed", OptionalInt.of(entries.trace().size() - 1));
     }
 
-    ProgramTrace violates(String check, String finding, OptionalInt witness) {
-        return violates(CheckKind.OBSERVATION.of(check), finding, witness);
+    ProgramTrace addViolation(String check, String finding, OptionalInt witness) {
+        return addViolation(CheckKind.OBSERVATION.idWithKey(check), finding, witness);
     }
 
-    ProgramTrace violates(CheckId check, String finding, OptionalInt witness) {
+    ProgramTrace addViolation(CheckId check, String finding, OptionalInt witness) {
         violations.add(new Judgement(check, Concern.SAFETY, Answer.VIOLATED, finding, witness));
         return this;
     }
@@ -139,7 +143,7 @@ final class ProgramTrace {
                 .ifPresent(it ->
                         violations.add(
                                 new Judgement(
-                                                CheckKind.INVARIANT.of(check),
+                                                CheckKind.INVARIANT.idWithKey(check),
                                                 Concern.SAFETY,
                                                 Answer.VIOLATED,
                                                 it.sentence(),
@@ -169,13 +173,13 @@ final class ProgramTrace {
                 "test",
                 Optional.empty(),
                 roles,
-                losses,
+                diskLosses,
                 dumps,
                 ClientHistory.of(entries.trace()),
                 new PassingRuns());
     }
 
-    Path report(Path directory) throws IOException {
+    Path writeReport(Path directory) throws IOException {
         return new HtmlReport().write(result(), directory);
     }
 

@@ -95,7 +95,7 @@ class ReportsTest {
                 List.of(),
                 List.of(
                         new Judgement(
-                                CheckKind.INVARIANT.of("safe"),
+                                CheckKind.INVARIANT.idWithKey("safe"),
                                 Concern.SAFETY,
                                 Answer.HELD,
                                 "all fine")),
@@ -129,7 +129,7 @@ class ReportsTest {
             var answer = i < 30 ? Answer.HELD : Answer.VIOLATED;
             judgements.add(
                     new Judgement(
-                            CheckKind.INVARIANT.of("expectation-" + i),
+                            CheckKind.INVARIANT.idWithKey("expectation-" + i),
                             Concern.SAFETY,
                             answer,
                             "so it is"));

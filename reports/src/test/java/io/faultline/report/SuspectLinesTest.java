@@ -12,25 +12,25 @@ import java.util.List;
 /// The ranking of a failing run's log lines.
 class SuspectLinesTest {
 
-    private static ProgramTrace withFault() {
+    private static ProgramTrace traceWithFault() {
         return new ProgramTrace("db", "peer").outage(1000, "kill", "peer");
     }
 
     private static PassingRuns passingRuns(int runs, String... lines) {
-        var trace = withFault();
+        var trace = traceWithFault();
         for (int i = 0; i < lines.length; i++) {
             trace.print(2000 + i, "db", lines[i]);
         }
         var templates = trace.result().logProfile().orElseThrow().templates();
         var passing = new PassingRuns();
         for (int i = 0; i < runs; i++) {
-            passing.add(templates);
+            passing.addRun(templates);
         }
         return passing;
     }
 
     private static List<String> rankedLines(ProgramTrace trace, PassingRuns passing) {
-        var result = trace.print(9000, "db", "bad").violates("no printed").result();
+        var result = trace.print(9000, "db", "bad").addViolation("no printed").result();
         return result.comparedWith(passing).evidence().getFirst().suspects().stream()
                 .flatMap(it -> it.lines().stream())
                 .map(Evidence.Line::text)
@@ -38,7 +38,7 @@ class SuspectLinesTest {
     }
 
     private static ProgramTrace failingTrace() {
-        return withFault()
+        return traceWithFault()
                 .print(2000, "db", "ERROR lost peer 7")
                 .print(3000, "db", "WARN truncating the log")
                 .print(4000, "db", "INFO skipping the journal");
@@ -51,7 +51,7 @@ class SuspectLinesTest {
     }
 
     @Test
-    void anErrorThatPassingRunsHaveTooIsNoSuspect() {
+    void anErrorThatAlsoOccursInPassingRunsIsNotSuspect() {
         assertThat(rankedLines(failingTrace(), passingRuns(20, "ERROR lost peer 3")))
                 .containsExactly(
                         "[0/20] WARN truncating the log", "[0/20] INFO skipping the journal");
@@ -60,7 +60,7 @@ class SuspectLinesTest {
     @Test
     void aKnownMessageWithANewRootCauseIsASuspect() {
         var trace =
-                withFault()
+                traceWithFault()
                         .print(2000, "db", "ERROR cannot start")
                         .print(2000, "db", "java.lang.RuntimeException: no quorum")
                         .print(2000, "db", "\tat Server.main(Server.java:3)")
@@ -73,7 +73,7 @@ class SuspectLinesTest {
     @Test
     void theRootCauseOfAPythonTracebackFollowsItsFrames() {
         var trace =
-                withFault()
+                traceWithFault()
                         .print(2000, "db", "ERROR: checkpoint failed")
                         .print(2000, "db", "Traceback (most recent call last):")
                         .print(2000, "db", "  File \"app.py\", line 3, in main")
@@ -85,9 +85,9 @@ class SuspectLinesTest {
     }
 
     @Test
-    void withoutPassingRunsBrokenConnectionsComeLast() {
+    void withoutPassingRunsConnectionErrorsAreRankedLast() {
         var trace =
-                withFault()
+                traceWithFault()
                         .print(2000, "db", "ERROR cannot send")
                         .print(2000, "db", "java.net.SocketException: Connection reset")
                         .print(3000, "db", "WARN truncating the log");
@@ -100,22 +100,22 @@ class SuspectLinesTest {
         var passing = new PassingRuns();
         for (char c = 'g'; c <= 'z'; c++) {
             var trace =
-                    withFault()
+                    traceWithFault()
                             .print(2000, "db", "INFO hello x" + c)
                             .print(3000, "db", "INFO goodbye x" + c);
-            passing.add(trace.result().logProfile().orElseThrow().templates());
+            passing.addRun(trace.result().logProfile().orElseThrow().templates());
         }
 
-        assertThat(rankedLines(withFault().print(2000, "db", "INFO hello stranger"), passing))
+        assertThat(rankedLines(traceWithFault().print(2000, "db", "INFO hello stranger"), passing))
                 .isEmpty();
     }
 
     @Test
     void linesAfterTheFailureAreNoSuspects() {
         var result =
-                withFault()
+                traceWithFault()
                         .print(2000, "db", "bad")
-                        .violates("no printed")
+                        .addViolation("no printed")
                         .print(3000, "db", "ERROR too late")
                         .result();
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// A page that a [Browser] shows: what a reader does to it, and what is wrong with it.
 public final class Tab implements AutoCloseable {
 
-    private static final int HEIGHT = 900;
+    private static final int VIEWPORT_HEIGHT = 900;
     private static final int TIMEOUT_SECONDS = 60;
     private static final int MAX_HEIGHT = 30_000;
 
@@ -37,79 +37,80 @@ public final class Tab implements AutoCloseable {
                     Map.entry("ArrowDown", 40));
 
     private final Browser browser;
-    private final String target;
-    private final String session;
+    private final String targetId;
+    private final String sessionId;
     private final int width;
-    private final List<String> errors = new CopyOnWriteArrayList<>();
-    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> consoleErrors = new CopyOnWriteArrayList<>();
+    private final List<String> requestedUrls = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private String checksScript;
 
-    Tab(Browser browser, String target, String session, int width) {
+    Tab(Browser browser, String targetId, String sessionId, int width) {
         this.browser = browser;
-        this.target = target;
-        this.session = session;
+        this.targetId = targetId;
+        this.sessionId = sessionId;
         this.width = width;
     }
 
     void load(Path file, boolean isDark, boolean hasScripts) {
         for (var domain : List.of("Page", "Runtime", "Log", "Network")) {
-            call(domain + ".enable", Map.of());
+            callDevTools(domain + ".enable", Map.of());
         }
-        resize(HEIGHT);
+        resize(VIEWPORT_HEIGHT);
         var scheme = Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light");
-        call("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
-        call("Emulation.setScriptExecutionDisabled", Map.of("value", !hasScripts));
-        call("Page.navigate", Map.of("url", file.toUri().toString()));
+        callDevTools("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
+        callDevTools("Emulation.setScriptExecutionDisabled", Map.of("value", !hasScripts));
+        callDevTools("Page.navigate", Map.of("url", file.toUri().toString()));
         loaded.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     private void resize(int height) {
-        call(
+        callDevTools(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /// Takes note of what happens in this tab.
     void onMessage(String from, JsonNode message) {
-        if (!from.equals(session)) {
+        if (!from.equals(sessionId)) {
             return;
         }
         var what = message.path("params");
         switch (message.get("method").stringValue()) {
             case "Page.loadEventFired" -> loaded.complete(null);
-            case "Runtime.exceptionThrown" -> errors.add(what.get("exceptionDetails").toString());
+            case "Runtime.exceptionThrown" ->
+                    consoleErrors.add(what.get("exceptionDetails").toString());
             case "Runtime.consoleAPICalled" -> {
                 if (List.of("error", "warning", "assert")
                         .contains(what.get("type").stringValue())) {
-                    errors.add(what.get("args").toString());
+                    consoleErrors.add(what.get("args").toString());
                 }
             }
-            case "Log.entryAdded" -> errors.add(what.get("entry").toString());
+            case "Log.entryAdded" -> consoleErrors.add(what.get("entry").toString());
             case "Network.requestWillBeSent" ->
-                    requests.add(what.get("request").get("url").stringValue());
+                    requestedUrls.add(what.get("request").get("url").stringValue());
             default -> {}
         }
     }
 
-    private JsonNode call(String method, Map<String, ?> parameters) {
-        return browser.call(session, method, parameters);
+    private JsonNode callDevTools(String method, Map<String, ?> parameters) {
+        return browser.call(sessionId, method, parameters);
     }
 
     /// What the console says, and errors of scripts that nothing caught.
-    public List<String> errors() {
-        return List.copyOf(errors);
+    public List<String> consoleErrors() {
+        return List.copyOf(consoleErrors);
     }
 
     /// What the page asked for, itself left out, and addresses that hold their own data.
-    public List<String> requests() {
-        return requests.stream().skip(1).filter(url -> !url.startsWith("data:")).toList();
+    public List<String> requestedUrls() {
+        return requestedUrls.stream().skip(1).filter(url -> !url.startsWith("data:")).toList();
     }
 
     /// The value of an expression, which may be a promise.
     public JsonNode evaluate(String script) {
         var answer =
-                call(
+                callDevTools(
                         "Runtime.evaluate",
                         Map.of("expression", script, "returnByValue", true, "awaitPromise", true));
         if (answer.has("exceptionDetails")) {
@@ -120,7 +121,7 @@ public final class Tab implements AutoCloseable {
 
     /// What lies outside of the page or of the element around it, and cannot be scrolled to.
     public List<String> clippedElements() {
-        return check("cutOff()");
+        return runPageCheck("cutOff()");
     }
 
     /// Texts that stand out too little from what is behind them: less than 4.5 to 1.
@@ -128,12 +129,12 @@ public final class Tab implements AutoCloseable {
         int height = evaluate("document.documentElement.scrollHeight").intValue();
         // Only what is inside the window can be asked what is behind it.
         resize(Math.min(MAX_HEIGHT, height));
-        var faint = check("faint(4.5)");
-        resize(HEIGHT);
+        var faint = runPageCheck("faint(4.5)");
+        resize(VIEWPORT_HEIGHT);
         return faint;
     }
 
-    private List<String> check(String call) {
+    private List<String> runPageCheck(String call) {
         if (checksScript == null) {
             try (var in = Tab.class.getResourceAsStream("checks.js")) {
                 checksScript = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -161,7 +162,7 @@ public final class Tab implements AutoCloseable {
         int code = KEY_CODES.getOrDefault(key, 0);
         var text = code == 0 ? key : "Enter".equals(key) ? "\r" : "";
         for (var type : List.of(text.isEmpty() ? "rawKeyDown" : "keyDown", "keyUp")) {
-            call(
+            callDevTools(
                     "Input.dispatchKeyEvent",
                     Map.of(
                             "type", type,
@@ -182,28 +183,28 @@ public final class Tab implements AutoCloseable {
     public void drag(String selector, double from, double to) {
         var box = boundingBox(selector);
         double y = box.get("y").doubleValue();
-        sendMouseEvent("mouseMoved", x(box, from), y, 0);
-        sendMouseEvent("mousePressed", x(box, from), y, 0);
+        sendMouseEvent("mouseMoved", xAtFraction(box, from), y, 0);
+        sendMouseEvent("mousePressed", xAtFraction(box, from), y, 0);
         if (from != to) {
-            sendMouseEvent("mouseMoved", x(box, (from + to) / 2), y, 0);
-            sendMouseEvent("mouseMoved", x(box, to), y, 0);
+            sendMouseEvent("mouseMoved", xAtFraction(box, (from + to) / 2), y, 0);
+            sendMouseEvent("mouseMoved", xAtFraction(box, to), y, 0);
         }
-        sendMouseEvent("mouseReleased", x(box, to), y, 0);
+        sendMouseEvent("mouseReleased", xAtFraction(box, to), y, 0);
     }
 
     /// Points at a share of the width of an element.
     public void hover(String selector, double at) {
         var box = boundingBox(selector);
-        sendMouseEvent("mouseMoved", x(box, at), box.get("y").doubleValue(), 0);
+        sendMouseEvent("mouseMoved", xAtFraction(box, at), box.get("y").doubleValue(), 0);
     }
 
     /// Turns the wheel over an element, away from the reader if it is negative.
-    public void wheel(String selector, double at, int pixels) {
+    public void turnWheel(String selector, double at, int pixels) {
         var box = boundingBox(selector);
         // The browser answers before the page has heard of it, where its listeners are passive.
         evaluate(
                 "void (wheelHeard = new Promise(r => addEventListener('wheel', r, {once: true})))");
-        sendMouseEvent("mouseWheel", x(box, at), box.get("y").doubleValue(), pixels);
+        sendMouseEvent("mouseWheel", xAtFraction(box, at), box.get("y").doubleValue(), pixels);
         evaluate("wheelHeard.then(() => 0)");
     }
 
@@ -212,18 +213,20 @@ public final class Tab implements AutoCloseable {
         var box = boundingBox(selector);
         sendTouchEvent("touchStart", box, from);
         sendTouchEvent("touchMove", box, to);
-        call("Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
+        callDevTools(
+                "Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
     }
 
     private void sendTouchEvent(String type, JsonNode box, double... at) {
         var points = new ArrayList<Map<String, Object>>();
         for (int i = 0; i < at.length; i++) {
-            points.add(Map.of("id", i, "x", x(box, at[i]), "y", box.get("y").doubleValue()));
+            points.add(
+                    Map.of("id", i, "x", xAtFraction(box, at[i]), "y", box.get("y").doubleValue()));
         }
-        call("Input.dispatchTouchEvent", Map.of("type", type, "touchPoints", points));
+        callDevTools("Input.dispatchTouchEvent", Map.of("type", type, "touchPoints", points));
     }
 
-    private static double x(JsonNode box, double share) {
+    private static double xAtFraction(JsonNode box, double share) {
         return box.get("x").doubleValue() + share * box.get("width").doubleValue();
     }
 
@@ -237,7 +240,7 @@ public final class Tab implements AutoCloseable {
     }
 
     private void sendMouseEvent(String type, double x, double y, int wheel) {
-        call(
+        callDevTools(
                 "Input.dispatchMouseEvent",
                 Map.of(
                         "type", type,
@@ -254,7 +257,8 @@ public final class Tab implements AutoCloseable {
 
     /// Writes a picture of the whole page, or of its window, as PNG.
     public Path screenshot(Path file, boolean whole) {
-        var picture = call("Page.captureScreenshot", Map.of("captureBeyondViewport", whole));
+        var picture =
+                callDevTools("Page.captureScreenshot", Map.of("captureBeyondViewport", whole));
         try {
             return Files.write(file, Base64.getDecoder().decode(picture.get("data").stringValue()));
         } catch (IOException e) {
@@ -264,6 +268,6 @@ public final class Tab implements AutoCloseable {
 
     @Override
     public void close() {
-        browser.closeTab(this, target);
+        browser.closeTab(this, targetId);
     }
 }

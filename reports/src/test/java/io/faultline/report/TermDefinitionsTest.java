@@ -25,7 +25,7 @@ class TermDefinitionsTest {
         "no-write-lost, No write is lost",
     })
     void builtInCheckNamesHaveADefinition(String name, String beginning) {
-        assertThat(DEFINITIONS.of(name))
+        assertThat(DEFINITIONS.definitionOf(name))
                 .hasValueSatisfying(text ->
                         assertThat(text)
                                 .startsWith(beginning == null ? "" : beginning)
@@ -35,6 +35,6 @@ class TermDefinitionsTest {
     @ParameterizedTest
     @CsvSource({"faults took effect", "my.metric p99<1s", "''"})
     void unknownNamesHaveNoDefinition(String name) {
-        assertThat(DEFINITIONS.of(name)).isEmpty();
+        assertThat(DEFINITIONS.definitionOf(name)).isEmpty();
     }
 }

@@ -119,13 +119,13 @@ public final class ThreeRegions {
         var judgements = new ArrayList<>(Invariant.judgeAll(trace, RULES));
         judgements.add(
                 new Judgement(
-                        CheckKind.INVARIANT.of("all-healthy within 12s"),
+                        CheckKind.INVARIANT.idWithKey("all-healthy within 12s"),
                         Concern.LIVENESS,
                         Answer.VIOLATED,
                         "P3 is still FAILED at 60.000s, 15.000s after the last fault"));
         judgements.add(
                 new Judgement(
-                        CheckKind.INVARIANT.of("no recovery-livelock"),
+                        CheckKind.INVARIANT.idWithKey("no recovery-livelock"),
                         Concern.LIVENESS,
                         Answer.HELD,
                         "no recovery waited for what could not happen"));
@@ -135,13 +135,13 @@ public final class ThreeRegions {
         judgements.add(Threshold.parse("false.suspicions", "=0").judge(metrics));
         judgements.add(
                 new Judgement(
-                        CheckKind.INVARIANT.of("faults took effect"),
+                        CheckKind.INVARIANT.idWithKey("faults took effect"),
                         Concern.COVERAGE,
                         Answer.HELD,
                         "4 of 4 planned faults changed something"));
         judgements.add(
                 new Judgement(
-                        CheckKind.SOMETIMES.of("queued"),
+                        CheckKind.SOMETIMES.idWithKey("queued"),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         "no recovery was ever queued"));

@@ -64,12 +64,12 @@ final class BuildStage {
     /// @throws ScenarioException if something cannot be built or started
     Programs build(Programs given, Optional<Clients> clients, Consumer<String> progress) {
         buildProjects(given, progress);
-        var completed = given.withMainClasses();
+        var completed = given.withDefaultMainClasses();
         completed.programs().forEach(this::checkMainClass);
         completed.code().stream()
                 .flatMap(ProgramCode::allVersions)
                 .forEach(it ->
-                        it.fetchImage()
+                        it.fetchImageAndReportFailure()
                                 .ifPresent(mistake -> problems.add(imageLocation(it), mistake)));
         failOnProblems();
         var programs =
@@ -78,14 +78,14 @@ final class BuildStage {
                         "startDate",
                         completed
                                 .startDate()
-                                .or(() -> ImageDates.startDate(completed.code().stream())));
+                                .or(() -> ImageDates.defaultStartDate(completed.code().stream())));
         var shared = programs.libraries();
         if (resolveLibraries(
                 () -> Libraries.of(shared).stream(), locations.of("programs.libraries"))) {
             for (var code : programs.code()) {
                 code.allVersions().forEach(this::buildCode);
                 code.allVersions().forEach(it -> prepareImage(it, programs));
-                checkAgents(code, programs.launch(code.name()));
+                checkJavaAgents(code, programs.launchSpec(code.name()));
             }
         }
         clients.map(Clients::clients)
@@ -93,7 +93,7 @@ final class BuildStage {
                 .forEach((name, client) ->
                         resolveLibraries(
                                 () ->
-                                        DriverClassPath.libraries(
+                                        DriverClassPath.librariesToResolve(
                                                 client,
                                                 new ClientServers(programs::resolvedSettings)),
                                 locations.of("clients." + name)));
@@ -108,7 +108,7 @@ final class BuildStage {
                 .forEach((path, project) -> {
                     try {
                         if (built.add(project)) {
-                            new ProjectModules(project).module(environment, progress);
+                            new ProjectModules(project).moduleToRun(environment, progress);
                         }
                     } catch (IllegalArgumentException e) {
                         problems.add(
@@ -121,7 +121,7 @@ final class BuildStage {
 
     private void checkMainClass(String name, ProgramSettings program) {
         if (program.project().isPresent() && program.main().isEmpty() && program.like().isEmpty()) {
-            var mains = new ProjectModules(program.project().get()).module().mainClasses();
+            var mains = new ProjectModules(program.project().get()).moduleToRun().mainClasses();
             problems.add(
                     locations.nearestPosition("programs." + name + ".project.directory"),
                     mains.isEmpty()
@@ -143,7 +143,7 @@ final class BuildStage {
 
     private void prepareImage(ProgramCode code, Programs programs) {
         code.imageError(
-                        programs.hosts(code.name()),
+                        programs.expandName(code.name()),
                         programs.startDate().map(StartDateSetting::instant))
                 .ifPresent(it -> problems.add(imageLocation(code), it));
     }
@@ -156,7 +156,7 @@ final class BuildStage {
         return "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
     }
 
-    private void checkAgents(ProgramCode code, ProgramLaunch launch) {
+    private void checkJavaAgents(ProgramCode code, ProgramLaunch launch) {
         var own = "programs." + code.name();
         var paths = Stream.of(own + ".jvmOptions", own + ".environment", "programs.jvmOptions");
         var place = firstLocation(paths).orElse(locations.nearestPosition(own));

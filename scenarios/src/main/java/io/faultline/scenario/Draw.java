@@ -131,7 +131,7 @@ final class Draw {
             aim = victims;
             try {
                 var fault = (Fault) record(kind);
-                if (programs.map(it -> it.admits(fault)).orElse(true)) {
+                if (programs.map(it -> it.allowsFault(fault)).orElse(true)) {
                     return Optional.of(fault);
                 }
             } catch (IllegalArgumentException _) {
@@ -339,7 +339,7 @@ final class Draw {
 
     private List<NodeId> nodes() {
         if (programs.isPresent()) {
-            return programs.get().nodes();
+            return programs.get().targetHosts();
         }
         if (isNarrowed()) {
             return system.swarm().orElseThrow().nodes();

@@ -25,18 +25,19 @@ public final class FaultSampler {
 
     private final Scenario scenario;
     private final Swarm swarm;
-    private final ProgramTargets targets;
+    private final ProgramTargets faultTargets;
 
-    private FaultSampler(Scenario scenario, Swarm swarm, ProgramTargets targets) {
+    private FaultSampler(Scenario scenario, Swarm swarm, ProgramTargets faultTargets) {
         this.scenario = scenario;
         this.swarm = swarm;
-        this.targets = targets;
+        this.faultTargets = faultTargets;
     }
 
     /// Empty unless the scenario generates faults for programs.
     public static Optional<FaultSampler> of(Scenario scenario) {
         return ProgramTargets.of(scenario)
-                .filter(it -> !it.nodes().isEmpty() && scenario.swarm().orElseThrow().faults() > 0)
+                .filter(it ->
+                        !it.targetHosts().isEmpty() && scenario.swarm().orElseThrow().faults() > 0)
                 .map(it -> new FaultSampler(scenario, scenario.swarm().orElseThrow(), it));
     }
 
@@ -46,12 +47,12 @@ public final class FaultSampler {
     }
 
     /// The hosts that faults may name.
-    public List<NodeId> targets() {
-        return targets.nodes();
+    public List<NodeId> faultTargets() {
+        return faultTargets.targetHosts();
     }
 
     /// The kinds that may be sampled.
-    public List<String> kinds() {
+    public List<String> faultKinds() {
         return swarm.generated(scenario);
     }
 
@@ -76,7 +77,7 @@ public final class FaultSampler {
     }
 
     /// The names of the scenario's roles.
-    public List<String> roles() {
+    public List<String> roleNames() {
         return scenario.roles().map(it -> List.copyOf(it.rules().keySet())).orElse(List.of());
     }
 
@@ -85,7 +86,7 @@ public final class FaultSampler {
     public Fault retargetToRole(String role, Fault fault) {
         var holder =
                 RecordCopier.in(
-                        Selector.of(targets()),
+                        Selector.of(faultTargets()),
                         "role",
                         Optional.of(new NamedRole(role)),
                         "mode",

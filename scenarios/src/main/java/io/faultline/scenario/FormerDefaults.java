@@ -1,7 +1,7 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.format.FormerDefault.added;
-import static io.faultline.scenario.format.FormerDefault.changed;
+import static io.faultline.scenario.format.FormerDefault.ofAddedSetting;
+import static io.faultline.scenario.format.FormerDefault.ofChangedSetting;
 
 import io.faultline.model.checkpoint.CheckpointSettings;
 import io.faultline.model.cluster.Topology;
@@ -27,22 +27,22 @@ public final class FormerDefaults {
                     "faultline/v1",
                     Scenario.API_VERSION,
                     List.of(
-                            added(Expectations.class, "promises", "all"),
-                            added(Topology.class, "inStep", "true"),
-                            changed(RecoverySettings.class, "lockTimeout", "5s"),
-                            added(RecoverySettings.class, "keepsPermit", "true"),
-                            added(RecoverySettings.class, "stops", "all"),
-                            added(RecoverySettings.class, "starts", "any"),
-                            added(Failover.class, "awaitsReturn", "true"),
-                            added(CheckpointSettings.class, "timeoutWaits", "true"),
-                            added(Swim.class, "members", "partitions"),
-                            added(Gossip.class, "members", "partitions"),
-                            added(Fixed.class, "placement"),
-                            added(Scenario.class, "compose"),
-                            added(Scenario.class, "programs"),
-                            added(Scenario.class, "clients"),
-                            added(Scenario.class, "roles"),
-                            added(Topology.class, "names")));
+                            ofAddedSetting(Expectations.class, "promises", "all"),
+                            ofAddedSetting(Topology.class, "inStep", "true"),
+                            ofChangedSetting(RecoverySettings.class, "lockTimeout", "5s"),
+                            ofAddedSetting(RecoverySettings.class, "keepsPermit", "true"),
+                            ofAddedSetting(RecoverySettings.class, "stops", "all"),
+                            ofAddedSetting(RecoverySettings.class, "starts", "any"),
+                            ofAddedSetting(Failover.class, "awaitsReturn", "true"),
+                            ofAddedSetting(CheckpointSettings.class, "timeoutWaits", "true"),
+                            ofAddedSetting(Swim.class, "members", "partitions"),
+                            ofAddedSetting(Gossip.class, "members", "partitions"),
+                            ofAddedSetting(Fixed.class, "placement"),
+                            ofAddedSetting(Scenario.class, "compose"),
+                            ofAddedSetting(Scenario.class, "programs"),
+                            ofAddedSetting(Scenario.class, "clients"),
+                            ofAddedSetting(Scenario.class, "roles"),
+                            ofAddedSetting(Topology.class, "names")));
 
     /// All versions, the newest first.
     public static final List<FormatVersion> VERSIONS =

@@ -142,11 +142,13 @@ public record Judge(Scenario scenario) {
     public static Set<String> serverNames(Scenario scenario) {
         var named = new HashSet<String>();
         var system = scenario.system();
-        system.hosts().stream().filter(it -> system.service(it).isPresent()).forEach(named::add);
+        system.expandName().stream()
+                .filter(it -> system.serviceKind(it).isPresent())
+                .forEach(named::add);
         scenario.clients().stream()
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
-                .forEach(host -> named.addAll(scenario.system().hostsBehind(host.name())));
+                .forEach(host -> named.addAll(scenario.system().resolveHosts(host.name())));
         return named;
     }
 
@@ -168,7 +170,8 @@ public record Judge(Scenario scenario) {
         for (var measured : scenario.thresholds().keySet()) {
             var part = part(measured);
             measuring.add(part, frame);
-            ThresholdCheck.errorRate(part, frame).ifPresent(rate -> measuring.add(rate, frame));
+            ThresholdCheck.matchingErrorRateMetric(part, frame)
+                    .ifPresent(rate -> measuring.add(rate, frame));
         }
         return measuring;
     }
@@ -188,7 +191,7 @@ public record Judge(Scenario scenario) {
         return new ProgramSetup(
                 ReplicaGroups.of(programs),
                 serverNames(scenario),
-                programs.hosts().stream()
+                programs.expandName().stream()
                         .filter(it ->
                                 ImageProgram.healthCheck(programs.resolvedSettings(it)).isPresent())
                         .collect(Collectors.toSet()),

@@ -36,12 +36,12 @@ public record ParsedScenario(
         Optional<Path> folder) {
 
     /// The settings of the real system, if the scenario uses a preset.
-    public Optional<SystemSettings> system() {
-        return places.preset().map(preset -> new SystemSettings(preset, settings, places));
+    public Optional<SystemSettings> presetSettings() {
+        return places.presetName().map(preset -> new SystemSettings(preset, settings, places));
     }
 
     /// The setting of the real system that a name from the command line means, if any.
-    public Optional<String> systemSetting(String name) {
+    public Optional<String> resolvePresetSetting(String name) {
         return ScenarioParser.OVERRIDES.resolveSetting(tree, name);
     }
 
@@ -50,29 +50,29 @@ public record ParsedScenario(
     public Optional<Place> locateSystemSetting(String name) {
         var raw = SettingLocations.of(tree);
         return ScenarioParser.OVERRIDES
-                .path(tree, name)
+                .pathOfSystemSetting(tree, name)
                 .flatMap(path -> raw.of(path.replace("\"", "")))
                 .or(() -> raw.of(PresetOverrides.PRESET_PATH + ".file"))
                 .filter(_ -> settings.containsKey(name));
     }
 
     /// The parameter that a setting consists of, as in `suspect: $timeout`.
-    public Optional<String> parameter(String path) {
-        return SettingLocations.of(tree).node(path).flatMap(Parameters::reference);
+    public Optional<String> parameterNameAt(String path) {
+        return SettingLocations.of(tree).nodeAt(path).flatMap(Parameters::reference);
     }
 
     /// Builds the code of the scenario's programs, without progress messages.
     ///
     /// @throws ScenarioException if something cannot be built or started
-    public ParsedScenario build() {
-        return build(_ -> {});
+    public ParsedScenario buildPrograms() {
+        return buildPrograms(_ -> {});
     }
 
     /// Builds the code of the scenario's programs, as described in [BuildStage].
     ///
     /// @param progress receives a message before a project is built
     /// @throws ScenarioException if something cannot be built or started
-    public ParsedScenario build(Consumer<String> progress) {
+    public ParsedScenario buildPrograms(Consumer<String> progress) {
         var built =
                 scenario.withPrograms(it ->
                         new BuildStage(it, places, folder).build(it, scenario.clients(), progress));
@@ -85,17 +85,19 @@ public record ParsedScenario(
     /// @throws ScenarioException if the result is invalid
     public ParsedScenario withChanges(Map<String, Optional<String>> changes) {
         var problems = new Problems();
-        return new ScenarioParser().read(editedTree(changes, problems), folder, problems).build();
+        return new ScenarioParser()
+                .read(editedTree(changes, problems), folder, problems)
+                .buildPrograms();
     }
 
     /// The same file with further `--set` options, applied together, and built.
     ///
     /// @throws ScenarioException if the result is invalid
-    public ParsedScenario withSettings(Map<String, String> sets) {
+    public ParsedScenario withOverrides(Map<String, String> sets) {
         var problems = new Problems();
         return new ScenarioParser()
                 .read(ScenarioParser.OVERRIDES.apply(tree, sets, problems), folder, problems)
-                .build();
+                .buildPrograms();
     }
 
     /// The paths of the parameters that nothing refers to after some changes.

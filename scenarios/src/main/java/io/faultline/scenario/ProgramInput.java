@@ -37,12 +37,12 @@ public record ProgramInput(String role, Path path) {
 
     private static Stream<ProgramInput> ofPrograms(Programs programs) {
         return programs.code().stream()
-                .flatMap(code -> ofProgram(code, programs.launch(code.name())));
+                .flatMap(code -> ofProgram(code, programs.launchSpec(code.name())));
     }
 
     private static Stream<ProgramInput> ofProgram(ProgramCode code, ProgramLaunch launch) {
         return Stream.of(
-                        ServerChoice.real(code.settings())
+                        ServerChoice.realServerOf(code.settings())
                                 .map(it -> ofServer(code, it))
                                 .orElseGet(
                                         () -> code.allVersions().flatMap(ProgramInput::ofVersion)),
@@ -66,12 +66,12 @@ public record ProgramInput(String role, Path path) {
     }
 
     private static Stream<ProgramInput> ofVersion(ProgramCode code) {
-        if (code.settings().isCommand()) {
+        if (code.settings().isCommandOrImage()) {
             var role = code.name() + code.version().map(" in version %s"::formatted).orElse("");
             var files =
                     code.settings().image().isPresent()
                             ? new ImageProgram(code.settings()).mountedFiles()
-                            : new CommandProgram(code.settings()).inputs();
+                            : new CommandProgram(code.settings()).inputPaths();
             return files.map(it ->
                     new ProgramInput(
                             Files.isDirectory(it) ? role + "/" + it.getFileName() : role, it));
@@ -89,6 +89,7 @@ public record ProgramInput(String role, Path path) {
 
     private static Stream<ProgramInput> ofClassPath(List<Path> places) {
         return new ClassPath(places)
-                .withManifests().stream().map(it -> new ProgramInput("classes", it));
+                .entriesIncludingManifestPaths().stream()
+                        .map(it -> new ProgramInput("classes", it));
     }
 }

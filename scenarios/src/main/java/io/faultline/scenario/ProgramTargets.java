@@ -75,7 +75,8 @@ final class ProgramTargets {
     private ProgramTargets(Scenario scenario, Programs programs, Swarm swarm) {
         this.scenario = scenario;
         this.programs = programs;
-        this.hosts = scenario.topology().nodeIds().stream().filter(this::startsInTime).toList();
+        this.hosts =
+                scenario.topology().nodeIds().stream().filter(this::startsBeforeChaosEnds).toList();
         this.targets = swarm.nodes().isEmpty() ? hosts : swarm.nodes();
     }
 
@@ -88,7 +89,7 @@ final class ProgramTargets {
         };
     }
 
-    private boolean startsInTime(NodeId host) {
+    private boolean startsBeforeChaosEnds(NodeId host) {
         return programs.programOn(host.name())
                 .flatMap(programs::startDelay)
                 .filter(start -> start.compareTo(scenario.phases().chaos()) >= 0)
@@ -96,12 +97,12 @@ final class ProgramTargets {
     }
 
     /// The hosts that generated faults may name.
-    List<NodeId> nodes() {
+    List<NodeId> targetHosts() {
         return targets;
     }
 
     /// Whether any fault of this kind can affect the programs.
-    boolean admitsKind(Class<?> kind) {
+    boolean allowsFaultKind(Class<?> kind) {
         var topology = scenario.topology();
         if (targets.isEmpty() || MODEL_ONLY_FAULTS.contains(kind)) {
             return false;
@@ -124,7 +125,7 @@ final class ProgramTargets {
     }
 
     /// Whether a fault names only targets, and separates no host from itself.
-    boolean admits(Fault fault) {
+    boolean allowsFault(Fault fault) {
         return switch (fault) {
             case Isolation it -> omitsSomeHost(it.nodes().nodes());
             case NetworkSplit it -> omitsSomeHost(it.groups().getFirst());
@@ -135,12 +136,14 @@ final class ProgramTargets {
                                     Stream.of(it.bridge(), it.half())
                                             .flatMap(side -> side.nodes().stream())
                                             .toList());
-            default -> admitsLinks(selector(fault, "from"), selector(fault, "to"));
+            default ->
+                    allowsLinksBetween(
+                            selectorSetting(fault, "from"), selectorSetting(fault, "to"));
         };
     }
 
     /// An empty selector means any host. With two of them, every host must be a target.
-    private boolean admitsLinks(Optional<Selector> from, Optional<Selector> to) {
+    private boolean allowsLinksBetween(Optional<Selector> from, Optional<Selector> to) {
         if (from.isEmpty() || to.isEmpty()) {
             return true;
         }
@@ -149,7 +152,7 @@ final class ProgramTargets {
                 : !from.equals(to) || from.get().nodes().size() > 1;
     }
 
-    private static Optional<Selector> selector(Fault fault, String name) {
+    private static Optional<Selector> selectorSetting(Fault fault, String name) {
         return Accessor.of(fault.getClass()).stream()
                 .filter(setting -> setting.name().equals(name))
                 .map(setting -> setting.value(fault))

@@ -123,7 +123,7 @@ public record Programs(
     }
 
     private static void checkFeatureName(String name) {
-        if (!SupportTables.isKnown(name)) {
+        if (!SupportTables.isFeatureName(name)) {
             throw new IllegalArgumentException(
                     "allowUnsupported must name features of Linux as the summary does, such as semget or SIOCATMARK; got '%s'"
                             .formatted(name));
@@ -146,20 +146,20 @@ public record Programs(
     }
 
     @Override
-    public List<String> hosts() {
-        return programs.keySet().stream().flatMap(name -> hosts(name).stream()).toList();
+    public List<String> expandName() {
+        return programs.keySet().stream().flatMap(name -> expandName(name).stream()).toList();
     }
 
     /// The hosts of a program, or the one host of that name; empty if the name is unknown.
     @Override
-    public List<String> hosts(String name) {
+    public List<String> expandName(String name) {
         return programs.containsKey(name)
                 ? programs.get(name).hosts(name)
                 : programOn(name).map(_ -> List.of(name)).orElse(List.of());
     }
 
     /// The hosts of each alias, in the order of the file. Several programs can share an alias.
-    public Map<Alias, List<String>> aliases() {
+    public Map<Alias, List<String>> hostsByAlias() {
         var all = new LinkedHashMap<Alias, List<String>>();
         programs.forEach((name, program) ->
                 program.aliases().orElse(List.of()).stream()
@@ -171,7 +171,7 @@ public record Programs(
     }
 
     /// The alias of a name, whose case is ignored.
-    public Optional<Alias> alias(String name) {
+    public Optional<Alias> findAlias(String name) {
         return programs.values().stream()
                 .flatMap(it -> it.aliases().orElse(List.of()).stream())
                 .filter(it -> it.name().equalsIgnoreCase(name))
@@ -179,8 +179,8 @@ public record Programs(
     }
 
     @Override
-    public List<String> hostsBehind(String name) {
-        return alias(name).map(it -> aliases().get(it)).orElse(List.of(name));
+    public List<String> resolveHosts(String name) {
+        return findAlias(name).map(it -> hostsByAlias().get(it)).orElse(List.of(name));
     }
 
     /// The name of the program that a host runs.
@@ -198,7 +198,7 @@ public record Programs(
                         .orElseGet(() ->
                                 programs.containsKey(name)
                                         ? name
-                                        : programOn(hostsBehind(name).getFirst()).orElse(name)),
+                                        : programOn(resolveHosts(name).getFirst()).orElse(name)),
                 programs);
     }
 
@@ -208,9 +208,12 @@ public record Programs(
     }
 
     @Override
-    public boolean restarts(String host, int exitCode) {
-        return restarts(host)
-                && resolvedSettings(host).restartOn().orElse(RestartOn.EXIT).includes(exitCode)
+    public boolean restartsProgramOn(String host, int exitCode) {
+        return restartsProgramOn(host)
+                && resolvedSettings(host)
+                        .restartOn()
+                        .orElse(RestartOn.EXIT)
+                        .restartsAfterExit(exitCode)
                 && !(exitCode == 0 && isOneShot(host));
     }
 
@@ -220,11 +223,11 @@ public record Programs(
                 .flatMap(it -> it.dependsOn().orElse(List.of()).stream())
                 .anyMatch(it ->
                         it.awaitedCondition() == HostPolicies.Condition.COMPLETED
-                                && hosts(it.program()).contains(host));
+                                && expandName(it.program()).contains(host));
     }
 
     @Override
-    public boolean restarts(String host) {
+    public boolean restartsProgramOn(String host) {
         return programOn(host)
                 .map(this::resolvedSettings)
                 .filter(it ->
@@ -237,16 +240,16 @@ public record Programs(
     }
 
     /// How a program is launched.
-    public ProgramLaunch launch(String name) {
-        return launch(name, resolvedSettings(name));
+    public ProgramLaunch launchSpec(String name) {
+        return launchSpec(name, resolvedSettings(name));
     }
 
     /// How a program or host is launched with other settings, such as those of another version.
-    public ProgramLaunch launch(String name, ProgramSettings settings) {
+    public ProgramLaunch launchSpec(String name, ProgramSettings settings) {
         return new ProgramLaunch(
                 settings,
                 jvmOptions
-                        .filter(_ -> service(name).isEmpty() && !settings.isCommand())
+                        .filter(_ -> serviceKind(name).isEmpty() && !settings.isCommandOrImage())
                         .orElse(List.of()),
                 enableAssertions.orElse(false),
                 startDate.map(StartDateSetting::instant));
@@ -255,7 +258,7 @@ public record Programs(
     /// Whether any program executes its `assert` statements.
     public boolean hasAssertionsEnabled() {
         return programs.keySet().stream()
-                .anyMatch(it -> launch(it).options().assertions().enablesAny());
+                .anyMatch(it -> launchSpec(it).options().assertions().enablesAny());
     }
 
     /// Returns an explanation if a program would not start before the run ends.
@@ -280,12 +283,12 @@ public record Programs(
     }
 
     @Override
-    public Optional<ServiceKind> service(String name) {
+    public Optional<ServiceKind> serviceKind(String name) {
         return resolvedSettings(name).service();
     }
 
     /// The names of the versions of a program or host, besides the one that it starts with.
-    public List<String> versions(String name) {
+    public List<String> otherVersionNames(String name) {
         return resolvedSettings(name).versionNames();
     }
 
@@ -326,25 +329,25 @@ public record Programs(
 
     /// The same programs, where each project with exactly one main class provides the default for
     /// `main`. Builds those projects, unless this JVM has done so.
-    public Programs withMainClasses() {
+    public Programs withDefaultMainClasses() {
         var completed = new LinkedHashMap<>(programs);
         completed.replaceAll((_, program) -> ProgramCode.withMainClasses(program));
         return RecordCopier.in(this, "programs", completed);
     }
 
     /// The same programs with their code already built. Each then has its own class path.
-    public Programs with(PreparedPrograms prepared) {
+    public Programs withPreparedCode(PreparedPrograms prepared) {
         var own = RecordCopier.in(this, "classPath", Optional.empty(), "libraries", List.of());
-        return RecordCopier.in(own, "programs", prepared.settings());
+        return RecordCopier.in(own, "programs", prepared.settingsByName());
     }
 
     /// Returns the source file of a program's main class, or else of a program that it inherits
     /// from through `like`. It shares those classes unless it has its own class path.
     private Optional<String> sourceFile(String name) {
-        var source = resolvedSettings(name).main().filter(ProgramCode::isSource);
+        var source = resolvedSettings(name).main().filter(ProgramCode::namesSourceFile);
         for (var at = Optional.of(name); source.isEmpty() && at.isPresent(); ) {
             var program = programs.get(at.get());
-            source = program.main().filter(ProgramCode::isSource);
+            source = program.main().filter(ProgramCode::namesSourceFile);
             at = program.hasOwnCode() ? Optional.empty() : program.like();
         }
         return source;

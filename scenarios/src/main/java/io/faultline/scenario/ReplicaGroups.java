@@ -43,7 +43,7 @@ public final class ReplicaGroups {
                                     ? List.of(name)
                                     : codeIdentity(programs.resolvedSettings(name), name);
                     groups.computeIfAbsent(key, _ -> new ArrayList<>())
-                            .addAll(programs.hosts(name));
+                            .addAll(programs.expandName(name));
                 });
         return groups.values().stream().filter(it -> it.size() > 1).map(List::copyOf).toList();
     }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public record Run(Result result, SimulationOutput remains) {
 
     /// The name of the judgement on a run that was ended early since memory was full.
-    public static final String FITS_INTO_MEMORY = CheckKind.MEMORY.id().name();
+    public static final String FITS_INTO_MEMORY = CheckKind.MEMORY.idWithoutKey().name();
 
     /// An observer of a run.
     @FunctionalInterface
@@ -162,7 +162,7 @@ public record Run(Result result, SimulationOutput remains) {
     /// A caller may pass a scenario that was parsed but not built.
     private static Scenario planned(Scenario written, Options options) {
         return options.alteration()
-                .applyTo(written.withPrograms(Programs::withMainClasses).drawn());
+                .applyTo(written.withPrograms(Programs::withDefaultMainClasses).drawn());
     }
 
     /// Judges what a simulation has left behind, which is read once for all that is said of it, as
@@ -216,7 +216,7 @@ public record Run(Result result, SimulationOutput remains) {
                         judge.ownMetrics(),
                         findings,
                         new UnexpectedFindings(finished).findingsToReport(),
-                        RunChecks.verdict(finished),
+                        RunChecks.computeVerdict(finished),
                         Judge.DEFINITIONS,
                         scenario.topology().places(),
                         remains.partings(),
@@ -244,7 +244,7 @@ public record Run(Result result, SimulationOutput remains) {
         var trace = remains.trace();
         var withoutError =
                 judgements.stream()
-                        .filter(it -> it.check().equals(CheckKind.STARTUP.id()))
+                        .filter(it -> it.check().equals(CheckKind.STARTUP.idWithoutKey()))
                         .map(it ->
                                 StartupFailure.ofCleanExit(
                                         trace, trace.get(it.witness().orElseThrow())));
@@ -258,7 +258,7 @@ public record Run(Result result, SimulationOutput remains) {
         var verdict = result.verdict();
         return verdict.judgements().stream()
                 .findFirst()
-                .filter(it -> it.check().kind().isLimitation())
+                .filter(it -> it.check().kind().isSimulatorLimitation())
                 .filter(_ -> verdict.answer() == Answer.INCONCLUSIVE);
     }
 

@@ -156,7 +156,7 @@ public record Scenario(
     public Scenario asRun(Trace trace) {
         return clients.map(it ->
                         withWarmup(
-                                it.warmup(phases.warmup(), trace)
+                                it.actualWarmup(phases.warmup(), trace)
                                         .orElseGet(() -> it.longestWarmup(phases.warmup()))))
                 .orElse(this);
     }

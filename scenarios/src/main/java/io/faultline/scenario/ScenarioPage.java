@@ -10,12 +10,12 @@ import java.util.LinkedHashMap;
 /// Renders an HTML overview of a scenario before it runs: the initial placement of nodes, shards
 /// and buckets, the scenario file, and the command that runs it.
 ///
-/// @param text the contents of the scenario file
-/// @param command the command that runs the scenario
-public record ScenarioPage(Scenario scenario, String text, String command) {
+/// @param scenarioText the contents of the scenario file
+/// @param runCommand the command that runs the scenario
+public record ScenarioPage(Scenario scenario, String scenarioText, String runCommand) {
 
-    public String html() {
-        return CampaignHtml.page("scenario: " + scenario.name(), this::writeBody);
+    public String renderHtml() {
+        return CampaignHtml.renderPage("scenario: " + scenario.name(), this::writeBody);
     }
 
     private void writeBody(Html html) {
@@ -33,28 +33,29 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
                 .ifPresentOrElse(
                         map -> CampaignHtml.writeClusterDiagram(map, html), () -> writeNodes(html));
         CampaignHtml.writeSectionHeading("Scenario file", html);
-        html.raw("<div class=\"card\">");
-        CampaignHtml.writeCopyableText("the scenario", text, html);
-        html.raw("</div>\n");
+        html.appendRaw("<div class=\"card\">");
+        CampaignHtml.writeCopyableText("the scenario", scenarioText, html);
+        html.appendRaw("</div>\n");
         CampaignHtml.writeSectionHeading("Next steps", html);
-        html.raw("<div class=\"card\">");
-        CampaignHtml.writeCommand("Run", command, html);
-        html.raw("</div>\n");
+        html.appendRaw("<div class=\"card\">");
+        CampaignHtml.writeCommand("Run", runCommand, html);
+        html.appendRaw("</div>\n");
     }
 
     /// Lists the nodes of a system that has programs or no shards.
     private void writeNodes(Html html) {
         var topology = scenario.topology();
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         var table =
-                html.table("", topology.nodeIds()).textColumns("Node", "Region", "Zone", "Rack");
+                html.startTable("", topology.nodeIds())
+                        .textColumns("Node", "Region", "Zone", "Rack");
         table.writeRows(node -> {
             var place = topology.location(node);
-            html.element("td", node.name());
-            html.element("td", place.region());
-            html.element("td", place.zone());
-            html.element("td", place.rack());
+            html.appendElement("td", node.name());
+            html.appendElement("td", place.region());
+            html.appendElement("td", place.zone());
+            html.appendElement("td", place.rack());
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// and column. The parser knows no kind of fault, detector or observation by name: it reads off the
 /// records what can be set.
 ///
-/// It builds nothing and starts no process; [ParsedScenario#build] is the next stage.
+/// It builds nothing and starts no process; [ParsedScenario#buildPrograms] is the next stage.
 public final class ScenarioParser {
     static final String PARAMS = "params";
     static final String API_VERSION = "apiVersion";
@@ -50,7 +50,7 @@ public final class ScenarioParser {
     /// or `compose`.
     private static final List<String> RESERVED =
             KEYS.stream()
-                    .filter(key -> !List.of("clients", ComposePrograms.KEY).contains(key))
+                    .filter(key -> !List.of("clients", ComposePrograms.COMPOSE_KEY).contains(key))
                     .toList();
 
     /// Resolves the former keys of renamed settings.
@@ -133,7 +133,7 @@ public final class ScenarioParser {
         var system = version.isNewest() ? withPrograms(preset, inputs) : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
-        new ScenarioChecks(binder.bindings(), vocabulary, problems).check();
+        new ScenarioChecks(binder.bindings(), vocabulary, problems).checkFileNames();
         if (!problems.isEmpty()) {
             throw ScenarioException.invalid(problems);
         }
@@ -186,7 +186,9 @@ public final class ScenarioParser {
     private static Mapping withRoundTrips(Mapping scenario, DataFiles inputs, Problems problems) {
         var topology = below(scenario, "topology");
         var network = topology.flatMap(it -> below(it, "network"));
-        var given = network.flatMap(it -> it.get("roundTrips")).filter(LatencyMatrixReader::isFile);
+        var given =
+                network.flatMap(it -> it.get("roundTrips"))
+                        .filter(LatencyMatrixReader::refersToFile);
         if (given.isEmpty()) {
             return scenario;
         }

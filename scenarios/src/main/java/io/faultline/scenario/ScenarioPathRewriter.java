@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// everywhere else, paths are absolute.
 public final class ScenarioPathRewriter {
 
-    private static final String PROGRAMS = "programs";
+    private static final String PROGRAMS_KEY = "programs";
 
     private ScenarioPathRewriter() {}
 
@@ -38,7 +38,7 @@ public final class ScenarioPathRewriter {
     }
 
     /// The paths and class paths that the programs of a scenario name.
-    public static List<String> paths(String scenario) {
+    public static List<String> programPaths(String scenario) {
         var paths = new ArrayList<String>();
         rewritePaths(
                 scenario,
@@ -50,10 +50,10 @@ public final class ScenarioPathRewriter {
     }
 
     private static String rewritePaths(String scenario, UnaryOperator<String> places) {
-        if (!scenario.contains("\n" + PROGRAMS + ":")
+        if (!scenario.contains("\n" + PROGRAMS_KEY + ":")
                 || !(YamlReader.read("", scenario, new Problems()).orElse(null)
                         instanceof Mapping whole)
-                || !(whole.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
+                || !(whole.get(PROGRAMS_KEY).orElse(null) instanceof Mapping programs)) {
             return scenario;
         }
         var comments =
@@ -69,7 +69,7 @@ public final class ScenarioPathRewriter {
                 changed = changed.with(entry.name(), rewriteProgramPaths(explicit, places));
             }
         }
-        return comments + YamlWriter.write(whole.with(PROGRAMS, changed));
+        return comments + YamlWriter.write(whole.with(PROGRAMS_KEY, changed));
     }
 
     private static Mapping rewriteAgentPaths(Mapping settings, UnaryOperator<String> places) {
@@ -107,7 +107,7 @@ public final class ScenarioPathRewriter {
         return rewritePaths(
                 rewritePaths(rewritePaths(built, "directory", places), "classPath", places),
                 "main",
-                main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
+                main -> main.endsWith(SourceFile.JAVA_SUFFIX) ? places.apply(main) : main);
     }
 
     /// Rewrites one path. Scenarios escape a dollar sign by doubling it.

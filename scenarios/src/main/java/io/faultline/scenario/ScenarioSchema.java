@@ -200,7 +200,7 @@ public final class ScenarioSchema {
                 text(
                         "a configuration file of the system to read settings from",
                         Map.of("type", "string")));
-        if (Presets.fileKeys(name).contains("master")) {
+        if (Presets.configFileSelectorKeys(name).contains("master")) {
             properties.put(
                     "master",
                     text(

@@ -209,7 +209,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
                                                 toYaml(),
                                                 file.flatMap(Source::folder))),
                         Map.of())
-                .build()
+                .buildPrograms()
                 .scenario();
     }
 

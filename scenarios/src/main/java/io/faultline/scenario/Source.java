@@ -40,7 +40,7 @@ public record Source(String name, String text, Optional<Path> folder) {
             throw ScenarioException.missing(file.toString(), "no such file");
         }
         try {
-            var bytes = UnicodeText.read(file);
+            var bytes = UnicodeText.readWithinLimit(file);
             if (bytes.isEmpty()) {
                 var problems = new Problems();
                 problems.add(

@@ -266,7 +266,7 @@ public record StabilisationBound(List<Term> terms) {
     private static Duration backedOff(Scenario scenario) {
         var settings = scenario.protocol().recovery();
         var backoff = settings.backoff();
-        if (settings.attempts() != RecoverySettings.UNLIMITED || !backoff.grows()) {
+        if (settings.attempts() != RecoverySettings.UNLIMITED || !backoff.hasGrowingDelay()) {
             return Duration.ZERO;
         }
         // The waits so far are a geometric series, whose sum is at most the time that has passed.
@@ -279,7 +279,7 @@ public record StabilisationBound(List<Term> terms) {
     private static Duration backoffs(Backoff backoff, int attempts) {
         var sum = Duration.ZERO;
         int k = 1;
-        for (; k < attempts && backoff.grows(); k++) {
+        for (; k < attempts && backoff.hasGrowingDelay(); k++) {
             var wait = backoff.after(k);
             if (wait.equals(backoff.cap())) {
                 break;

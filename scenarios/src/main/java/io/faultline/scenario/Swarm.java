@@ -294,7 +294,7 @@ public record Swarm(
     List<String> connectionKinds(Scenario scenario) {
         boolean hasPeers =
                 ProgramTargets.of(scenario)
-                        .filter(it -> it.admitsKind(ConnectionReset.class))
+                        .filter(it -> it.allowsFaultKind(ConnectionReset.class))
                         .isPresent();
         return hasPeers && hasDefaultKinds(scenario)
                 ? CONNECTION_KINDS.stream().filter(kind -> !without.contains(kind)).toList()
@@ -306,7 +306,7 @@ public record Swarm(
         return kinds.isEmpty()
                 || kinds.equals(
                         scenario.clients().isPresent()
-                                ? ProgramFault.DEFAULT_KINDS
+                                ? ProgramFault.DEFAULT_SWARM_KINDS
                                 : formerKinds(scenario));
     }
 
@@ -332,7 +332,7 @@ public record Swarm(
     List<String> permitted(Scenario scenario) {
         var chosen =
                 kinds.isEmpty() && scenario.system().isBlackBox()
-                        ? ProgramFault.DEFAULT_KINDS
+                        ? ProgramFault.DEFAULT_SWARM_KINDS
                         : kinds;
         var common =
                 permitted().stream()
@@ -343,7 +343,7 @@ public record Swarm(
         var usual = narrowed(all, kind -> !asZones || !kind.equals(RACK_SPLIT));
         var types = Names.kinds(Fault.class);
         return ProgramTargets.of(scenario)
-                .map(programs -> narrowed(usual, kind -> programs.admitsKind(types.get(kind))))
+                .map(programs -> narrowed(usual, kind -> programs.allowsFaultKind(types.get(kind))))
                 .orElse(usual);
     }
 

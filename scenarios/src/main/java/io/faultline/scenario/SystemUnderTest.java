@@ -29,12 +29,12 @@ public sealed interface SystemUnderTest
     }
 
     /// The names of the hosts that run programs.
-    default List<String> hosts() {
+    default List<String> expandName() {
         return List.of();
     }
 
     /// The hosts that a client can reach under a name: those of an alias, or else that host.
-    default List<String> hostsBehind(String name) {
+    default List<String> resolveHosts(String name) {
         return List.of(name);
     }
 
@@ -45,17 +45,17 @@ public sealed interface SystemUnderTest
 
     /// The backing service that a program, a host or the first host of an alias runs, if it runs
     /// one.
-    default Optional<ServiceKind> service(String name) {
+    default Optional<ServiceKind> serviceKind(String name) {
         return Optional.empty();
     }
 
     /// Whether a host runs a program that is started again after it fails.
-    default boolean restarts(String host) {
+    default boolean restartsProgramOn(String host) {
         return false;
     }
 
     /// Whether a host runs a program that is started again after it exits with this code.
-    default boolean restarts(String host, int exitCode) {
+    default boolean restartsProgramOn(String host, int exitCode) {
         return false;
     }
 

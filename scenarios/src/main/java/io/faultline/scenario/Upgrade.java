@@ -17,9 +17,9 @@ import java.util.stream.LongStream;
 /// Defaults that changed between the versions are written out explicitly, but only where they
 /// matter: a setting is omitted if a few trial runs give the same results without it.
 ///
-/// @param text the upgraded file, with its original comments and order
+/// @param upgradedText the upgraded file, with its original comments and order
 /// @param addedSettings the settings that were added, by path
-public record Upgrade(String text, SequencedMap<String, String> addedSettings) {
+public record Upgrade(String upgradedText, SequencedMap<String, String> addedSettings) {
 
     /// How many runs are compared.
     public static final int COMPARED_SEEDS = 5;
@@ -35,7 +35,7 @@ public record Upgrade(String text, SequencedMap<String, String> addedSettings) {
     /// Validates a scenario and returns whether it already has the newest version.
     ///
     /// @throws ScenarioException if it is invalid
-    public static boolean isNewest(Source source) {
+    public static boolean hasNewestFormat(Source source) {
         new ScenarioParser(Judge.VOCABULARY).read(source, Map.of());
         return Sketch.of(source).version().name().equals(Scenario.API_VERSION);
     }
@@ -47,7 +47,8 @@ public record Upgrade(String text, SequencedMap<String, String> addedSettings) {
         var parser = new ScenarioParser(Judge.VOCABULARY);
         var written = parser.read(source, Map.of());
         var newest =
-                YamlEditor.replace(source.text(), ScenarioParser.API_VERSION, Scenario.API_VERSION);
+                YamlEditor.replaceTopLevelValue(
+                        source.text(), ScenarioParser.API_VERSION, Scenario.API_VERSION);
         var before = comparableResults(written.scenario(), same);
         var needed = new LinkedHashMap<>(written.implied());
         if (comparableResults(parse(source, newest, Map.of()), same).equals(before)) {

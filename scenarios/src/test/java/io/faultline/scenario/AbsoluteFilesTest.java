@@ -28,8 +28,8 @@ class AbsoluteFilesTest {
         }
     }
 
-    private Scenario command(String script, String files) {
-        ServerScenarios.assumeSupervisor();
+    private Scenario shellScenario(String script, String files) {
+        ServerScenarios.assumeSupervisorAvailable();
         return InlineRuns.scenario(
                 """
                 programs: { app: { command: [sh, -c, "%s"], directory: "%s", files: %s } }
@@ -42,7 +42,7 @@ class AbsoluteFilesTest {
     void aCommandFindsItsFilesAtTheirAbsoluteNamesAndEveryUserMayReadThem() {
         var run =
                 Run.of(
-                        command(
+                        shellScenario(
                                 "cat /etc/shop/a /app/b /app/c /run/secrets/d; stat -c %a /etc/shop"
                                         + " /etc/shop/a",
                                 "{ /etc/shop/a: \"1\\n\", /app/b: \"2\\n\", c: \"3\\n\","
@@ -50,12 +50,12 @@ class AbsoluteFilesTest {
                         "",
                         "");
 
-        assertThat(ServerScenarios.printed(run, "app"))
+        assertThat(ServerScenarios.printedLines(run, "app"))
                 .containsExactly("1", "2", "3", "4", "755", "644");
     }
 
     @Test
-    void noNameLeadsOutOfTheSimulatedHost() {
+    void absoluteAndParentPathsStayInsideTheSimulatedHost() {
         var absolute = directory.resolve("absolute");
         var climbing = "../".repeat(20) + directory.resolve("climbing");
         var run =
@@ -69,16 +69,16 @@ class AbsoluteFilesTest {
                         "",
                         "");
 
-        assertThat(ServerScenarios.printed(run, "app")).containsExactly("one", "two");
+        assertThat(ServerScenarios.printedLines(run, "app")).containsExactly("one", "two");
         assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void aCommandThatMissesAFileWithARelativeNameGetsAHint() {
+    void readingARelativelyNamedFileByAnAbsolutePathGetsAHint() {
         var files = "{ etc/shop.conf: x }";
 
         assertThat(
-                        Run.of(command("cat /etc/shop.conf", files), "", "")
+                        Run.of(shellScenario("cat /etc/shop.conf", files), "", "")
                                 .result()
                                 .verdict()
                                 .judgements())
@@ -87,7 +87,7 @@ class AbsoluteFilesTest {
                                 .contains(
                                         "app misses /etc/shop.conf, which its 'files' put at"
                                                 + " /app/etc/shop.conf"));
-        assertThat(Run.of(command("cat /opt/etc/shop.conf", files), "", "").summary())
+        assertThat(Run.of(shellScenario("cat /opt/etc/shop.conf", files), "", "").summary())
                 .doesNotContain("misses");
     }
 
@@ -103,7 +103,7 @@ class AbsoluteFilesTest {
                     { /opt/a: x, /opt/a/b: y } | '/opt/a' is a directory
                     """)
     void aFileThatTheCommandWouldNotFindIsRejected(String files, String message) {
-        assertThatThrownBy(() -> command("true", files))
+        assertThatThrownBy(() -> shellScenario("true", files))
                 .hasMessageStartingWith("inline.yaml:3:")
                 .hasMessageContaining(message);
     }

@@ -23,17 +23,17 @@ final class AccountService {
     }
 
     private final List<String> items = new ArrayList<>();
-    private final String pattern;
+    private final String itemPattern;
     private final Paging paging;
     private final int droppedWriteNumber;
     private boolean isRegistered;
     private long loginTime;
-    private int writes;
+    private int writeCount;
 
     private record Response(int status, String body) {}
 
     private AccountService(String... arguments) {
-        pattern = arguments[0];
+        itemPattern = arguments[0];
         paging = Paging.valueOf(arguments[1]);
         droppedWriteNumber = Integer.parseInt(arguments[2]);
     }
@@ -64,7 +64,7 @@ final class AccountService {
                 }
                 yield exchange.getRequestMethod().equals("POST")
                         ? store(body)
-                        : list(
+                        : listPage(
                                 Integer.parseInt(
                                         exchange.getRequestURI()
                                                 .getQuery()
@@ -96,17 +96,17 @@ final class AccountService {
     }
 
     private Response store(String item) {
-        if (!item.matches(pattern)) {
+        if (!item.matches(itemPattern)) {
             return new Response(400, "invalid item");
         }
-        writes++;
-        if (writes != droppedWriteNumber) {
+        writeCount++;
+        if (writeCount != droppedWriteNumber) {
             items.add(item);
         }
         return new Response(201, "");
     }
 
-    private Response list(int number) {
+    private Response listPage(int number) {
         int last = Math.max(0, items.size() - 1) / PAGE_SIZE;
         int index = paging == Paging.FROM_ZERO_EMPTY ? number : number - 1;
         if (paging == Paging.FROM_ONE_NEAREST) {

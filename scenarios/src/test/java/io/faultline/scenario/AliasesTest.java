@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 /// run in a simulation, so their sleeps take virtual time.
 class AliasesTest {
 
-    private static final String ROLES = "roles: { primary: { printed: promoted, until: demoted } }";
-    private static final String NO_CACHE = "properties: { sun.net.inetaddr.ttl: 0 }";
+    private static final String PRIMARY_ROLE_YAML =
+            "roles: { primary: { printed: promoted, until: demoted } }";
+    private static final String NO_DNS_CACHE = "properties: { sun.net.inetaddr.ttl: 0 }";
 
     /// Tells each caller of port 5432 its host name. Each argument, as in `db1 500 promoted`, makes
     /// a host print a line after a further delay.
@@ -64,14 +65,14 @@ class AliasesTest {
             for (var target : targets) {
                 Thread.sleep(1000);
                 try {
-                    System.out.println(use(target.split(":")));
+                    System.out.println(resolveCallOrListen(target.split(":")));
                 } catch (IOException e) {
                     System.out.println(e.getClass().getSimpleName());
                 }
             }
         }
 
-        private static Object use(String... parts) throws IOException {
+        private static Object resolveCallOrListen(String... parts) throws IOException {
             if (parts.length == 1) {
                 return Stream.of(InetAddress.getAllByName(parts[0]))
                         .map(InetAddress::getHostAddress)
@@ -109,8 +110,8 @@ class AliasesTest {
         return Run.of(scenario(app, db, rest), "", "");
     }
 
-    private static List<String> answers(Run run) {
-        return ServerScenarios.printed(run, "app");
+    private static List<String> appOutput(Run run) {
+        return ServerScenarios.printedLines(run, "app");
     }
 
     private static String repeatedCallArguments(int count, String target) {
@@ -126,37 +127,37 @@ class AliasesTest {
                         "aliases: [api.payments.example, MY_db]",
                         "");
 
-        assertThat(answers(run))
+        assertThat(appOutput(run))
                 .containsExactly("db", "[10.0.0.2]", "[10.0.0.2]", "UnknownHostException");
     }
 
     @Test
-    void anAliasGivesAllReplicasInRotationWithTheirCurrentAddresses() {
+    void anAliasResolvesToTheCurrentAddressesOfAllReplicasInRotation() {
         var run =
                 run(
-                        repeatedCallArguments(3, "db") + ", " + NO_CACHE,
+                        repeatedCallArguments(3, "db") + ", " + NO_DNS_CACHE,
                         "replicas: 2, aliases: [db]",
                         "faults: [{ at: 2100ms, for: 100ms, address-change: { nodes: [db2] } }]");
 
-        assertThat(answers(run))
+        assertThat(appOutput(run))
                 .containsExactly(
                         "[10.0.0.2, 10.0.0.3]", "[10.0.0.3, 10.0.0.2]", "[10.0.0.2, 10.1.0.1]");
     }
 
     @Test
-    void anAliasObeysTheDnsFaults() {
+    void dnsFaultsApplyToAliases() {
         var run =
                 run(
-                        repeatedCallArguments(2, "my_db") + ", " + NO_CACHE,
+                        repeatedCallArguments(2, "my_db") + ", " + NO_DNS_CACHE,
                         "aliases: [my_db]",
                         "faults: [{ at: 1500ms, for: 1s, dns-failure: { nodes: [app] } }]");
 
-        assertThat(answers(run)).containsExactly("[10.0.0.2]", "UnknownHostException");
+        assertThat(appOutput(run)).containsExactly("[10.0.0.2]", "UnknownHostException");
     }
 
     @Test
     void aProgramThatCannotReachTheNameServerFindsTheAliasesInItsHostsFile() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         var run =
                 Run.of(
                         InlineRuns.scenario(
@@ -168,26 +169,26 @@ class AliasesTest {
                         "",
                         "");
 
-        assertThat(answers(run)).contains("10.0.0.1 my_app");
+        assertThat(appOutput(run)).contains("10.0.0.1 my_app");
     }
 
-    private static Run failover(String app, String script, String rest) {
+    private static Run runWithRoleAlias(String app, String script, String rest) {
         return run(
                 app,
                 "replicas: 2, aliases: [{ name: db.example, role: primary, lag: 2s }], arguments: [%s]"
                         .formatted(script),
-                ROLES + "\n" + rest);
+                PRIMARY_ROLE_YAML + "\n" + rest);
     }
 
     @Test
-    void aRoleAliasMovesAfterItsLagAndKeepsItsRecordMeanwhile() {
+    void aRoleAliasPointsToTheOldHolderUntilItsLagHasPassed() {
         var run =
-                failover(
-                        repeatedCallArguments(5, "db.example:5432") + ", " + NO_CACHE,
+                runWithRoleAlias(
+                        repeatedCallArguments(5, "db.example:5432") + ", " + NO_DNS_CACHE,
                         "db2 100 promoted, db2 1400 demoted, db1 2500 promoted",
                         "");
 
-        assertThat(answers(run)).containsExactly("db2", "db2", "db2", "db2", "db1");
+        assertThat(appOutput(run)).containsExactly("db2", "db2", "db2", "db2", "db1");
         assertThat(run.result().trace().all(AliasMoved.class).map(it -> it.node().name()))
                 .containsExactly("db2", "db1");
     }
@@ -195,25 +196,26 @@ class AliasesTest {
     @Test
     void aClientKeepsTheOldPrimaryUntilItsCacheExpires() {
         var run =
-                failover(
+                runWithRoleAlias(
                         repeatedCallArguments(32, "db.example:5432"),
                         "db1 0 promoted, db2 1500 promoted",
                         "");
 
-        assertThat(answers(run).subList(0, 30)).containsOnly("db1");
-        assertThat(answers(run).getLast()).isEqualTo("db2");
+        assertThat(appOutput(run).subList(0, 30)).containsOnly("db1");
+        assertThat(appOutput(run).getLast()).isEqualTo("db2");
     }
 
     @Test
-    void aFormerPrimaryThatRestartsAsOneDoesNotTakeTheNameBack() {
+    void aFormerPrimaryThatRestartsAsPrimaryDoesNotRegainTheAlias() {
         var run =
-                failover(
-                        repeatedCallArguments(9, "db.example:5432") + ", " + NO_CACHE,
+                runWithRoleAlias(
+                        repeatedCallArguments(9, "db.example:5432") + ", " + NO_DNS_CACHE,
                         "db1 0 promoted, db2 1500 promoted",
                         "faults: [{ at: 1200ms, for: 3s, crash: { nodes: [db1] } }]");
 
-        assertThat(ServerScenarios.printed(run, "db1")).containsExactly("promoted", "promoted");
-        assertThat(answers(run).subList(3, 9)).containsOnly("db2");
+        assertThat(ServerScenarios.printedLines(run, "db1"))
+                .containsExactly("promoted", "promoted");
+        assertThat(appOutput(run).subList(3, 9)).containsOnly("db2");
     }
 
     @Test
@@ -225,7 +227,7 @@ class AliasesTest {
                         "aliases: [my_db]",
                         "");
 
-        assertThat(answers(run))
+        assertThat(appOutput(run))
                 .containsExactly(
                         "db", "db", "ConnectException", "ConnectException", "BindException");
     }
@@ -242,7 +244,7 @@ class AliasesTest {
                           - { at: 1500ms, for: 5s, isolation: { nodes: [db] } }
                         """);
 
-        assertThat(answers(run)).containsExactly("db", "SocketTimeoutException");
+        assertThat(appOutput(run)).containsExactly("db", "SocketTimeoutException");
     }
 
     @ParameterizedTest
@@ -264,7 +266,7 @@ class AliasesTest {
                     forward: { 70000: db }            | aliases: [a] | with ports from 1 to 65535; got the port '70000'
                     """)
     void anInvalidNameIsRejectedWithItsSourcePosition(String app, String db, String message) {
-        assertThatThrownBy(() -> scenario(app, db, ROLES))
+        assertThatThrownBy(() -> scenario(app, db, PRIMARY_ROLE_YAML))
                 .hasMessageMatching("(?s)inline\\.yaml:[45]:\\d+: .*")
                 .hasMessageContaining(message);
     }

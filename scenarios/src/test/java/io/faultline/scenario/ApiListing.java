@@ -22,21 +22,22 @@ import java.util.stream.Stream;
 /// an interface that users can implement.
 final class ApiListing {
 
-    private static final Pattern FAULTLINE_TYPE = Pattern.compile("io\\.faultline\\.[\\w.$]*\\w");
+    private static final Pattern FAULTLINE_TYPE_PATTERN =
+            Pattern.compile("io\\.faultline\\.[\\w.$]*\\w");
 
-    private final Set<String> types;
+    private final Set<String> typeNames;
     private final SortedSet<String> listedLines;
     private final SortedSet<String> actualLines;
 
     ApiListing(Collection<String> lines) {
-        types = lines.stream().map(ApiListing::typeOf).collect(Collectors.toSet());
+        typeNames = lines.stream().map(ApiListing::typeNameOfLine).collect(Collectors.toSet());
         listedLines =
                 lines.stream()
                         .filter(line -> line.contains("\t"))
                         .collect(Collectors.toCollection(TreeSet::new));
         actualLines =
-                types.stream()
-                        .flatMap(this::linesOf)
+                typeNames.stream()
+                        .flatMap(this::listingLinesOfType)
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -52,15 +53,15 @@ final class ApiListing {
         var implementable =
                 listedLines.stream()
                         .filter(line -> line.matches(".*\t(?!.*sealed ).*\\b(class|interface) .*"))
-                        .map(ApiListing::typeOf)
+                        .map(ApiListing::typeNameOfLine)
                         .collect(Collectors.toSet());
         var removed = listedLines.stream().filter(line -> !actualLines.contains(line));
         var required =
                 actualLines.stream()
                         .filter(line -> !listedLines.contains(line) && isAbstractMethod(line))
-                        .filter(line -> implementable.contains(typeOf(line)));
+                        .filter(line -> implementable.contains(typeNameOfLine(line)));
         var unknown =
-                types.stream()
+                typeNames.stream()
                         .filter(type ->
                                 actualLines.stream()
                                         .noneMatch(line -> line.startsWith(type + "\t")));
@@ -76,11 +77,11 @@ final class ApiListing {
         return line.contains(" abstract ") && line.contains("(");
     }
 
-    private static String typeOf(String line) {
+    private static String typeNameOfLine(String line) {
         return line.split("\t", 2)[0];
     }
 
-    private Stream<String> linesOf(String name) {
+    private Stream<String> listingLinesOfType(String name) {
         Class<?> type;
         try {
             type = Class.forName(name, false, ApiListing.class.getClassLoader());
@@ -99,7 +100,7 @@ final class ApiListing {
                                 type.getDeclaredFields(),
                                 type.getDeclaredMethods())
                         .flatMap(Stream::of)
-                        .filter(ApiListing::isVisible)
+                        .filter(ApiListing::belongsInListing)
                         .map(ApiListing::signature);
         return Stream.of(Stream.of(type.toGenericString()), supertypes, members)
                 .flatMap(lines -> lines)
@@ -109,17 +110,17 @@ final class ApiListing {
     }
 
     private boolean mentionsOnlyListedTypes(String signature) {
-        return FAULTLINE_TYPE
+        return FAULTLINE_TYPE_PATTERN
                 .matcher(signature)
                 .results()
                 .map(MatchResult::group)
                 .allMatch(name ->
-                        types.contains(name)
-                                || types.contains(name.substring(0, name.lastIndexOf('.'))));
+                        typeNames.contains(name)
+                                || typeNames.contains(name.substring(0, name.lastIndexOf('.'))));
     }
 
     /// Every object has `equals`, `hashCode` and `toString`, whichever class declares them.
-    private static boolean isVisible(Member member) {
+    private static boolean belongsInListing(Member member) {
         return (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
                 && !member.isSynthetic()
                 && !Set.of("equals", "hashCode", "toString").contains(member.getName());

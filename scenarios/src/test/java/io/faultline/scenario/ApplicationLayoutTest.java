@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LaunchedPrograms.printed;
+import static io.faultline.scenario.LaunchedPrograms.printedLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +54,7 @@ class ApplicationLayoutTest {
                         directory,
                         "  app: { classPath: shop/lib/*, main: %s }"
                                 .formatted(Installed.class.getName()));
-        assertThat(printed(run, "app"))
+        assertThat(printedLines(run, "app"))
                 .containsExactly(
                         "/usr/share/java [plugins, shop.jar]",
                         "cart",
@@ -71,7 +71,9 @@ class ApplicationLayoutTest {
         LaunchedPrograms.writeJar(directory.resolve("shop/run.jar"), manifest, Installed.class);
         var application = directory.resolve("shop/app/shop.jar");
         LaunchedPrograms.writeJar(application, List.of());
-        var scenario = LaunchedPrograms.read(directory, "  app: { classPath: shop/run.jar }");
+        var scenario =
+                LaunchedPrograms.writeAndParseScenario(
+                        directory, "  app: { classPath: shop/run.jar }");
         assertThat(ProgramInput.of(scenario)).map(ProgramInput::path).contains(application);
     }
 }

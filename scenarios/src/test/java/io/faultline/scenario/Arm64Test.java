@@ -30,7 +30,7 @@ class Arm64Test {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     /// `-Dtests=NAME,…` selects others.
-    private static final String TESTS =
+    private static final String SELECTED_TESTS =
             System.getProperty(
                     "tests",
                     String.join(
@@ -107,7 +107,7 @@ class Arm64Test {
                                 "-cp",
                                 classPath,
                                 Guest.class.getName()));
-        command.addAll(List.of(TESTS.split(",")));
+        command.addAll(List.of(SELECTED_TESTS.split(",")));
         var log = ROOT.resolve("target/arm64.log");
         Files.createDirectories(log.getParent());
 

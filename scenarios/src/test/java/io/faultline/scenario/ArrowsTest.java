@@ -39,7 +39,7 @@ import java.util.TreeSet;
 /// Which module depends on which, and which package on which.
 class ArrowsTest {
 
-    private static final String ROOT = "io.faultline.";
+    private static final String ROOT_PACKAGE_PREFIX = "io.faultline.";
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
@@ -93,7 +93,7 @@ class ArrowsTest {
     private static final List<Class<?>> FACADES =
             List.of(Run.class, ScenarioParser.class, Judge.class, ScenarioPage.class);
 
-    private static final Map<String, Set<String>> ARROWS = arrows();
+    private static final Map<String, Set<String>> PACKAGE_DEPENDENCIES = packageDependencies();
 
     static List<Arrow> known() {
         return KNOWN_CYCLE_ARROWS;
@@ -113,13 +113,14 @@ class ArrowsTest {
         "toolchain, scenario",
     })
     void noModuleDependsOnAHigherLayer(String lower, String upper) {
-        assertThat(CLASSES).anyMatch(it -> it.getPackageName().startsWith(ROOT + upper));
+        assertThat(CLASSES)
+                .anyMatch(it -> it.getPackageName().startsWith(ROOT_PACKAGE_PREFIX + upper));
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + lower + "..")
+                .resideInAPackage(ROOT_PACKAGE_PREFIX + lower + "..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(ROOT + upper + "..")
+                .resideInAPackage(ROOT_PACKAGE_PREFIX + upper + "..")
                 .check(CLASSES);
     }
 
@@ -129,24 +130,24 @@ class ArrowsTest {
     void guestCodeDependsOnlyOnClassesAvailableOnASimulatedHost(String guest, String available) {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + guest + "..")
+                .resideInAPackage(ROOT_PACKAGE_PREFIX + guest + "..")
                 .should()
                 .dependOnClassesThat(
-                        resideInAnyPackage(ROOT + ".")
+                        resideInAnyPackage(ROOT_PACKAGE_PREFIX + ".")
                                 .and(
                                         resideOutsideOfPackages(
-                                                ROOT + guest + "..",
-                                                ROOT + available + "..",
-                                                ROOT + "jdk",
-                                                ROOT + "linux")))
+                                                ROOT_PACKAGE_PREFIX + guest + "..",
+                                                ROOT_PACKAGE_PREFIX + available + "..",
+                                                ROOT_PACKAGE_PREFIX + "jdk",
+                                                ROOT_PACKAGE_PREFIX + "linux")))
                 .check(CLASSES);
     }
 
     /// The package is added to `java.base`, where the rest of its module is not visible.
     @Test
     void theSystemCallBoundaryUsesOnlyTheJdk() {
-        assertThat(ARROWS).doesNotContainKey("linux");
-        assertThat(ARROWS.get("jdk")).containsOnly("linux");
+        assertThat(PACKAGE_DEPENDENCIES).doesNotContainKey("linux");
+        assertThat(PACKAGE_DEPENDENCIES.get("jdk")).containsOnly("linux");
     }
 
     @Test
@@ -167,7 +168,7 @@ class ArrowsTest {
 
     /// An absent `programs` section does not tell a model from adapters.
     @Test
-    void onlyScenarioCallsItsProgramsAccessor() {
+    void noOtherClassCallsTheProgramsAccessorOfScenario() {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(Scenario.class)
@@ -180,23 +181,26 @@ class ArrowsTest {
     void validationUsesNoToolchain() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "scenario.check", ROOT + "scenario.format")
+                .resideInAnyPackage(
+                        ROOT_PACKAGE_PREFIX + "scenario.check",
+                        ROOT_PACKAGE_PREFIX + "scenario.format")
                 .should()
                 .dependOnClassesThat(
-                        resideInAnyPackage(ROOT + "toolchain").or(belongToAnyOf(ProgramCode.class)))
+                        resideInAnyPackage(ROOT_PACKAGE_PREFIX + "toolchain")
+                                .or(belongToAnyOf(ProgramCode.class)))
                 .check(CLASSES);
     }
 
     @Test
     void packagesHaveNoCyclesExceptTheKnownOnes() {
-        withoutCycles(KNOWN_CYCLE_ARROWS).check(CLASSES);
+        noCyclesExcept(KNOWN_CYCLE_ARROWS).check(CLASSES);
     }
 
     /// So the list has nothing that closes no cycle.
     @ParameterizedTest
     @MethodSource("known")
     void everyKnownCyclicDependencyStillExistsAndClosesACycle(Arrow arrow) {
-        assertThat(ARROWS.get(arrow.from()))
+        assertThat(PACKAGE_DEPENDENCIES.get(arrow.from()))
                 .as(arrow + " is gone, and has to leave the list")
                 .contains(arrow.to());
         assertThat(reachablePackages(arrow.to()))
@@ -206,19 +210,19 @@ class ArrowsTest {
 
     /// The rule is one that can be broken.
     @Test
-    void aCycleThatIsNotKnownIsFound() {
+    void theCycleRuleDetectsAnUnlistedCycle() {
         var others = KNOWN_CYCLE_ARROWS.subList(1, KNOWN_CYCLE_ARROWS.size());
         assertThatExceptionOfType(AssertionError.class)
-                .isThrownBy(() -> withoutCycles(others).check(CLASSES));
+                .isThrownBy(() -> noCyclesExcept(others).check(CLASSES));
     }
 
     /// For each package those that its classes use.
-    private static Map<String, Set<String>> arrows() {
+    private static Map<String, Set<String>> packageDependencies() {
         var arrows = new TreeMap<String, Set<String>>();
         for (var from : CLASSES) {
             for (var dependency : from.getDirectDependenciesFromSelf()) {
                 var to = dependency.getTargetClass().getPackageName();
-                if (to.startsWith(ROOT) && !to.equals(from.getPackageName())) {
+                if (to.startsWith(ROOT_PACKAGE_PREFIX) && !to.equals(from.getPackageName())) {
                     arrows.computeIfAbsent(
                                     relativePackage(from.getPackageName()), _ -> new TreeSet<>())
                             .add(relativePackage(to));
@@ -229,7 +233,7 @@ class ArrowsTest {
     }
 
     private static String relativePackage(String name) {
-        return name.substring(ROOT.length());
+        return name.substring(ROOT_PACKAGE_PREFIX.length());
     }
 
     /// The packages that one uses, directly or not, without the known arrows.
@@ -238,7 +242,7 @@ class ArrowsTest {
         var next = new ArrayDeque<>(reached);
         while (!next.isEmpty()) {
             var room = next.remove();
-            for (var to : ARROWS.getOrDefault(room, Set.of())) {
+            for (var to : PACKAGE_DEPENDENCIES.getOrDefault(room, Set.of())) {
                 if (!KNOWN_CYCLE_ARROWS.contains(new Arrow(room, to)) && reached.add(to)) {
                     next.add(to);
                 }
@@ -247,17 +251,17 @@ class ArrowsTest {
         return reached;
     }
 
-    private static SliceRule withoutCycles(List<Arrow> known) {
+    private static SliceRule noCyclesExcept(List<Arrow> known) {
         var rule =
-                slices().matching(ROOT + "(**)")
+                slices().matching(ROOT_PACKAGE_PREFIX + "(**)")
                         .should()
                         .beFreeOfCycles()
                         .ignoreDependency(
                                 belongToAnyOf(FACADES.toArray(Class<?>[]::new)),
                                 resideInAnyPackage(
-                                        ROOT + "scenario.check",
-                                        ROOT + "scenario.judge",
-                                        ROOT + "scenario.execution"));
+                                        ROOT_PACKAGE_PREFIX + "scenario.check",
+                                        ROOT_PACKAGE_PREFIX + "scenario.judge",
+                                        ROOT_PACKAGE_PREFIX + "scenario.execution"));
         for (var arrow : known) {
             rule = rule.ignoreDependency(inSubpackage(arrow.from()), inSubpackage(arrow.to()));
         }
@@ -266,7 +270,7 @@ class ArrowsTest {
 
     /// Tested for every known arrow and every dependency, so it avoids ArchUnit's slower patterns.
     private static DescribedPredicate<JavaClass> inSubpackage(String subpackage) {
-        var name = ROOT + subpackage;
+        var name = ROOT_PACKAGE_PREFIX + subpackage;
         return DescribedPredicate.describe(
                 "in " + name, type -> type.getPackageName().equals(name));
     }

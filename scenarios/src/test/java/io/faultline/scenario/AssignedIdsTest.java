@@ -115,7 +115,7 @@ class AssignedIdsTest {
                     /events,             | /events, save: { id: $.a }, | 'save' does not apply to copy
                     readyWithin: 2s      | other: { http: { hosts: shop }, write: { post: /a/$id }, list: { get: /orders } } | cannot tell its items from those of other
                     """)
-    void aMistakeIsReportedBeforeTheRun(String right, String wrong, String message) {
+    void anInvalidClientSettingIsReportedBeforeTheRun(String right, String wrong, String message) {
         assertThatThrownBy(() -> scenario(Tenth.STORES, right, wrong))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);

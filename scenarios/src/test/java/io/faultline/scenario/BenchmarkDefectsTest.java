@@ -30,8 +30,9 @@ import java.util.Set;
 @Tag("defects")
 class BenchmarkDefectsTest {
 
-    private static final Path SUITE = Path.of("benchmarks/defects.yaml");
-    private static final Path PLANS = Path.of("src/test/resources/directed-faults.yaml");
+    private static final Path DEFECT_SUITE_FILE = Path.of("benchmarks/defects.yaml");
+    private static final Path DIRECTED_FAULTS_FILE =
+            Path.of("src/test/resources/directed-faults.yaml");
 
     public record Suite(@Setting("the defects") List<Entry> defects) {}
 
@@ -47,28 +48,28 @@ class BenchmarkDefectsTest {
     public record Plan(@Setting("the seed") long seed, @Setting("the faults") String faults) {}
 
     static Set<String> defects() throws IOException {
-        return read(Plans.class, PLANS).plans().keySet();
+        return read(Plans.class, DIRECTED_FAULTS_FILE).plans().keySet();
     }
 
     @ParameterizedTest
     @MethodSource("defects")
     void directedFaultsTriggerTheDefectButNotInTheControl(String name) throws IOException {
-        var plan = read(Plans.class, PLANS).plans().get(name);
+        var plan = read(Plans.class, DIRECTED_FAULTS_FILE).plans().get(name);
         var entry =
-                read(Suite.class, SUITE).defects().stream()
+                read(Suite.class, DEFECT_SUITE_FILE).defects().stream()
                         .filter(it -> it.name().equals(name))
                         .findAny()
                         .orElseThrow();
-        var source = Source.of(SUITE.resolveSibling(entry.scenario()));
+        var source = Source.of(DEFECT_SUITE_FILE.resolveSibling(entry.scenario()));
         var directed = scenarioWithPlan(source, plan, Map.of());
         assertThat(directed.faults())
                 .map(it -> Kind.name(it.fault()))
                 .isSubsetOf(parse(source, Map.of()).swarm().orElseThrow().kinds());
 
-        var violated = checkNamesWith(verdict(directed), Answer.VIOLATED);
+        var violated = checkNamesWith(runForVerdict(directed), Answer.VIOLATED);
         assertThat(violated).anyMatch(it -> it.contains(entry.check().orElse("")));
 
-        var control = verdict(scenarioWithPlan(source, plan, entry.control()));
+        var control = runForVerdict(scenarioWithPlan(source, plan, entry.control()));
         assertThat(control.answer()).as("%s", control.judgements()).isEqualTo(Answer.HELD);
     }
 
@@ -84,7 +85,7 @@ class BenchmarkDefectsTest {
         return new ScenarioParser(Judge.VOCABULARY).parse(source, settings);
     }
 
-    private static Verdict verdict(Scenario scenario) {
+    private static Verdict runForVerdict(Scenario scenario) {
         return Run.of(scenario, "", "").result().verdict();
     }
 

@@ -34,71 +34,78 @@ class CachedStepsTest {
 
     @BeforeAll
     static void needsTheSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
-    private Sketch sketch(String step) throws IOException {
+    private Sketch sketchWithStep(String step) throws IOException {
         Files.writeString(project.resolve("step"), step);
         return Sketch.of(Source.of(Files.writeString(project.resolve("steps.yaml"), SCENARIO)));
     }
 
-    private static List<String> printed(Sketch sketch, long seed) {
-        return ServerScenarios.printed(sketch.run(seed), "app");
+    private static List<String> runAndReadOutput(Sketch sketch, long seed) {
+        return ServerScenarios.printedLines(sketch.run(seed), "app");
     }
 
     private static void assertThatEachSeedRunsTheStep(Sketch sketch) {
-        assertThat(printed(sketch, 1)).contains("migrating").isNotEqualTo(printed(sketch, 2));
+        assertThat(runAndReadOutput(sketch, 1))
+                .contains("migrating")
+                .isNotEqualTo(runAndReadOutput(sketch, 2));
     }
 
     @Test
     void everySeedStartsFromTheSameResultUntilAFileThatTheStepReadChanges() throws IOException {
-        var sketch = sketch(STEP);
+        var sketch = sketchWithStep(STEP);
 
-        assertThat(printed(sketch, 1))
+        assertThat(runAndReadOutput(sketch, 1))
                 .hasSize(2)
                 .startsWith("migrating")
-                .isEqualTo(printed(sketch, 2));
-        assertThat(printed(sketch(STEP + "echo edited"), 1)).hasSize(3).contains("edited");
+                .isEqualTo(runAndReadOutput(sketch, 2));
+        assertThat(runAndReadOutput(sketchWithStep(STEP + "echo edited"), 1))
+                .hasSize(3)
+                .contains("edited");
     }
 
     @Test
     void aWipedHostRunsTheStepOnItsOriginalFiles() throws IOException {
-        var printed = printed(sketch(STEP).fault("{ at: 1s, for: 1s, wipe: { nodes: [app] } }"), 1);
+        var printed =
+                runAndReadOutput(
+                        sketchWithStep(STEP).fault("{ at: 1s, for: 1s, wipe: { nodes: [app] } }"),
+                        1);
 
         assertThat(printed).hasSize(4).filteredOn("migrating"::equals).hasSize(2);
     }
 
     @Test
     void aStepThatAFaultCanReachRunsInEachSeed() throws IOException {
-        assertThatEachSeedRunsTheStep(sketch(STEP + "sleep 3"));
+        assertThatEachSeedRunsTheStep(sketchWithStep(STEP + "sleep 3"));
     }
 
     @Test
     void aStepThatNeedsAnotherProgramRunsInEachSeed() throws IOException {
         assertThatEachSeedRunsTheStep(
-                sketch(STEP + "bash -c ': </dev/tcp/other/80'; true")
+                sketchWithStep(STEP + "bash -c ': </dev/tcp/other/80'; true")
                         .with("programs.other", "{ command: [sleep, 60] }"));
     }
 
     @Test
     void theStepOfAProgramWithAStartTimeRunsInEachSeed() throws IOException {
-        assertThatEachSeedRunsTheStep(sketch(STEP).with("programs.app.starts", "0s"));
+        assertThatEachSeedRunsTheStep(sketchWithStep(STEP).with("programs.app.starts", "0s"));
     }
 
     @Test
     void dataThatAStepCommittedToPostgresSurvivesAPowerFailure() throws IOException {
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
         var psql = "$(ls /usr/lib/postgresql/*/bin/psql | tail -n 1) -h db -U shop -Atqc ";
         InstalledPrograms.assumeInstalled("psql");
         Files.writeString(project.resolve("serve"), "sleep 5; " + psql + "'TABLE token'");
         var sketch =
-                sketch(psql + "'CREATE TABLE token AS SELECT 1 + random()'")
+                sketchWithStep(psql + "'CREATE TABLE token AS SELECT 1 + random()'")
                         .with("programs.db", "{ service: postgres }")
                         .with("programs.app.command", "[sh, serve]")
                         .fault("{ at: 0s, for: 1s, crash: { nodes: [db] } }");
 
-        assertThat(printed(sketch, 1))
-                .isEqualTo(printed(sketch, 2))
+        assertThat(runAndReadOutput(sketch, 1))
+                .isEqualTo(runAndReadOutput(sketch, 2))
                 .singleElement()
                 .asString()
                 .startsWith("1.");

@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LoadedServers.millis;
+import static io.faultline.scenario.LoadedServers.metricMillis;
 import static io.faultline.scenario.LoadedServers.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,7 +59,7 @@ class ClientLoadTest {
     }
 
     @Test
-    void idleSessionsCauseNoMoreEventsThanAFew() {
+    void aThousandIdleSessionsCauseLessThanTwiceTheEventsOfSixteen() {
         IntToLongFunction events =
                 sessions ->
                         run(
@@ -93,7 +93,7 @@ class ClientLoadTest {
     }
 
     @Test
-    void delaysGrowUpToTheirCapAndJitterShortensThem() {
+    void retryDelaysGrowUpToTheirCapAndJitterShortensThem() {
         assertThat(retryDelays("{ base: 100ms, cap: 500ms }"))
                 .containsExactly(100L, 200L, 400L, 500L);
         assertThat(retryDelays("{ base: 500ms, factor: 1, jitter: full }"))
@@ -113,13 +113,13 @@ class ClientLoadTest {
                                 + "faults: [{ at: 3s, for: 3s, pause: { nodes: [web] } }]");
 
         assertThat(
-                        millis(
+                        metricMillis(
                                 result,
                                 "attempt.latency{from:users,to:web,outcome:answered}",
                                 Statistic.p(50)))
                 .isBetween(20.0, 26.0);
         assertThat(
-                        millis(
+                        metricMillis(
                                 result,
                                 "attempt.latency{from:users,to:web,outcome:abandoned}",
                                 Statistic.p(50)))

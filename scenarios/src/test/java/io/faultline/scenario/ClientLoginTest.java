@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Declared clients log in, read paged lists, and write ids in the form that a service accepts.
 class ClientLoginTest {
-    private static final String LOGIN =
+    private static final String LOGIN_SETTINGS =
             "{ post: /login, json: { password: secret }, save: { token: $.token } }";
     private static final String ANY_ITEM_PATTERN = ".*";
     private static final int NO_DROPPED_WRITE = 0;
@@ -51,12 +51,12 @@ class ClientLoginTest {
                     """)
     void writesAreVerifiedAcrossLoginsAndPaginationAndALossIsDetected(
             String id, String pattern, String paging) {
-        var healthy = run(id, pattern, paging, NO_DROPPED_WRITE, LOGIN).mustHold();
-        var lossy = run(id, pattern, paging, 13, LOGIN);
+        var healthy = run(id, pattern, paging, NO_DROPPED_WRITE, LOGIN_SETTINGS).mustHold();
+        var lossy = run(id, pattern, paging, 13, LOGIN_SETTINGS);
 
         assertThat(
                         healthy.result().clientHistory().calls().stream()
-                                .filter(it -> it.operation().equals("add")))
+                                .filter(it -> it.operationName().equals("add")))
                 .hasSizeGreaterThan(20);
         assertThat(healthy.result().trace().all(Printed.class).map(Printed::line))
                 .noneMatch(line -> line.contains("refused"));
@@ -72,14 +72,15 @@ class ClientLoginTest {
                     secret  | wrong | setup: POST shop:8080/login got status 403 'wrong password'
                     $.token | $.jwt | cannot save token, because $.jwt selects nothing
                     """)
-    void aFailedLoginIsInconclusiveAndQuoted(String right, String wrong, String message) {
+    void aFailedLoginIsQuotedAndMakesTheRunInconclusive(
+            String right, String wrong, String message) {
         var run =
                 run(
                         "text",
                         ANY_ITEM_PATTERN,
                         "FROM_ZERO_EMPTY",
                         NO_DROPPED_WRITE,
-                        LOGIN.replace(right, wrong));
+                        LOGIN_SETTINGS.replace(right, wrong));
 
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(run.summary().lines().findFirst()).get().asString().contains(message);
@@ -101,7 +102,7 @@ class ClientLoginTest {
                                 ANY_ITEM_PATTERN,
                                 "FROM_ZERO_EMPTY",
                                 NO_DROPPED_WRITE,
-                                LOGIN.replace(right, wrong)))
+                                LOGIN_SETTINGS.replace(right, wrong)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
     }

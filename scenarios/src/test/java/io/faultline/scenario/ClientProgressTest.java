@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 @Tag("programs")
 class ClientProgressTest {
 
-    private static final Duration CHAOS = Duration.ofSeconds(30);
+    private static final Duration CHAOS_DURATION = Duration.ofSeconds(30);
     private static final String DECLARED_CLIENT =
             "clients: { client: { http: { hosts: server, port: 80 }, write: { post: /, body: $id },"
                     + " list: { get: / } } }";
@@ -121,7 +121,7 @@ class ClientProgressTest {
     @ParameterizedTest
     @CsvSource({"none, 0", "stale-lock, 3"})
     @Tag("quick")
-    void theCheckAppliesByDefault(String flaw, int exitCode) {
+    void theProgressCheckAppliesByDefault(String flaw, int exitCode) {
         var run = run(flaw, LOOPING_CLIENT, Map.of());
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
         assertThat(run.summary()).contains("clients make progress");
@@ -129,13 +129,13 @@ class ClientProgressTest {
 
     @ParameterizedTest
     @CsvSource({"none, 0", "stale-lock, 3"})
-    void withABoundADeclaredClientWritesAgainAfterChaos(String flaw, int exitCode) {
+    void writesMustResumeAfterChaosWithAProgressDeadline(String flaw, int exitCode) {
         var run = run(flaw, DECLARED_CLIENT, Map.of("expect.progress", "10s"));
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
     }
 
     @Test
-    void withoutABoundADeclaredClientWritesAgainAfterChaosToo() {
+    void writesMustResumeAfterChaosEvenWithoutAProgressDeadline() {
         assertThat(run("none", DECLARED_CLIENT, Map.of()).mustHold().summary())
                 .contains("clients make progress");
         var stuck = run("stale-lock", DECLARED_CLIENT, Map.of());
@@ -163,29 +163,29 @@ class ClientProgressTest {
     void variedLoadMovesCallsFromIdlePeriodsToBursts(boolean isDeclared) {
         long seed =
                 LongStream.range(1, 1000)
-                        .filter(it -> idleSteps(it).size() == 1 && bursts(it).size() == 1)
+                        .filter(it -> idleSteps(it).size() == 1 && loadBursts(it).size() == 1)
                         .findFirst()
                         .orElseThrow();
         var sets = Map.of("programs.varyLoad", "true", "seed", Long.toString(seed), "faults", "[]");
         var run = run("none", isDeclared ? DECLARED_CLIENT : LOOPING_CLIENT, sets).mustHold();
         var idle = idleSteps(seed).getFirst();
-        var burst = bursts(seed).getFirst();
+        var burst = loadBursts(seed).getFirst();
         assertThat(callsBetween(run, idle.from() + 300, idle.to())).isZero();
         assertThat(callsBetween(run, burst.from(), burst.to() + 300))
                 .isGreaterThan(3 * (burst.to() - burst.from()) / 100);
-        assertThat(callsBetween(run, 0, CHAOS.toMillis())).isBetween(240L, 360L);
+        assertThat(callsBetween(run, 0, CHAOS_DURATION.toMillis())).isBetween(240L, 360L);
         assertThat(callsBetween(run, 31_000, 41_000)).isEqualTo(isDeclared ? 0 : 100);
     }
 
     private static List<Step> idleSteps(long seed) {
-        return LoadProfile.of(seed, CHAOS).steps().stream()
-                .filter(it -> it.rate() == 0 && it.to() - it.from() > 10_000)
+        return LoadProfile.of(seed, CHAOS_DURATION).steps().stream()
+                .filter(it -> it.rateFactor() == 0 && it.to() - it.from() > 10_000)
                 .toList();
     }
 
-    private static List<Step> bursts(long seed) {
-        return LoadProfile.of(seed, CHAOS).steps().stream()
-                .filter(it -> it.rate() > 8 && it.to() - it.from() > 1000)
+    private static List<Step> loadBursts(long seed) {
+        return LoadProfile.of(seed, CHAOS_DURATION).steps().stream()
+                .filter(it -> it.rateFactor() > 8 && it.to() - it.from() > 1000)
                 .toList();
     }
 
@@ -193,7 +193,7 @@ class ClientProgressTest {
     private static long callsBetween(Run run, long from, long to) {
         var result = run.result();
         return result.clientHistory().calls().stream()
-                .map(it -> result.trace().get(it.begin()).time())
+                .map(it -> result.trace().get(it.invocationIndex()).time())
                 .filter(it -> !it.isBefore(result.phases().chaos().plus(Duration.ofMillis(from))))
                 .filter(it -> it.isBefore(result.phases().chaos().plus(Duration.ofMillis(to))))
                 .count();

@@ -66,13 +66,13 @@ class ClientVerdictsTest {
                             FIRST_PAGE           | 2 | exactly the first 10 ids
                             LAST_PAGE            | 2 | exactly the last 10 ids
                     """)
-    void aResponseIsDataLossOnlyIfItWasUnderstood(
+    void dataLossIsReportedOnlyFromAResponseThatTheClientUnderstood(
             Behaviour behaviour, int exitCode, String headline) {
         assertResult(runItemOperations(behaviour, SHORT_PHASES), exitCode, headline);
     }
 
     @Test
-    void theNewestIdsAfterACrashAreDataLoss() {
+    void missingTheNewestIdsAfterAKillCountsAsDataLoss() {
         var run =
                 run(
                         Behaviour.CORRECT,
@@ -112,7 +112,7 @@ class ClientVerdictsTest {
     }
 
     @Test
-    void eachAttemptToOverwriteARegisterIsACall() {
+    void eachAttemptToOverwriteARegisterIsRecordedAsASeparateCall() {
         var run =
                 run(
                         Behaviour.SLOW_OVERWRITES,
@@ -145,7 +145,7 @@ class ClientVerdictsTest {
     }
 
     @Test
-    void aProgramThatMissesItsPeriodViolatesLiveness() {
+    void printingAnExpectedLineAfterItsTimeWindowViolatesLiveness() {
         var text =
                 """
                 programs:

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// crashes, and passes the healthy service under the same crashes.
 class ClientsTest {
 
-    private static final String LINEARIZABLE = "linearizable";
-    private static final String DURABLE = "no-acknowledged-write-lost";
+    private static final String LINEARIZABILITY_CHECK = "linearizable";
+    private static final String DURABILITY_CHECK = "no-acknowledged-write-lost";
 
     private static Run run(Defect defect, String workloads, String... checks) {
         var scenario =
@@ -38,16 +38,16 @@ class ClientsTest {
                 .run();
     }
 
-    private static String[] checks(String workloads) {
+    private static String[] checksForWorkloads(String workloads) {
         return workloads.startsWith("write") || workloads.startsWith("fill")
-                ? new String[] {LINEARIZABLE, DURABLE}
-                : new String[] {LINEARIZABLE};
+                ? new String[] {LINEARIZABILITY_CHECK, DURABILITY_CHECK}
+                : new String[] {LINEARIZABILITY_CHECK};
     }
 
     @ParameterizedTest
     @CsvSource({"write write look", "fill drain drain", "register register register", "lock lock"})
-    void aHealthyServiceHolds(String workloads) {
-        var run = run(Defect.NONE, workloads, checks(workloads));
+    void aHealthyServicePassesItsChecks(String workloads) {
+        var run = run(Defect.NONE, workloads, checksForWorkloads(workloads));
         assertThat(run.held()).as(run::summary).isTrue();
     }
 
@@ -61,11 +61,13 @@ class ClientsTest {
         "STALE_CACHE, register register register, 'read value',",
         "SKIPS_LAST, lock lock, 'acquire lock',"
     })
-    void aMutantIsCaught(Defect defect, String workloads, String order, String durability) {
-        var run = run(defect, workloads, checks(workloads));
-        assertThat(finding(run, LINEARIZABLE)).contains("cannot be linearized with", order);
+    void aDefectiveServiceViolatesACheck(
+            Defect defect, String workloads, String order, String durability) {
+        var run = run(defect, workloads, checksForWorkloads(workloads));
+        assertThat(finding(run, LINEARIZABILITY_CHECK))
+                .contains("cannot be linearized with", order);
         if (durability != null) {
-            assertThat(finding(run, DURABLE)).contains(durability);
+            assertThat(finding(run, DURABILITY_CHECK)).contains(durability);
         }
         assertThat(run.summary()).startsWith("VIOLATED");
     }

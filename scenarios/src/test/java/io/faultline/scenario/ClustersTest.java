@@ -24,16 +24,16 @@ class ClustersTest {
         return ServerScenarios.of(service, EXAMPLES.resolve(file).toString());
     }
 
-    private static long unknownWrites(Run run) {
+    private static long countWritesWithUnknownOutcome(Run run) {
         return ClientHistory.of(run.result().trace()).calls().stream()
-                .filter(it -> it.mutates() && it.status() != ClientCall.Status.OK)
+                .filter(it -> it.mayMutate() && it.status() != ClientCall.Status.OK)
                 .count();
     }
 
-    private static long hostsThatPrint(Run run, String text, String... hosts) {
+    private static long countHostsThatPrint(Run run, String text, String... hosts) {
         return Stream.of(hosts)
                 .filter(host ->
-                        ServerScenarios.printed(run, host).stream()
+                        ServerScenarios.printedLines(run, host).stream()
                                 .anyMatch(it -> it.contains(text)))
                 .count();
     }
@@ -44,7 +44,7 @@ class ClustersTest {
         var run = example("redis", "sentinel.yaml").run();
 
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
-        assertThat(hostsThatPrint(run, "MASTER MODE enabled", "redis2", "redis3")).isOne();
+        assertThat(countHostsThatPrint(run, "MASTER MODE enabled", "redis2", "redis3")).isOne();
     }
 
     @Test
@@ -58,8 +58,9 @@ class ClustersTest {
                 example("postgres", "postgres.yaml")
                         .with("faults", "[{ at: 3s, for: 4s, pause: { nodes: [db2] } }]");
 
-        assertThat(unknownWrites(postgres.run())).isPositive();
-        assertThat(unknownWrites(postgres.with("params.standbys", "''").run())).isZero();
+        assertThat(countWritesWithUnknownOutcome(postgres.run())).isPositive();
+        assertThat(countWritesWithUnknownOutcome(postgres.with("params.standbys", "''").run()))
+                .isZero();
     }
 
     @Test
@@ -67,7 +68,7 @@ class ClustersTest {
         var run = example("postgres", "postgres.yaml").run();
 
         run.mustHold();
-        assertThat(ServerScenarios.printed(run, "db2"))
+        assertThat(ServerScenarios.printedLines(run, "db2"))
                 .filteredOn(it -> it.contains("started streaming WAL"))
                 .hasSizeGreaterThan(1);
     }
@@ -81,12 +82,12 @@ class ClustersTest {
                         .run();
 
         run.mustHold();
-        assertThat(hostsThatPrint(run, " became leader at term ", "etcd1", "etcd2", "etcd3"))
+        assertThat(countHostsThatPrint(run, " became leader at term ", "etcd1", "etcd2", "etcd3"))
                 .isGreaterThan(1);
     }
 
     @Test
-    void aStandbyFollowsAPromotedOneAfterAlterSystem() {
+    void aStandbyFollowsAPromotedStandbyAfterAlterSystem() {
         var run =
                 example("postgres", "postgres.yaml")
                         .with("programs.db.replicas", "3")
@@ -106,12 +107,12 @@ class ClustersTest {
                                 """)
                         .run();
 
-        assertThat(ServerScenarios.printed(run, "db3"))
+        assertThat(ServerScenarios.printedLines(run, "db3"))
                 .anyMatch(it -> it.contains("streaming") && it.endsWith("on timeline 2"));
     }
 
     @Test
-    void aReplicaSetElectsAnotherPrimaryAndKeepsTheWritesOfAMajority() {
+    void aReplicaSetElectsAnotherPrimaryAndKeepsMajorityAcknowledgedWrites() {
         var run =
                 example("mongodb", "mongodb.yaml")
                         .with("params.w", "majority")
@@ -121,7 +122,7 @@ class ClustersTest {
 
         run.mustHold();
         assertThat(
-                        hostsThatPrint(
+                        countHostsThatPrint(
                                 run,
                                 "Transition to primary complete",
                                 "mongo1",

@@ -23,7 +23,7 @@ import java.util.Random;
 /// The seed chooses the cluster size, the leadership, the staggered pauses and the swarm faults.
 /// All times are multiples of the preset's detection time, so that pauses are noticed under every
 /// preset, and a run costs about the same whether detection takes a second or ten minutes.
-record Combination(Base preset, String strategy, Replicas replicas, Clients clients) {
+record Combination(Base preset, String recoveryStrategy, Replicas replicas, Clients clients) {
 
     /// How long faults are injected, in detection times.
     private static final int CHAOS_DETECTION_TIMES = 8;
@@ -93,12 +93,12 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
     }
 
     private boolean isFailover() {
-        return "failover".equals(strategy);
+        return "failover".equals(recoveryStrategy);
     }
 
     /// The scenario file for a seed.
-    String scenario(long seed) {
-        return new Generator(new RandomStreams(seed).stream("soak")).scenario(seed);
+    String scenarioYaml(long seed) {
+        return new Generator(new RandomStreams(seed).stream("soak")).generateYaml(seed);
     }
 
     static Scenario parse(String text) {
@@ -109,7 +109,7 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
         private final Protocol protocol = preset.protocol();
         private final RandomStream random;
         private final long detectionMillis;
-        private final int partitions;
+        private final int shardCount;
         private final List<String> lines = new ArrayList<>();
 
         Generator(RandomStream random) {
@@ -119,58 +119,62 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
                             .map(FailureDetector::detection)
                             .orElseGet(protocol.leadership()::maxLeaderlessTime)
                             .toMillis();
-            this.partitions = 3 + random.nextInt(3);
+            this.shardCount = 3 + random.nextInt(3);
         }
 
-        String scenario(long seed) {
-            add("apiVersion: faultline/v2");
-            add("name: soak-%d", seed);
-            add(
+        String generateYaml(long seed) {
+            addLine("apiVersion: faultline/v2");
+            addLine("name: soak-%d", seed);
+            addLine(
                     "about: %s, %s, replicas %s, clients %s",
-                    preset.name(), strategy, Kind.name(replicas), Kind.name(clients));
-            add("seed: %d", seed);
+                    preset.name(), recoveryStrategy, Kind.name(replicas), Kind.name(clients));
+            addLine("seed: %d", seed);
             addTopology();
-            add("protocol:");
-            add("  preset: %s", preset.name());
+            addLine("protocol:");
+            addLine("  preset: %s", preset.name());
             addDetector();
             if (preset.allowsLeaders() && random.nextBoolean(0.8)) {
                 addLeadership();
             } else if (protocol.leadership() instanceof Fixed && random.nextBoolean(0.3)) {
-                add("  balancer: { interval: %s, threshold: 0.1, batch: 1000 }", scaledDuration(1));
+                addLine(
+                        "  balancer: { interval: %s, threshold: 0.1, batch: 1000 }",
+                        scaledDuration(1));
             }
             addRecovery();
             addWorkload();
-            add(
+            addLine(
                     "phases: { warmup: %s, chaos: %s, quiet: %s }",
                     scaledDuration(1), scaledDuration(CHAOS_DETECTION_TIMES), scaledDuration(3));
             addFaults();
-            add("limits: { events: 2000000 }");
-            add("observe: { messages: false }");
+            addLine("limits: { events: 2000000 }");
+            addLine("observe: { messages: false }");
             return String.join("\n", lines) + "\n";
         }
 
         private void addTopology() {
-            add("topology:");
-            add("  partitions: %d", partitions);
-            add("  network: { latency: %s }", oneOf("300us..1ms", "1ms..20ms"));
+            addLine("topology:");
+            addLine("  partitions: %d", shardCount);
+            addLine("  network: { latency: %s }", randomChoice("300us..1ms", "1ms..20ms"));
             if (replicas != Replicas.COUNTED) {
-                add(
+                addLine(
                         "  buckets: { count: %d, replicas: %d, rebuildAfter: %s%s }",
-                        partitions * (1 + random.nextInt(2)),
+                        shardCount * (1 + random.nextInt(2)),
                         replicas.ordinal() - Replicas.ZERO.ordinal(),
-                        scaledDuration(oneOf(0.5, 3.0)),
+                        scaledDuration(randomChoice(0.5, 3.0)),
                         replicas == Replicas.ZERO
                                 ? ""
-                                : oneOf("", "", ", lag: " + scaledDuration(0.5)));
+                                : randomChoice("", "", ", lag: " + scaledDuration(0.5)));
             }
         }
 
         private void addDetector() {
             if (protocol.detector().isEmpty()) {
-                add(
+                addLine(
                         "  detector: { kind: heartbeat-timeout, heartbeat: %s, suspect: %s,"
                                 + " failure: %s }",
-                        scaledDuration(0.2), scaledDuration(oneOf(0.5, 0.8)), scaledDuration(0.8));
+                        scaledDuration(0.2),
+                        scaledDuration(randomChoice(0.5, 0.8)),
+                        scaledDuration(0.8));
             }
         }
 
@@ -181,54 +185,56 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
                                     scaledDuration(0.2),
                                     scaledDuration(0.5),
                                     scaledDuration(1),
-                                    oneOf(true, false));
+                                    randomChoice(true, false));
             var presence =
                     "kind: %s, presence: { heartbeat: %s, timeout: %s, majority: %s }"
                             .formatted(
-                                    oneOf("lowest-id", "ring-order"),
+                                    randomChoice("lowest-id", "ring-order"),
                                     scaledDuration(0.25),
                                     scaledDuration(0.7),
-                                    oneOf(true, false));
+                                    randomChoice(true, false));
             var lease =
                     "kind: lease, lasts: %s, renew: %s, ask: %s"
                             .formatted(
                                     scaledDuration(0.8),
                                     scaledDuration(0.25),
                                     scaledDuration(0.25));
-            add(
+            addLine(
                     "  leadership: { %s, handover: { state: %s } }",
-                    oneOf(election, election, presence, lease),
-                    oneOf("replicated", "durable", "rebuilt"));
+                    randomChoice(election, election, presence, lease),
+                    randomChoice("replicated", "durable", "rebuilt"));
         }
 
         private void addRecovery() {
-            add("  recovery:");
-            add("    strategy: { kind: %s%s }", strategy, strategySettings());
-            add("    timeout: %s", scaledDuration(3));
-            add("    starts: %s", oneOf("nothing", "crashed"));
-            add("    stops: %s", oneOf("failed", "failed", "all"));
+            addLine("  recovery:");
+            addLine("    strategy: { kind: %s%s }", recoveryStrategy, strategySettings());
+            addLine("    timeout: %s", scaledDuration(3));
+            addLine("    starts: %s", randomChoice("nothing", "crashed"));
+            addLine("    stops: %s", randomChoice("failed", "failed", "all"));
             if (random.nextBoolean(0.3)) {
                 // A shard has 1000 entities, so that it takes up to half a detection to take in.
-                add("    transfer: { batch: 500, ingest: %dus }", detectionMillis / oneOf(2, 20));
+                addLine(
+                        "    transfer: { batch: 500, ingest: %dus }",
+                        detectionMillis / randomChoice(2, 20));
             }
         }
 
         private String strategySettings() {
-            return switch (strategy) {
+            return switch (recoveryStrategy) {
                 case "failover" ->
                         ", promote: %s, cooldown: %s, fencing: %s, awaitsReturn: %s"
                                 .formatted(
-                                        scaledDuration(oneOf(0.0, 0.1, 0.5)),
-                                        scaledDuration(oneOf(0.0, 0.0, 2.0)),
-                                        oneOf("epoch", "epoch", "none"),
-                                        oneOf(false, false, true));
+                                        scaledDuration(randomChoice(0.0, 0.1, 0.5)),
+                                        scaledDuration(randomChoice(0.0, 0.0, 2.0)),
+                                        randomChoice("epoch", "epoch", "none"),
+                                        randomChoice(false, false, true));
                 case "restore" ->
                         ", checkpoints: { interval: %s, duration: %s }"
                                 .formatted(scaledDuration(2), scaledDuration(0.2));
                 case "barrier-sync", "cascading" ->
                         ", sync: { takes: %s, failure: %s }"
-                                .formatted(scaledDuration(0.1), oneOf("20%", "90%"));
-                case "noop" -> ", delay: " + scaledDuration(oneOf(0.0, 0.3));
+                                .formatted(scaledDuration(0.1), randomChoice("20%", "90%"));
+                case "noop" -> ", delay: " + scaledDuration(randomChoice(0.0, 0.3));
                 default -> "";
             };
         }
@@ -237,12 +243,12 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
             if (clients == Clients.NONE) {
                 return;
             }
-            add("workload:");
-            add("  rate: %d/h", Math.max(1, 3_600_000 / detectionMillis));
-            add("  service: %s", scaledDuration(0.02));
-            add("  writes: 50%%");
+            addLine("workload:");
+            addLine("  rate: %d/h", Math.max(1, 3_600_000 / detectionMillis));
+            addLine("  service: %s", scaledDuration(0.02));
+            addLine("  writes: 50%%");
             if (clients == Clients.RETRYING) {
-                add(
+                addLine(
                         "  clients: { timeout: %s, retries: %d }",
                         scaledDuration(0.4), random.nextInt(3));
             }
@@ -252,21 +258,21 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
         private void addFaults() {
             int kinds = random.nextInt(4);
             if (kinds != 0) {
-                add("faults:");
-                var down = scaledDuration(oneOf(0.8, 1.2, 2.0));
-                var up = scaledDuration(0.5) + ".." + scaledDuration(oneOf(3.0, 6.0));
-                for (int node = 0; node < partitions; node++) {
-                    add(
+                addLine("faults:");
+                var down = scaledDuration(randomChoice(0.8, 1.2, 2.0));
+                var up = scaledDuration(0.5) + ".." + scaledDuration(randomChoice(3.0, 6.0));
+                for (int node = 0; node < shardCount; node++) {
+                    addLine(
                             "  - during: %s..%s",
                             scaledDuration(4 * random.nextUniform()),
                             scaledDuration(CHAOS_DETECTION_TIMES));
-                    add(
+                    addLine(
                             "    flapping: { nodes: [n%d], down: %s, up: %s, by: pause }",
                             node, down, up);
                 }
             }
             if (kinds != 1) {
-                add("swarm: { faults: 6 }");
+                addLine("swarm: { faults: 6 }");
             }
         }
 
@@ -275,11 +281,11 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
         }
 
         @SafeVarargs
-        private <T> T oneOf(T... choices) {
+        private <T> T randomChoice(T... choices) {
             return choices[random.nextInt(choices.length)];
         }
 
-        private void add(String line, Object... arguments) {
+        private void addLine(String line, Object... arguments) {
             lines.add(String.format(Locale.ROOT, line, arguments));
         }
     }

@@ -28,7 +28,7 @@ import java.util.stream.LongStream;
 @Tag("soak")
 class CombinationSoakTest {
 
-    private static final String SEEDS =
+    private static final String SEED_RANGE =
             System.getProperty(
                     "soak.seeds", Boolean.getBoolean("validation") ? "1..20000" : "1..60");
 
@@ -51,17 +51,17 @@ class CombinationSoakTest {
         var failures =
                 LongStream.of(seeds)
                         .parallel()
-                        .mapToObj(this::failures)
+                        .mapToObj(this::findFailures)
                         .flatMap(List::stream)
                         .collect(
                                 Collectors.groupingBy(
                                         Failure::kind, TreeMap::new, Collectors.toList()));
         for (var ofAKind : failures.values()) {
-            report(ofAKind);
+            reportFailuresOfOneKind(ofAKind);
         }
         System.out.printf(
                 "soak: seeds %s, %s runs, %s of %s combinations, %s runs failed%n",
-                SEEDS,
+                SEED_RANGE,
                 seeds.length,
                 LongStream.of(seeds).map(this::combinationIndex).distinct().count(),
                 combinations.size(),
@@ -76,11 +76,11 @@ class CombinationSoakTest {
     }
 
     private static long[] seeds() {
-        assertThat(SEEDS).as("soak.seeds, a range such as 1..20000").matches("\\d+\\.\\.\\d+");
-        var ends = SEEDS.split("\\.\\.");
+        assertThat(SEED_RANGE).as("soak.seeds, a range such as 1..20000").matches("\\d+\\.\\.\\d+");
+        var ends = SEED_RANGE.split("\\.\\.");
         long[] seeds =
                 LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1])).toArray();
-        assertThat(seeds).as("the seeds %s", SEEDS).isNotEmpty();
+        assertThat(seeds).as("the seeds %s", SEED_RANGE).isNotEmpty();
         return seeds;
     }
 
@@ -88,22 +88,22 @@ class CombinationSoakTest {
         return seed % combinations.size();
     }
 
-    private String scenario(long seed) {
-        return combinations.get((int) combinationIndex(seed)).scenario(seed);
+    private String scenarioYaml(long seed) {
+        return combinations.get((int) combinationIndex(seed)).scenarioYaml(seed);
     }
 
-    private List<Failure> failures(long seed) {
+    private List<Failure> findFailures(long seed) {
         try {
-            var run = Run.of(Combination.parse(scenario(seed)), "", "");
+            var run = Run.of(Combination.parse(scenarioYaml(seed)), "", "");
             return run.failure()
                     .map(error -> List.of(internalError(seed, error)))
-                    .orElseGet(() -> failures(seed, run.result()));
+                    .orElseGet(() -> findFailures(seed, run.result()));
         } catch (RuntimeException error) {
             return List.of(internalError(seed, error));
         }
     }
 
-    private static List<Failure> failures(long seed, Result result) {
+    private static List<Failure> findFailures(long seed, Result result) {
         var failures = new ArrayList<Failure>();
         for (var judgement : result.verdict().judgements()) {
             if (BUILT_IN_INVARIANTS.contains(judgement.name())
@@ -137,16 +137,16 @@ class CombinationSoakTest {
     }
 
     /// Prints the first scenario, and writes the first few to files for `faultline run`.
-    private void report(List<Failure> ofAKind) throws IOException {
+    private void reportFailuresOfOneKind(List<Failure> ofAKind) throws IOException {
         var first = ofAKind.getFirst();
         System.out.printf("%s in %s runs:%n", first.kind(), ofAKind.size());
         Files.createDirectories(FAILURE_DIRECTORY);
         for (var failure : ofAKind.stream().limit(5).toList()) {
             var file =
                     FAILURE_DIRECTORY.resolve("soak-" + failure.seed() + ".yaml").toAbsolutePath();
-            Files.writeString(file, scenario(failure.seed()));
+            Files.writeString(file, scenarioYaml(failure.seed()));
             System.out.printf("  %s: %s%n", file, failure.detail());
         }
-        System.out.print(scenario(first.seed()).indent(4));
+        System.out.print(scenarioYaml(first.seed()).indent(4));
     }
 }

@@ -21,7 +21,7 @@ class CommandAssertionsTest {
 
     @BeforeAll
     static void needsTheSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
     private Run run(String script) throws IOException {
@@ -95,7 +95,7 @@ class CommandAssertionsTest {
     }
 
     @Test
-    void aLastLineNeedsNoLineBreak() throws IOException {
+    void theLastAssertionLineIsReadWithoutATrailingNewline() throws IOException {
         assertThat(
                         run(echoAssertion("always", true, true, false).replace("echo", "printf %s")
                                         + APPEND_TO_SDK_FILE)

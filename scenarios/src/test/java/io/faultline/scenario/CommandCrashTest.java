@@ -30,13 +30,13 @@ class CommandCrashTest {
 
     @BeforeAll
     static void needsTheSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
     /// Runs one host for each way to fail, and returns what was observed of each.
     ///
     /// @param command has `%s` for the way
-    private static Map<String, List<String>> crashes(
+    private static Map<String, List<String>> observeCrashes(
             Path directory, String command, Set<String> ways) {
         var names = List.copyOf(new TreeSet<>(ways));
         var programs =
@@ -66,7 +66,7 @@ class CommandCrashTest {
 
     private static void assertCrashes(
             Path directory, String command, Map<String, List<String>> expected) {
-        assertThat(crashes(directory, command, expected.keySet()))
+        assertThat(observeCrashes(directory, command, expected.keySet()))
                 .isEqualTo(new TreeMap<>(expected));
     }
 
@@ -182,7 +182,7 @@ class CommandCrashTest {
     }
 
     @Test
-    void aCrashAtStartUpIsQuotedByItsErrorAndItsStackIsShown() {
+    void aCrashAtStartUpIsReportedWithItsErrorAndStackTrace() {
         InstalledPrograms.assumeInstalled("node");
 
         var summary =

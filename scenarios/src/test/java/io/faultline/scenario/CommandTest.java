@@ -23,7 +23,7 @@ class CommandTest {
 
     @BeforeAll
     static void needsTheSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
     private Path write(String file, String text) throws IOException {
@@ -31,7 +31,7 @@ class CommandTest {
         return Files.writeString(project.resolve(file), text);
     }
 
-    private void script(String file, String text) throws IOException {
+    private void writeShellScript(String file, String text) throws IOException {
         Files.setPosixFilePermissions(
                 write(file, "#!/bin/sh\n" + text), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
@@ -47,7 +47,7 @@ class CommandTest {
 
     @Test
     void aScenarioThatIsWrittenElsewhereKeepsTheDirectoryOfItsCommand() throws IOException {
-        script("start", "echo found");
+        writeShellScript("start", "echo found");
         sketch("{ command: [./start] }");
         var text =
                 ScenarioPathRewriter.toAbsolute(
@@ -58,7 +58,7 @@ class CommandTest {
                         "a/b/app.yaml",
                         ScenarioPathRewriter.toRelative(project.resolve("a/b"), text));
 
-        assertThat(ServerScenarios.printed(Sketch.of(Source.of(moved)).run(), "app"))
+        assertThat(ServerScenarios.printedLines(Sketch.of(Source.of(moved)).run(), "app"))
                 .containsExactly("found");
     }
 
@@ -69,7 +69,7 @@ class CommandTest {
         write("__pycache__/a.pyc", "");
         Files.createDirectories(project.resolve("out/app"));
         Files.createSymbolicLink(project.resolve("link"), project.toRealPath().resolve("data.txt"));
-        script(
+        writeShellScript(
                 "start",
                 "echo $0 $1 $PWD $MODE $(ls); cat link node_modules/a/index.js extra; echo new >"
                         + " data.txt; cat link; touch node_modules/b 2>&-; echo $?");
@@ -79,7 +79,7 @@ class CommandTest {
                                 + " \"given\\n\" } }");
         var run = sketch.run();
 
-        assertThat(ServerScenarios.printed(run, "app"))
+        assertThat(ServerScenarios.printedLines(run, "app"))
                 .containsExactly(
                         "/app/start one /app test data.txt extra link node_modules start",
                         "original",
@@ -95,19 +95,19 @@ class CommandTest {
     void aProjectBinaryHasTheSameMemoryMapInAFreshJvm() throws IOException {
         Files.copy(Path.of("/bin/cat"), project.resolve("own"));
         var scenario = sketch("{ command: [./own, /proc/self/maps] }").scenario();
-        var printed = ServerScenarios.printed(Run.of(scenario, "", ""), "app");
+        var printed = ServerScenarios.printedLines(Run.of(scenario, "", ""), "app");
 
         assertThat(printed)
                 .anyMatch(line -> line.endsWith(" /app/own"))
                 .isEqualTo(
-                        ServerScenarios.printed(
+                        ServerScenarios.printedLines(
                                 Run.of(scenario, new Run.Options("", "").inFreshJvm()), "app"));
     }
 
     @Test
     void anUpgradeReplacesTheProgramsFilesAndKeepsItsData() throws IOException {
-        script("old/start", "echo old | tee data; sync; sleep 60");
-        script("new/start", "echo new after $(cat data); sleep 60");
+        writeShellScript("old/start", "echo old | tee data; sync; sleep 60");
+        writeShellScript("new/start", "echo new after $(cat data); sleep 60");
         var run =
                 sketch(
                                 "{ command: [./start], directory: old, versions: { next: {"
@@ -115,7 +115,8 @@ class CommandTest {
                         .fault("{ at: 1s, restart: { nodes: [app], takes: 1s, version: next } }")
                         .run();
 
-        assertThat(ServerScenarios.printed(run, "app")).containsExactly("old", "new after old");
+        assertThat(ServerScenarios.printedLines(run, "app"))
+                .containsExactly("old", "new after old");
     }
 
     @Test
@@ -126,12 +127,13 @@ class CommandTest {
                                         + " [echo, migrating] }] }")
                         .run();
 
-        assertThat(ServerScenarios.printed(run, "app1")).containsExactly("migrating", "serving");
-        assertThat(ServerScenarios.printed(run, "app2")).containsExactly("serving");
+        assertThat(ServerScenarios.printedLines(run, "app1"))
+                .containsExactly("migrating", "serving");
+        assertThat(ServerScenarios.printedLines(run, "app2")).containsExactly("serving");
     }
 
     @Test
-    void aStoredScenarioKeepsItsDirectory() throws IOException {
+    void aScenarioStoredWithRelativePathsKeepsItsCommandDirectory() throws IOException {
         var scenario = sketch("{ command: [ls] }").scenario();
         var results = project.resolve("out/run");
         var stored =
@@ -162,7 +164,7 @@ class CommandTest {
                     { command: [ls], before: [{ arguments: [a] }] }  | must be commands
                     { main: a.Main, directory: . }                   | applies only to a command
                     """)
-    void aMistakeIsReportedAtItsLineWithTheRemedy(String program, String message)
+    void anInvalidCommandSettingIsReportedAtItsLineWithTheRemedy(String program, String message)
             throws IOException {
         write("app.py", "");
         var sketch = sketch(program);

@@ -33,7 +33,7 @@ class ControllersTest {
                 - %s
             """;
 
-    private static final String NO_TRIGGER = "{ rejoined: {} }";
+    private static final String PLACEHOLDER_TRIGGER = "{ rejoined: {} }";
 
     private static Run run(String trigger, String expected) {
         var text = SCENARIO.formatted(trigger, expected);
@@ -61,7 +61,7 @@ class ControllersTest {
             })
     void expectationsMatchTheCoordinatorUnlessTheyNameAControllerOrUseALegacyEventName(
             String expected) {
-        var judgements = run(NO_TRIGGER, expected).result().verdict().judgements();
+        var judgements = run(PLACEHOLDER_TRIGGER, expected).result().verdict().judgements();
 
         assertThat(judgements.getFirst().remark()).isEqualTo("as expected");
     }
@@ -97,7 +97,7 @@ class ControllersTest {
                         .parse(
                                 new Source(
                                         "controllers.yaml",
-                                        SCENARIO.formatted(NO_TRIGGER, expected)),
+                                        SCENARIO.formatted(PLACEHOLDER_TRIGGER, expected)),
                                 Map.of());
 
         assertThat(ScenarioWriter.write(scenario)).contains("view-changed: { to: suspected }");
@@ -106,7 +106,7 @@ class ControllersTest {
     @Test
     void theClosestMatchIsReportedWithTheEventNameThatTheScenarioUses() {
         var judgements =
-                run(NO_TRIGGER, "{ by: A, view-changed: { partition: P0 } }")
+                run(PLACEHOLDER_TRIGGER, "{ by: A, view-changed: { partition: P0 } }")
                         .result()
                         .verdict()
                         .judgements();

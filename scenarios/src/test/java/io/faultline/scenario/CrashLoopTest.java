@@ -32,25 +32,25 @@ class CrashLoopTest {
                 "");
     }
 
-    private static long starts(Run run) {
+    private static long countExits(Run run) {
         return run.result().trace().all(ProgramExited.class).count();
     }
 
     @Test
-    void theThirdEqualErrorEndsTheRunAndIsQuoted() {
+    void theThirdIdenticalStartupErrorEndsTheRunAndIsQuoted() {
         var run = run("no such driver, exit 1", "", "");
 
-        assertThat(starts(run)).isEqualTo(3);
+        assertThat(countExits(run)).isEqualTo(3);
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(run.summary())
                 .contains("exit code 1: no such driver", "exited in the same way 3 times");
     }
 
     @Test
-    void aServerThatOnlyPrintsItsUsageIsQuotedWithoutAdviceThatCannotHelp() {
+    void aUsageMessageIsQuotedWithoutSuggestingRestartAfter() {
         var run = run("usage app CONFIG", "", CLIENT);
 
-        assertThat(starts(run)).isEqualTo(3);
+        assertThat(countExits(run)).isEqualTo(3);
         assertThat(run.falseStart()).isPresent();
         assertThat(run.summary())
                 .contains("'arguments'", "usage app CONFIG")
@@ -70,7 +70,7 @@ class CrashLoopTest {
                     """)
     void aRestartingProgramDoesNotEndTheRunWhileItCanStillBeTested(
             String steps, String others, String rest) {
-        assertThat(starts(run(steps, Objects.toString(others, ""), Objects.toString(rest, ""))))
+        assertThat(countExits(run(steps, Objects.toString(others, ""), Objects.toString(rest, ""))))
                 .isGreaterThan(5);
     }
 }

@@ -24,14 +24,14 @@ class DatabaseServicesTest {
         return ServerScenarios.withSubstitute(file, substitute);
     }
 
-    private static List<String> printed(Run run) {
-        return ServerScenarios.printed(run, "client");
+    private static List<String> printedLines(Run run) {
+        return ServerScenarios.printedLines(run, "client");
     }
 
     @Test
     void currentDriversAndFrameworksWorkUnmodified() {
         var run = scenario("drivers/drivers.yaml").run();
-        assertThat(printed(run))
+        assertThat(printedLines(run))
                 .filteredOn(line -> line.startsWith("result of "))
                 .containsExactly(
                         "result of flyway: 2 then 0",
@@ -55,7 +55,7 @@ class DatabaseServicesTest {
         "disk-error, 200ms, locking",
         "disk-full, 3s, atomic"
     })
-    void aCommittedTransactionSurvivesAndNoOtherLeavesATrace(
+    void committedTransactionsSurviveAndUncommittedOnesHaveNoEffect(
             String fault, String lasts, String mode) {
         scenario("ledger.yaml")
                 .with("mode", mode)
@@ -79,7 +79,7 @@ class DatabaseServicesTest {
 
     @Test
     void anUpdateCanBeLostUnderReadCommitted() {
-        assertThat(printed(scenario("ledger.yaml").with("mode", "racy").run()))
+        assertThat(printedLines(scenario("ledger.yaml").with("mode", "racy").run()))
                 .contains("lost rows 0")
                 .anyMatch(line -> line.matches("lost updates [1-9]\\d*"));
     }
@@ -107,7 +107,7 @@ class DatabaseServicesTest {
                         .fault("{ at: 5s, for: 1s, " + fault + ": { nodes: [cache] } }")
                         .run()
                         .mustHold();
-        assertThat(printed(run)).endsWith("DBSIZE -> " + kept, "EXISTS a -> :0");
+        assertThat(printedLines(run)).endsWith("DBSIZE -> " + kept, "EXISTS a -> :0");
     }
 
     @ParameterizedTest
@@ -118,7 +118,7 @@ class DatabaseServicesTest {
                         .chaos("3900s")
                         .fault("{ at: " + crash + "s, for: 1s, crash: { nodes: [cache] } }")
                         .run();
-        assertThat(printed(run)).endsWith("EXISTS a -> " + kept);
+        assertThat(printedLines(run)).endsWith("EXISTS a -> " + kept);
     }
 
     @Test

@@ -28,25 +28,28 @@ import java.util.stream.Stream;
 /// the healthy service under the same faults.
 class DeclaredClientsTest {
 
-    private static final String ORDERS =
+    private static final String ORDER_CLIENT =
             """
             http: { hosts: shop, timeout: 500ms, retries: 2 }, \
             write: { post: /orders, headers: { Idempotency-Key: $id }, json: { item: book, tags: [1, true, null] } }, \
             read: { get: /orders/$id }, list: { get: /orders, ids: "$[*].key" }, copy: { get: /events }\
             """;
-    private static final String HTTP = "http: { hosts: shop }, rate: 30/s, keys: 2, ";
-    private static final String REGISTERS =
-            HTTP + "write: { put: /values/$key, body: $id }, read: { get: /values/$key }";
-    private static final String LISTS =
-            HTTP + "append: { post: /values/$key, body: $id }, read: { get: /values/$key }";
-    private static final String BANK =
-            HTTP
+    private static final String COMMON_HTTP_SETTINGS =
+            "http: { hosts: shop }, rate: 30/s, keys: 2, ";
+    private static final String REGISTER_CLIENT =
+            COMMON_HTTP_SETTINGS
+                    + "write: { put: /values/$key, body: $id }, read: { get: /values/$key }";
+    private static final String LIST_CLIENT =
+            COMMON_HTTP_SETTINGS
+                    + "append: { post: /values/$key, body: $id }, read: { get: /values/$key }";
+    private static final String BANK_CLIENT =
+            COMMON_HTTP_SETTINGS
                     + """
                     accounts: [0, 1, 2], transfer: { post: /transfers, json: [$from, $to, $amount] }, \
                     balances: { get: /accounts, values: "$[*].balance" }\
                     """;
-    private static final String TRANSACTIONS =
-            HTTP + "transaction: { post: /transactions, json: $operations }";
+    private static final String TRANSACTION_CLIENT =
+            COMMON_HTTP_SETTINGS + "transaction: { post: /transactions, json: $operations }";
 
     private static final List<String> ORDER_CHECKS =
             List.of(
@@ -74,53 +77,57 @@ class DeclaredClientsTest {
     static Stream<Case> cases() {
         var ofValues = List.of("linearizable", "read-your-writes");
         return Stream.of(
-                new Case(Flaw.NONE, ORDERS, ORDER_CHECKS),
+                new Case(Flaw.NONE, ORDER_CLIENT, ORDER_CHECKS),
                 new Case(
                         Flaw.NO_DEDUPLICATION,
-                        ORDERS,
+                        ORDER_CLIENT,
                         ORDER_CHECKS,
                         "exactly-once",
                         "at-most-once"),
                 new Case(
                         Flaw.DROPS,
-                        ORDERS,
+                        ORDER_CLIENT,
                         ORDER_CHECKS,
                         "exactly-once",
                         "at-least-once",
                         "read-your-writes"),
                 new Case(
                         Flaw.WRITES_BEHIND,
-                        ORDERS,
+                        ORDER_CLIENT,
                         List.of("at-least-once", "read-your-writes"),
                         "read-your-writes"),
-                new Case(Flaw.PUBLISHES_LATE, ORDERS, ORDER_CHECKS, "order-per-key"),
-                new Case(Flaw.DUAL_WRITE, ORDERS, ORDER_CHECKS, "convergence"),
-                new Case(Flaw.NONE, REGISTERS, ofValues),
-                new Case(Flaw.WRITES_BEHIND, REGISTERS, ofValues, ofValues),
-                new Case(Flaw.NONE, LISTS, List.of("linearizable", "exactly-once")),
+                new Case(Flaw.PUBLISHES_LATE, ORDER_CLIENT, ORDER_CHECKS, "order-per-key"),
+                new Case(Flaw.DUAL_WRITE, ORDER_CLIENT, ORDER_CHECKS, "convergence"),
+                new Case(Flaw.NONE, REGISTER_CLIENT, ofValues),
+                new Case(Flaw.WRITES_BEHIND, REGISTER_CLIENT, ofValues, ofValues),
+                new Case(Flaw.NONE, LIST_CLIENT, List.of("linearizable", "exactly-once")),
                 new Case(
                         Flaw.NO_LOCK,
-                        LISTS,
+                        LIST_CLIENT,
                         List.of("linearizable", "exactly-once"),
                         "linearizable",
                         "exactly-once"),
-                new Case(Flaw.NONE, BANK, List.of("conserved-total")),
-                new Case(Flaw.NO_LOCK, BANK, List.of("conserved-total"), "conserved-total"),
-                new Case(Flaw.NONE, TRANSACTIONS, TRANSACTION_CHECKS),
+                new Case(Flaw.NONE, BANK_CLIENT, List.of("conserved-total")),
+                new Case(Flaw.NO_LOCK, BANK_CLIENT, List.of("conserved-total"), "conserved-total"),
+                new Case(Flaw.NONE, TRANSACTION_CLIENT, TRANSACTION_CHECKS),
                 new Case(
                         Flaw.SNAPSHOTS,
-                        TRANSACTIONS,
+                        TRANSACTION_CLIENT,
                         TRANSACTION_CHECKS,
                         "serializable",
                         "strict-serializable"),
                 new Case(
                         Flaw.READS_COMMITTED,
-                        TRANSACTIONS,
+                        TRANSACTION_CLIENT,
                         TRANSACTION_CHECKS,
                         "snapshot-isolation",
                         "serializable",
                         "strict-serializable"),
-                new Case(Flaw.NO_ROLLBACK, TRANSACTIONS, TRANSACTION_CHECKS, TRANSACTION_CHECKS));
+                new Case(
+                        Flaw.NO_ROLLBACK,
+                        TRANSACTION_CLIENT,
+                        TRANSACTION_CHECKS,
+                        TRANSACTION_CHECKS));
     }
 
     /// The checks that have a mutant here.
@@ -152,7 +159,7 @@ class DeclaredClientsTest {
     }
 
     private static Run runOrders(Flaw flaw, String... settings) {
-        return Run.of(scenario(flaw, ORDERS, List.of("exactly-once"), settings), "", "");
+        return Run.of(scenario(flaw, ORDER_CLIENT, List.of("exactly-once"), settings), "", "");
     }
 
     private static Judgement judgement(Run run, String name) {
@@ -164,12 +171,12 @@ class DeclaredClientsTest {
         return found.orElseThrow();
     }
 
-    private static Stream<String> lines(Run run) {
+    private static Stream<String> printedLines(Run run) {
         return run.result().trace().all(Printed.class).map(Printed::line);
     }
 
     @Test
-    void faultsWaitForASlowServiceAndARetryIsOneCall() {
+    void faultsWaitUntilTheServiceIsReadyAndARetriedRequestCountsAsOneCall() {
         var run = runOrders(Flaw.STARTS_SLOWLY).mustHold();
         var chaos = run.result().phases().chaos();
         assertThat(Duration.ofNanos(chaos.nanos()))
@@ -178,11 +185,11 @@ class DeclaredClientsTest {
                 .singleElement()
                 .extracting(it -> it.time())
                 .isEqualTo(chaos.plus(Duration.ofSeconds(1)));
-        assertThat(lines(run))
+        assertThat(printedLines(run))
                 .anyMatch(line -> line.startsWith("retrying") && line.contains("timed out"));
         assertThat(
                         run.result().clientHistory().calls().stream()
-                                .filter(it -> it.operation().equals("add"))
+                                .filter(it -> it.operationName().equals("add"))
                                 .map(ClientCall::writtenValue))
                 .doesNotHaveDuplicates();
     }
@@ -230,7 +237,7 @@ class DeclaredClientsTest {
     @MethodSource("cases")
     @Tag("slow")
     @Tag("programs")
-    void aDefectTripsExactlyItsChecks(Case expected) {
+    void eachDefectViolatesExactlyTheExpectedChecks(Case expected) {
         var run = Run.of(scenario(expected.flaw, expected.client, expected.checks), "", "");
         for (var check : expected.checks) {
             var judgement = judgement(run, check);
@@ -274,7 +281,7 @@ class DeclaredClientsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void theWriteOfTheWarmupAloneIsInconclusive() {
+    void aRunIsInconclusiveIfNoWriteSucceedsAfterTheWarmup() {
         var run = runOrders(Flaw.TAKES_ONE_ORDER);
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(judgement(run, "clients changed the state").finding())
@@ -289,7 +296,7 @@ class DeclaredClientsTest {
                 Run.of(
                         scenario(
                                 Flaw.NONE,
-                                ORDERS,
+                                ORDER_CLIENT,
                                 List.of("at-most-once"),
                                 "programs.shop.replicas",
                                 "2",
@@ -298,7 +305,7 @@ class DeclaredClientsTest {
                         "",
                         "");
         assertThat(run.result().clientHistory().calls())
-                .filteredOn(it -> it.operation().equals("add"))
+                .filteredOn(it -> it.operationName().equals("add"))
                 .hasSizeGreaterThan(40)
                 .allMatch(it -> it.status() == ClientCall.Status.OK);
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
@@ -317,7 +324,7 @@ class DeclaredClientsTest {
                 Run.of(
                                 scenario(
                                         Flaw.NONE,
-                                        BANK,
+                                        BANK_CLIENT,
                                         List.of("conserved-total"),
                                         "clients.buyer.http.retries",
                                         "2",
@@ -326,7 +333,7 @@ class DeclaredClientsTest {
                                 "",
                                 "")
                         .mustHold();
-        assertThat(lines(run))
+        assertThat(printedLines(run))
                 .anyMatch(line -> line.contains("has no answer: POST"))
                 .noneMatch(line -> line.startsWith("retrying") && line.contains("POST"));
     }
@@ -339,7 +346,7 @@ class DeclaredClientsTest {
                 runOrders(Flaw.NONE, "faults", "[{ at: 2s, for: 1s, crash: { nodes: [buyer] } }]")
                         .mustHold();
         assertThat(
-                        lines(run)
+                        printedLines(run)
                                 .filter(line -> line.contains(": add "))
                                 .map(line -> line.substring(line.lastIndexOf(' '))))
                 .hasSizeGreaterThan(40)
@@ -353,10 +360,10 @@ class DeclaredClientsTest {
         var scenario =
                 scenario(
                         Flaw.NONE,
-                        ORDERS,
+                        ORDER_CLIENT,
                         ORDER_CHECKS,
                         "clients.second",
-                        "{ " + BANK + " }",
+                        "{ " + BANK_CLIENT + " }",
                         "swarm",
                         "{}");
         assertThat(Run.of(scenario, "", "").result().fingerprint())

@@ -52,10 +52,10 @@ final class DefectiveShop {
     private final Flaw flaw;
     private final long startNanos = System.nanoTime();
     private final List<String> orders = new ArrayList<>();
-    private final List<String> published = new ArrayList<>();
+    private final List<String> publishedEvents = new ArrayList<>();
     private final Map<String, String> values = new HashMap<>();
     private final int[] balances = {100, 100, 100};
-    private int count;
+    private int orderRequestCount;
 
     private DefectiveShop(Flaw flaw) {
         this.flaw = flaw;
@@ -87,18 +87,18 @@ final class DefectiveShop {
         }
     }
 
-    /// Threads run until they block, so only [#work] lets another request in.
+    /// Threads run until they block, so only [#simulateWork] lets another request in.
     private Response respond(String method, String[] path, String key, String body) {
         return switch (method + " " + path[0]) {
             case "POST orders" ->
                     body.equals("{\"item\":\"book\",\"tags\":[1,true,null]}")
-                            ? order(key)
+                            ? placeOrder(key)
                             : new Response(400, body);
             case "GET orders" ->
                     path.length == 1
-                            ? json(orders, "{\"key\":\"%s\"}")
+                            ? jsonResponse(orders, "{\"key\":\"%s\"}")
                             : new Response(orders.contains(path[1]) ? 200 : 404, "");
-            case "GET events" -> json(published, "\"%s\"");
+            case "GET events" -> jsonResponse(publishedEvents, "\"%s\"");
             case "PUT values" -> update(path[1], body, false);
             case "POST values" -> update(path[1], body, true);
             case "GET values" ->
@@ -107,20 +107,22 @@ final class DefectiveShop {
                             : new Response(404, "");
             case "POST transfers" -> transfer(body.replaceAll("[\\[\\]]", "").split(","));
             case "GET accounts" ->
-                    json(List.of(balances[0], balances[1], balances[2]), "{\"balance\":%s}");
+                    jsonResponse(
+                            List.of(balances[0], balances[1], balances[2]), "{\"balance\":%s}");
             case "POST transactions" ->
-                    transact(body.replace("\"", "").replaceAll("^\\[\\[|]]$", "").split("],\\["));
+                    runTransaction(
+                            body.replace("\"", "").replaceAll("^\\[\\[|]]$", "").split("],\\["));
             default -> new Response(404, "no such resource");
         };
     }
 
-    private static Response json(List<?> items, String format) {
+    private static Response jsonResponse(List<?> items, String format) {
         return new Response(
                 200,
                 items.stream().map(format::formatted).collect(Collectors.joining(",", "[", "]")));
     }
 
-    private static void work(long millis) {
+    private static void simulateWork(long millis) {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
@@ -131,17 +133,17 @@ final class DefectiveShop {
     private static void runLater(long millis, Runnable action) {
         new Thread(
                         () -> {
-                            work(millis);
+                            simulateWork(millis);
                             action.run();
                         })
                 .start();
     }
 
-    private Response order(String key) {
+    private Response placeOrder(String key) {
         if (flaw == Flaw.TAKES_ONE_ORDER && !orders.isEmpty()) {
             return new Response(409, "");
         }
-        boolean isTenth = ++count % 10 == 0;
+        boolean isTenth = ++orderRequestCount % 10 == 0;
         if (flaw == Flaw.DROPS && isTenth
                 || flaw != Flaw.NO_DEDUPLICATION && orders.contains(key)) {
             return Response.OK;
@@ -154,14 +156,14 @@ final class DefectiveShop {
         if (flaw != Flaw.DUAL_WRITE || !isTenth) {
             runLater(
                     flaw == Flaw.PUBLISHES_LATE && isTenth ? 900 : 100,
-                    () -> published.addAll(List.of(key, key)));
+                    () -> publishedEvents.addAll(List.of(key, key)));
         }
         return Response.OK;
     }
 
     private Response update(String key, String id, boolean appends) {
         var before = values.getOrDefault(key, "");
-        work(WORK_MILLIS);
+        simulateWork(WORK_MILLIS);
         if (flaw == Flaw.WRITES_BEHIND) {
             runLater(400, () -> values.put(key, id));
         } else {
@@ -180,20 +182,20 @@ final class DefectiveShop {
         int from = Integer.parseInt(arguments[0]);
         int amount = Integer.parseInt(arguments[2]);
         int before = balances[from];
-        work(WORK_MILLIS);
+        simulateWork(WORK_MILLIS);
         balances[from] = (flaw == Flaw.NO_LOCK ? before : balances[from]) - amount;
         balances[Integer.parseInt(arguments[1])] += amount;
         return Response.OK;
     }
 
     /// Aborts if a list that it guards has changed since it was read.
-    private Response transact(String... operations) {
+    private Response runTransaction(String... operations) {
         var snapshot = new HashMap<>(values);
         var guarded = new HashMap<String, String>();
         var own = new HashMap<String, String>();
         var results = new ArrayList<String>();
         for (var operation : operations) {
-            work(WORK_MILLIS);
+            simulateWork(WORK_MILLIS);
             var parts = operation.split(",");
             var key = parts[1];
             var base =
@@ -222,6 +224,6 @@ final class DefectiveShop {
         if (commits || flaw == Flaw.NO_ROLLBACK) {
             own.forEach((key, items) -> values.merge(key, items, String::concat));
         }
-        return commits ? json(results, "%s") : new Response(409, "conflict");
+        return commits ? jsonResponse(results, "%s") : new Response(409, "conflict");
     }
 }

@@ -447,11 +447,11 @@ class DiagnosisTest {
                         Catalogue.load().find("failures/too-few-permits-fixed").text(),
                         List.of()),
                 mutant(
-                        new Mutation("Elector", "beat", new Skips("tellOthers")),
+                        new Mutation("Elector", "beat", new Skips("broadcastAfterQueuedWork")),
                         MEMBERS_LEAD,
                         "election-livelock"),
                 mutant(
-                        new Mutation("membership.LastHeard", "within", new Returns(0)),
+                        new Mutation("membership.LastHeard", "countHeardWithin", new Returns(0)),
                         MEMBERS_LISTEN,
                         "self-inflicted-outage"),
                 new Mutant(

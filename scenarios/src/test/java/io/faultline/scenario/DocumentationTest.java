@@ -118,7 +118,7 @@ class DocumentationTest {
     @MethodSource("pages")
     void everyCommandIsOne(Path page) {
         for (var command : COMMAND.matcher(Golden.read(page)).results().toList()) {
-            var words = TranscriptTest.words(command.group(1));
+            var words = TranscriptTest.splitShellWords(command.group(1));
             if (words.length > 1 && !command.group().contains("…")) {
                 assertThatCode(() -> COMMANDS.parseArgs(words))
                         .as(command.group())

@@ -21,7 +21,7 @@ class EndlessCallTest {
     }
 
     @Test
-    void anEndlessCallOfTheJdkIsStopped() {
+    void aJdkCallThatNeverReturnsIsStopped() {
         var result =
                 InlineRuns.run(
                         "programs: { app: { main: '%s' } }\nphases: { chaos: 1s }",

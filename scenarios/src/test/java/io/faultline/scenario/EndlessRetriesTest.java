@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A recovery that takes 8 s is retried without a limit.
 class EndlessRetriesTest {
 
-    private static final String SYSTEM =
+    private static final String SCENARIO_TEMPLATE =
             """
             topology: { partitions: 3, network: { latency: 2ms } }
             protocol:
@@ -32,7 +32,7 @@ class EndlessRetriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"5000" + CONSTANT_BACKOFF, "unlimited" + CONSTANT_BACKOFF, "unlimited"})
     void attemptsThatAllTimeOutAreALivelock(String attempts) {
-        var result = run(SYSTEM, "timeout: 4s, attempts: " + attempts, "10m");
+        var result = run(SCENARIO_TEMPLATE, "timeout: 4s, attempts: " + attempts, "10m");
 
         assertThat(result.verdict().exitCode()).isEqualTo(3);
         assertThat(result.findings())
@@ -44,28 +44,33 @@ class EndlessRetriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"timeout: 20s", "timeout: 20s, phaseFailure: 30%"})
     void attemptsThatCanSucceedAreNotALivelock(String settings) {
-        var result = run(SYSTEM, settings + ", attempts: unlimited" + CONSTANT_BACKOFF, "10m");
+        var result =
+                run(
+                        SCENARIO_TEMPLATE,
+                        settings + ", attempts: unlimited" + CONSTANT_BACKOFF,
+                        "10m");
 
         assertThat(result.verdict().exitCode()).isZero();
     }
 
     @Test
     void aRunWithOnlyAFewTimeoutsIsInconclusive() {
-        var result = run(SYSTEM, "timeout: 4s, attempts: 5000" + CONSTANT_BACKOFF, "20s");
+        var result =
+                run(SCENARIO_TEMPLATE, "timeout: 4s, attempts: 5000" + CONSTANT_BACKOFF, "20s");
 
         assertThat(judgement(result, "never").answer()).isEqualTo(Answer.INCONCLUSIVE);
     }
 
     @Test
     void unlimitedAttemptsAreSerialisedAsTheKeyword() {
-        var scenario = InlineRuns.scenario(SYSTEM, "attempts: unlimited", "1m");
+        var scenario = InlineRuns.scenario(SCENARIO_TEMPLATE, "attempts: unlimited", "1m");
 
         assertThat(ScenarioWriter.write(scenario)).contains("attempts: unlimited");
     }
 
     @Test
     void anInvalidAttemptsValueIsRejectedWithTheValidForms() {
-        assertThatThrownBy(() -> InlineRuns.scenario(SYSTEM, "attempts: forever", "1m"))
+        assertThatThrownBy(() -> InlineRuns.scenario(SCENARIO_TEMPLATE, "attempts: forever", "1m"))
                 .hasMessageContaining(
                         "'attempts' must be a whole number or unlimited; got 'forever'");
     }

@@ -33,9 +33,9 @@ class FailureLogTest {
 
     @TempDir private Path folder;
 
-    private final List<String> remarks = new ArrayList<>();
+    private final List<String> parserRemarks = new ArrayList<>();
 
-    private Scenario read(byte[] csv, String file) throws IOException {
+    private Scenario parseScenarioWithLog(byte[] csv, String file) throws IOException {
         Files.write(folder.resolve("log.csv"), csv);
         var yaml =
                 """
@@ -49,20 +49,22 @@ class FailureLogTest {
         var scenario = Files.writeString(folder.resolve("log.yaml"), yaml);
         return new ScenarioParser(
                         Judge.VOCABULARY,
-                        remark -> remarks.add(remark.substring(remark.lastIndexOf('/') + 1)))
+                        remark -> parserRemarks.add(remark.substring(remark.lastIndexOf('/') + 1)))
                 .parse(scenario);
     }
 
-    private String outages(String csv) throws IOException {
-        return outages(csv.getBytes(StandardCharsets.UTF_8), "log.csv");
+    private String parseAndFormatOutages(String csv) throws IOException {
+        return parseAndFormatOutages(csv.getBytes(StandardCharsets.UTF_8), "log.csv");
     }
 
-    private String outages(byte[] csv, String file) throws IOException {
-        var trace = (FailureTrace) read(csv, file).faults().getFirst().fault();
-        return trace.outages().stream().map(FailureLogTest::text).collect(Collectors.joining(", "));
+    private String parseAndFormatOutages(byte[] csv, String file) throws IOException {
+        var trace = (FailureTrace) parseScenarioWithLog(csv, file).faults().getFirst().fault();
+        return trace.outages().stream()
+                .map(FailureLogTest::formatOutage)
+                .collect(Collectors.joining(", "));
     }
 
-    private static String text(Outage outage) {
+    private static String formatOutage(Outage outage) {
         return outage.node()
                 + " "
                 + Durations.print(outage.down())
@@ -71,7 +73,7 @@ class FailureLogTest {
 
     private List<String> errorMessages(String csv, String file) throws IOException {
         try {
-            read(csv.getBytes(StandardCharsets.UTF_8), file);
+            parseScenarioWithLog(csv.getBytes(StandardCharsets.UTF_8), file);
         } catch (ScenarioException e) {
             return e.problems().stream()
                     .map(problem -> problem.toString().replace(folder + "/", ""))
@@ -103,24 +105,27 @@ class FailureLogTest {
                 "Node,Down (ms),Duration [min]\nn3,5000,0.05\nn1,12500,0.025\nn2,20000,\n",
             })
     void equivalentCsvFormatsYieldTheSameOutages(String csv) throws IOException {
-        assertThat(outages(csv)).isEqualTo(EXPECTED_OUTAGES);
+        assertThat(parseAndFormatOutages(csv)).isEqualTo(EXPECTED_OUTAGES);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "windows-1252"})
     void theEncodingIsDetected(String encoding) throws IOException {
         var csv = "node,down,up,why\nn3,5,8,Kühlung\nn1,12.5,14,\nn2,20,,\n";
-        assertThat(outages(csv.getBytes(Charset.forName(encoding)), "log.csv"))
+        assertThat(parseAndFormatOutages(csv.getBytes(Charset.forName(encoding)), "log.csv"))
                 .isEqualTo(EXPECTED_OUTAGES);
     }
 
     @Test
     void invalidUtf8IsRejectedUnlessAnEncodingIsSpecified() throws IOException {
         var csv = "node,down,up\nKöln,5,8\n".getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(outages(csv, "{ name: log.csv, encoding: ISO-8859-1, hosts: { Köln: n4 } }"))
+        assertThat(
+                        parseAndFormatOutages(
+                                csv,
+                                "{ name: log.csv, encoding: ISO-8859-1, hosts: { Köln: n4 } }"))
                 .isEqualTo("n4 5s..8s");
         try {
-            read(csv, "log.csv");
+            parseScenarioWithLog(csv, "log.csv");
             throw new AssertionError("accepted");
         } catch (ScenarioException e) {
             assertThat(e.getMessage())
@@ -147,8 +152,8 @@ class FailureLogTest {
     void datesAreRelativeToTheEarliestDate(String down, String up, String later)
             throws IOException {
         var log = "node,down,up\nn3,%s,%s\nn1,%s,\n".formatted(down, up, later);
-        assertThat(outages(log)).isEqualTo("n3 0ms..3s, n1 7500ms");
-        assertThat(remarks)
+        assertThat(parseAndFormatOutages(log)).isEqualTo("n3 0ms..3s, n1 7500ms");
+        assertThat(parserRemarks)
                 .anyMatch(it -> it.contains("at 2005-06-21T10:54:00Z; set 'start' to change this"));
     }
 
@@ -162,9 +167,10 @@ class FailureLogTest {
                 n3,2005-06-21 10:54:30,2005-06-21 10:54:40
                 """;
         var file = "{ name: log.csv, start: 2005-06-21 10:54 }";
-        assertThat(outages(log.getBytes(StandardCharsets.UTF_8), file))
+        assertThat(parseAndFormatOutages(log.getBytes(StandardCharsets.UTF_8), file))
                 .isEqualTo("n2 0ms..1m, n3 30s..40s");
-        assertThat(remarks).containsExactly("log.csv: skipped 1 row that ended before 'start'");
+        assertThat(parserRemarks)
+                .containsExactly("log.csv: skipped 1 row that ended before 'start'");
         assertThat(errorMessages(log, "{ name: log.csv, start: 2005-06-22 }"))
                 .containsExactly("log.csv: has no row that ends after 'start'");
     }
@@ -220,13 +226,13 @@ class FailureLogTest {
     @Test
     void hostsMapToNodesInOrderOfAppearanceOrByExplicitMapping() throws IOException {
         var log = "node,down,up\ndb-02,5,8\ndb-01,6,7\ndb-02,9,10\n";
-        assertThat(outages(log)).isEqualTo("n0 5s..8s, n1 6s..7s, n0 9s..10s");
-        assertThat(remarks)
+        assertThat(parseAndFormatOutages(log)).isEqualTo("n0 5s..8s, n1 6s..7s, n0 9s..10s");
+        assertThat(parserRemarks)
                 .containsExactly(
                         "log.csv: 2 hosts are mapped to nodes in order of appearance, so 'db-02' is"
                                 + " n0");
         var file = "{ name: log.csv, hosts: { db-01: n1, db-02: n5 } }";
-        assertThat(outages(log.getBytes(StandardCharsets.UTF_8), file))
+        assertThat(parseAndFormatOutages(log.getBytes(StandardCharsets.UTF_8), file))
                 .isEqualTo("n5 5s..8s, n1 6s..7s, n5 9s..10s");
         assertThat(errorMessages(log, "{ name: log.csv, hosts: { db-01: n1 } }"))
                 .containsExactly(
@@ -239,17 +245,22 @@ class FailureLogTest {
 
     @Test
     void ignoredColumnsAreReportedOnce() throws IOException {
-        outages("node,down,up,reason,ticket\nn3,5,8,disk,1\nn1,12,14,power,2\n");
-        assertThat(remarks).containsExactly("log.csv: ignored the columns 'reason', 'ticket'");
+        parseAndFormatOutages("node,down,up,reason,ticket\nn3,5,8,disk,1\nn1,12,14,power,2\n");
+        assertThat(parserRemarks)
+                .containsExactly("log.csv: ignored the columns 'reason', 'ticket'");
     }
 
     @Test
     void aZeroLengthOutageIsSkippedAndReported() throws IOException {
         var scenario =
-                read("node,down,up\nn3,5,5\nn1,6,7\n".getBytes(StandardCharsets.UTF_8), "log.csv");
-        assertThat(remarks).containsExactly("log.csv: skipped 1 row of zero length");
+                parseScenarioWithLog(
+                        "node,down,up\nn3,5,5\nn1,6,7\n".getBytes(StandardCharsets.UTF_8),
+                        "log.csv");
+        assertThat(parserRemarks).containsExactly("log.csv: skipped 1 row of zero length");
         assertThat(Run.of(scenario, "", "").result().trace().all(NodeCrashed.class)).hasSize(1);
-        var none = read("node,down,up\nn3,5,5\n".getBytes(StandardCharsets.UTF_8), "log.csv");
+        var none =
+                parseScenarioWithLog(
+                        "node,down,up\nn3,5,5\n".getBytes(StandardCharsets.UTF_8), "log.csv");
         assertThat(Run.of(none, "", "").result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);
     }
 
@@ -313,7 +324,7 @@ class FailureLogTest {
 
     @Test
     void anEndDateInTheYear9999MeansAPermanentOutage() throws IOException {
-        assertThat(outages("node,down,up\nn3,2005-06-21 10:54,9999-12-31 23:59:59\n"))
+        assertThat(parseAndFormatOutages("node,down,up\nn3,2005-06-21 10:54,9999-12-31 23:59:59\n"))
                 .isEqualTo("n3 0ms");
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Nobody can read the verdict of a run on a fallback without seeing that.
 class FallbackSummaryTest {
-    private static List<String> summary(String topic) {
+    private static List<String> summaryLinesWithNote(String topic) {
         var run =
                 Run.of(
                         InlineRuns.scenario(
@@ -31,11 +31,11 @@ class FallbackSummaryTest {
     }
 
     @Test
-    void theNoteOfAFallbackFollowsTheFirstLineUnlikeOtherNotes() {
-        assertThat(summary(Note.FALLBACK_TOPIC))
+    void onlyAFallbackNoteAppearsDirectlyBelowTheHeadline() {
+        assertThat(summaryLinesWithNote(Note.FALLBACK_TOPIC))
                 .element(1)
                 .isEqualTo("  note  fallback: db is a substitute");
-        assertThat(summary("substitute"))
+        assertThat(summaryLinesWithNote("substitute"))
                 .contains("  note  substitute: db is a substitute")
                 .element(1)
                 .isEqualTo("");

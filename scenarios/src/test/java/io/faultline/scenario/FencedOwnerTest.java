@@ -24,7 +24,7 @@ import java.util.List;
 /// An owner is cut off at 2 s, and a standby takes its buckets over at about 9 s.
 class FencedOwnerTest {
 
-    private static final String SYSTEM =
+    private static final String SCENARIO_TEMPLATE =
             """
             topology: { partitions: 3, buckets: { count: 6, lag: 1s }, network: { latency: 2ms } }
             protocol:
@@ -37,15 +37,15 @@ class FencedOwnerTest {
             observe: { messages: false }
             """;
 
-    private static String noQuorum(String reaction, int silence) {
+    private static String noQuorumSettings(String reaction, int silence) {
         return "members: { noQuorum: { reaction: %s, silence: %ss } }".formatted(reaction, silence);
     }
 
     private static Result runWithIsolatedOwner(String members, int until) {
-        return run(SYSTEM, "epoch", members, until, "isolation");
+        return run(SCENARIO_TEMPLATE, "epoch", members, until, "isolation");
     }
 
-    private static List<Answer> answers(Result result) {
+    private static List<Answer> staleServingAndSplitBrainAnswers(Result result) {
         return List.of(
                 judgement(result, "no-stale-serving").answer(),
                 judgement(result, "never split-brain").answer());
@@ -60,26 +60,28 @@ class FencedOwnerTest {
         "pause, 29"
     })
     void anOwnerThatFencesItselfInTimeIsSafeHoweverLongItIsIsolated(String reaction, int until) {
-        var result = runWithIsolatedOwner(noQuorum(reaction, 3), until);
+        var result = runWithIsolatedOwner(noQuorumSettings(reaction, 3), until);
 
-        assertThat(answers(result)).containsExactly(Answer.HELD, Answer.HELD);
+        assertThat(staleServingAndSplitBrainAnswers(result))
+                .containsExactly(Answer.HELD, Answer.HELD);
         assertThat(metricStatistic(result, "buckets.duplicated", Plain.VALUE)).isZero();
         assertThat(result.trace().has(MemberReturned.class)).isTrue();
     }
 
     @Test
-    void anExpiredLeaseIsAFence() {
+    void anExpiredLeaseFencesAnIsolatedOwner() {
         var members = "members: { leaseOver: { reaction: refuse-all, lasts: 3s, renew: 1s } }";
 
-        assertThat(answers(runWithIsolatedOwner(members, 29)))
+        assertThat(staleServingAndSplitBrainAnswers(runWithIsolatedOwner(members, 29)))
                 .containsExactly(Answer.HELD, Answer.HELD);
     }
 
     @Test
-    void twoOwnersAreOneSplitBrainWithoutAnyClient() {
+    void twoOwnersAreReportedAsOneSplitBrainEvenWithoutClients() {
         var result = runWithIsolatedOwner("", 30);
 
-        assertThat(answers(result)).containsExactly(Answer.VIOLATED, Answer.VIOLATED);
+        assertThat(staleServingAndSplitBrainAnswers(result))
+                .containsExactly(Answer.VIOLATED, Answer.VIOLATED);
         assertThat(result.findings())
                 .filteredOn(it -> it.is("split-brain{owners}"))
                 .singleElement()
@@ -98,21 +100,26 @@ class FencedOwnerTest {
 
     @Test
     void aFenceThatComesAfterTheTakeoverEndsTheSplitBrain() {
-        var result = runWithIsolatedOwner(noQuorum("refuse-all", 10), 30);
+        var result = runWithIsolatedOwner(noQuorumSettings("refuse-all", 10), 30);
 
-        assertThat(answers(result)).containsExactly(Answer.VIOLATED, Answer.VIOLATED);
+        assertThat(staleServingAndSplitBrainAnswers(result))
+                .containsExactly(Answer.VIOLATED, Answer.VIOLATED);
         assertThat(metricStatistic(result, "stale.time", Plain.MAX)).isBetween(2e9, 5e9);
     }
 
     @Test
     void anOwnerThatOnlyStepsDownIsNotFenced() {
-        assertThat(answers(runWithIsolatedOwner(noQuorum("step-down", 3), 30)))
+        assertThat(
+                        staleServingAndSplitBrainAnswers(
+                                runWithIsolatedOwner(noQuorumSettings("step-down", 3), 30)))
                 .containsExactly(Answer.VIOLATED, Answer.VIOLATED);
     }
 
     @Test
     void anOwnerThatRefusesWritesServesStaleReadsButIsNoSecondWriter() {
-        assertThat(answers(runWithIsolatedOwner(noQuorum("refuse-writes", 3), 30)))
+        assertThat(
+                        staleServingAndSplitBrainAnswers(
+                                runWithIsolatedOwner(noQuorumSettings("refuse-writes", 3), 30)))
                 .containsExactly(Answer.VIOLATED, Answer.HELD);
     }
 
@@ -120,7 +127,7 @@ class FencedOwnerTest {
     void fencingShortensTheWindowOfLostWrites() {
         double fenced =
                 metricStatistic(
-                        runWithIsolatedOwner(noQuorum("refuse-all", 3), 30),
+                        runWithIsolatedOwner(noQuorumSettings("refuse-all", 3), 30),
                         "writes.lost",
                         Plain.MAX);
         double unfenced = metricStatistic(runWithIsolatedOwner("", 30), "writes.lost", Plain.MAX);
@@ -129,10 +136,12 @@ class FencedOwnerTest {
     }
 
     @Test
-    void anOwnerThatLiftsItsFenceWithoutHavingBeenToldServesAgain() {
-        var result = run(SYSTEM, "none", noQuorum("refuse-all", 3), 30, "isolation");
+    void anOwnerThatUnfencesItselfUnawareOfTheTakeoverCausesASplitBrain() {
+        var result =
+                run(SCENARIO_TEMPLATE, "none", noQuorumSettings("refuse-all", 3), 30, "isolation");
 
-        assertThat(answers(result)).containsExactly(Answer.VIOLATED, Answer.VIOLATED);
+        assertThat(staleServingAndSplitBrainAnswers(result))
+                .containsExactly(Answer.VIOLATED, Answer.VIOLATED);
         assertThat(judgement(result, "no-stale-serving").finding()).startsWith("at 3");
     }
 
@@ -141,7 +150,7 @@ class FencedOwnerTest {
         var members =
                 "members: { noQuorum: { reaction: refuse-all, silence: 3s },"
                         + " leaseOver: { reaction: step-down, lasts: 3s, renew: 1s } }";
-        var result = run(SYSTEM, "none", members, 30, "isolation");
+        var result = run(SCENARIO_TEMPLATE, "none", members, 30, "isolation");
 
         var eased = result.trace().only(RefusalEased.class).iterator().next();
         assertThat(judgement(result, "no-stale-serving").witness()).hasValue(eased.index());
@@ -150,7 +159,10 @@ class FencedOwnerTest {
     @ParameterizedTest
     @CsvSource({"none, VIOLATED", "epoch, HELD"})
     void aPausedOwnerCausesASplitBrainUnlessItsEpochFencesIt(String fencing, Answer answer) {
-        assertThat(answers(run(SYSTEM, fencing, "", 20, "pause"))).containsExactly(answer, answer);
+        assertThat(
+                        staleServingAndSplitBrainAnswers(
+                                run(SCENARIO_TEMPLATE, fencing, "", 20, "pause")))
+                .containsExactly(answer, answer);
     }
 
     @Test

@@ -29,7 +29,7 @@ class FileSystemSettingTest {
         }
     }
 
-    private List<String> afterCrashes(String setting) throws IOException {
+    private List<String> outputAcrossCrashes(String setting) throws IOException {
         var programs =
                 """
                   %s
@@ -37,14 +37,15 @@ class FileSystemSettingTest {
                 faults: [{ every: 100ms, for: 10ms, crash: { nodes: [host] } }]
                 """
                         .formatted(setting, Creator.class.getName());
-        var printed = LaunchedPrograms.printed(LaunchedPrograms.run(directory, programs), "host");
+        var printed =
+                LaunchedPrograms.printedLines(LaunchedPrograms.run(directory, programs), "host");
         return printed.subList(1, printed.size());
     }
 
     @Test
     @Tag("quick")
     void onlyThePosixFileSystemLosesTheDirectoryEntryOfASyncedFile() throws IOException {
-        assertThat(afterCrashes("")).containsOnly("kept");
-        assertThat(afterCrashes("fileSystem: posix")).contains("missing");
+        assertThat(outputAcrossCrashes("")).containsOnly("kept");
+        assertThat(outputAcrossCrashes("fileSystem: posix")).contains("missing");
     }
 }

@@ -17,18 +17,18 @@ import java.nio.file.Path;
 @Tag("languages")
 class FormClientTest {
 
-    private static final String FORM =
+    private static final String FORM_REQUESTS =
             """
             setup: [{ post: /login, form: { name: ann }, save: { token: $ } }],
                   write: { post: /notes, form: { "note[text]": $id, token: $token, x=y.z: "ü &=" } },
                   list: { get: /notes }\
             """;
-    private static final String READ = "read: { get: /notes }";
-    private static final String KILL = "{ at: 1s, for: 100ms, kill: { nodes: [notes] } }";
+    private static final String READ_ONLY_REQUEST = "read: { get: /notes }";
+    private static final String KILL_FAULT = "{ at: 1s, for: 100ms, kill: { nodes: [notes] } }";
 
     @BeforeAll
     static void requireNode() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("node");
     }
 
@@ -57,14 +57,19 @@ class FormClientTest {
     @Test
     @Tag("quick")
     void theNamesAndValuesOfAFormAreEncoded() {
-        run(FORM, false, "", "always: [exactly-once]").mustHold();
+        run(FORM_REQUESTS, false, "", "always: [exactly-once]").mustHold();
     }
 
     @Test
     void aLostWriteOfAFormIsFound() {
         assertThat(
                         InlineRuns.judgement(
-                                        run(FORM, false, KILL, "always: [exactly-once]").result(),
+                                        run(
+                                                        FORM_REQUESTS,
+                                                        false,
+                                                        KILL_FAULT,
+                                                        "always: [exactly-once]")
+                                                .result(),
                                         "exactly-once")
                                 .answer())
                 .isEqualTo(Answer.VIOLATED);
@@ -72,9 +77,9 @@ class FormClientTest {
 
     @Test
     void aClientThatOnlyReadsRequiresTheServiceToAnswerAgain() {
-        run(READ, false, KILL, "progress: 2s").mustHold();
+        run(READ_ONLY_REQUEST, false, KILL_FAULT, "progress: 2s").mustHold();
 
-        var broken = run(READ, true, KILL, "progress: 2s");
+        var broken = run(READ_ONLY_REQUEST, true, KILL_FAULT, "progress: 2s");
 
         assertThat(broken.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
         assertThat(broken.summary()).contains("no successful read", "status 404");
@@ -93,7 +98,7 @@ class FormClientTest {
                 "serializable"
             })
     void aClientThatOnlyReadsProvesNothingAboutData(String check) {
-        var run = run(READ, false, "", "always: [" + check + "]");
+        var run = run(READ_ONLY_REQUEST, false, "", "always: [" + check + "]");
 
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
     }

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 
 class FormerDefaultsTest {
 
-    private static final String HEAD = "name: old\nphases: { chaos: 5s }\n";
-    private static final String MINIMAL_SCENARIO = HEAD + "topology: { partitions: 3 }\n";
+    private static final String SCENARIO_HEADER = "name: old\nphases: { chaos: 5s }\n";
+    private static final String MINIMAL_SCENARIO =
+            SCENARIO_HEADER + "topology: { partitions: 3 }\n";
 
     /// What the first version did with that, in terms of the second.
     private static final String EXPLICIT_V1_DEFAULTS =
@@ -41,12 +42,14 @@ class FormerDefaultsTest {
     @MethodSource("rows")
     void everyFormerDefaultNamesASettingThatIsNewOrHasADifferentDefaultNow(FormerDefault row) {
         var component =
-                Component.of(row.record()).stream()
+                Component.of(row.declaringRecord()).stream()
                         .filter(it -> it.name().equals(row.key()))
                         .findFirst();
         assertThat(component).as(row + " names no setting").isPresent();
         assertThat(
-                        row.isNew() && row.value().isEmpty() && component.get().mayBeAbsent()
+                        row.isAbsentInOlderVersion()
+                                        && row.value().isEmpty()
+                                        && component.get().mayBeAbsent()
                                 || !component.get().byDefault().equals(row.value()))
                 .as(row + " says what is so today")
                 .isTrue();
@@ -60,7 +63,7 @@ class FormerDefaultsTest {
     @MethodSource("valued")
     void theManualListsEveryFormerDefault(FormerDefault row) {
         var today =
-                Component.of(row.record()).stream()
+                Component.of(row.declaringRecord()).stream()
                         .filter(it -> it.name().equals(row.key()))
                         .findFirst()
                         .orElseThrow()
@@ -68,10 +71,11 @@ class FormerDefaultsTest {
         assertThat(Golden.read(Path.of("../docs/guide/scenario-format.md")))
                 .containsPattern(
                         "\\.%s`.* \\|%s\\|%s\\|"
-                                .formatted(row.key(), cell(row.value()), cell(today)));
+                                .formatted(
+                                        row.key(), markdownCell(row.value()), markdownCell(today)));
     }
 
-    private static String cell(String value) {
+    private static String markdownCell(String value) {
         return value.isEmpty() ? " " : " `" + value + "` ";
     }
 
@@ -80,7 +84,8 @@ class FormerDefaultsTest {
         var old = read("apiVersion: faultline/v1\n" + MINIMAL_SCENARIO);
 
         assertThat(old)
-                .isEqualTo(read("apiVersion: faultline/v2\n" + EXPLICIT_V1_DEFAULTS + HEAD))
+                .isEqualTo(
+                        read("apiVersion: faultline/v2\n" + EXPLICIT_V1_DEFAULTS + SCENARIO_HEADER))
                 .isNotEqualTo(read("apiVersion: faultline/v2\n" + MINIMAL_SCENARIO));
         assertThat(read(ScenarioWriter.write(old))).isEqualTo(old);
     }
@@ -101,16 +106,19 @@ class FormerDefaultsTest {
                 MINIMAL_SCENARIO
                         + "faults: [{ at: 1s, crash: { partitions: [P1] } }]\n"
                         + "expect: { sometimes: [recovery-completed] }\n";
-        assertThat(remarks("apiVersion: faultline/v2\n" + crash))
+        assertThat(parserRemarks("apiVersion: faultline/v2\n" + crash))
                 .singleElement()
                 .asString()
                 .startsWith("the crash at 1.0s is permanent: recoveries do not restart nodes");
-        assertThat(remarks("apiVersion: faultline/v1\n" + crash)).isEmpty();
-        assertThat(remarks("apiVersion: faultline/v2\n" + crash.replace("1s,", "1s, for: 2s,")))
+        assertThat(parserRemarks("apiVersion: faultline/v1\n" + crash)).isEmpty();
+        assertThat(
+                        parserRemarks(
+                                "apiVersion: faultline/v2\n"
+                                        + crash.replace("1s,", "1s, for: 2s,")))
                 .isEmpty();
     }
 
-    private static List<String> remarks(String yaml) {
+    private static List<String> parserRemarks(String yaml) {
         var remarks = new ArrayList<String>();
         new ScenarioParser(Judge.VOCABULARY, remarks::add)
                 .parse(new Source("old.yaml", yaml), Map.of());
@@ -134,13 +142,13 @@ class FormerDefaultsTest {
                         Optional.empty(),
                         Optional.empty());
 
-        assertThat(promised(Scenario.named("old"))).isEqualTo(Promised.ALL);
-        assertThat(promised(Scenario.v2("new"))).isEqualTo(Promised.NAMED);
-        assertThat(promised(Scenario.named("old").with("expect", any))).isEqualTo(Promised.ALL);
-        assertThat(promised(Scenario.v2("new").with("expect", any))).isEqualTo(Promised.NAMED);
+        assertThat(promisesOf(Scenario.named("old"))).isEqualTo(Promised.ALL);
+        assertThat(promisesOf(Scenario.v2("new"))).isEqualTo(Promised.NAMED);
+        assertThat(promisesOf(Scenario.named("old").with("expect", any))).isEqualTo(Promised.ALL);
+        assertThat(promisesOf(Scenario.v2("new").with("expect", any))).isEqualTo(Promised.NAMED);
     }
 
-    private static Promised promised(Sketch sketch) {
+    private static Promised promisesOf(Sketch sketch) {
         return sketch.partitions(3).chaos("5s").scenario().expect().promises();
     }
 

@@ -21,7 +21,7 @@ import java.util.Map;
 /// Renamed settings keep working under their former keys.
 class FormerKeysTest {
 
-    private static final String FILE =
+    private static final String SCENARIO_TEMPLATE =
             """
             apiVersion: faultline/v2
             name: renamed
@@ -32,7 +32,8 @@ class FormerKeysTest {
             """;
 
     private static Source source(String... settings) {
-        return new Source("renamed.yaml", FILE.formatted(String.join("\n  ", settings)));
+        return new Source(
+                "renamed.yaml", SCENARIO_TEMPLATE.formatted(String.join("\n  ", settings)));
     }
 
     private static Scenario parse(String... settings) {
@@ -42,7 +43,8 @@ class FormerKeysTest {
     /// The top-level key `clients` is newer than such scenarios.
     @Test
     void aParameterMayBeCalledClients() {
-        var text = FILE.formatted("preemptEvery: $clients") + "params: { clients: 3 }\n";
+        var text =
+                SCENARIO_TEMPLATE.formatted("preemptEvery: $clients") + "params: { clients: 3 }\n";
         var source = new Source("clients.yaml", text);
 
         var scenario = new ScenarioParser().parse(source, Map.of("clients", "5"));
@@ -65,7 +67,7 @@ class FormerKeysTest {
         "stepTime: 1ms, programs.stepTime",
         "preemptEvery: 7, programs.stepsTake"
     })
-    void anOverrideMayUseEitherKey(String written, String path) {
+    void anOverrideMayUseTheFormerOrTheCurrentKey(String written, String path) {
         var set = new ScenarioParser().parse(source(written), Map.of(path, "2ms"));
         var sketched = Sketch.of(source(written)).with(path, "2ms").scenario();
 
@@ -74,7 +76,7 @@ class FormerKeysTest {
     }
 
     @Test
-    void bothKeysInOneMappingAreAnError() {
+    void usingTheFormerAndTheCurrentKeyInOneMappingIsAnError() {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> parse("preemptEvery: 7", "interruptEvery: 8"))
                 .withMessageContaining("renamed.yaml:6:3")
@@ -93,7 +95,7 @@ class FormerKeysTest {
 
     @ParameterizedTest
     @CsvSource({"stepsTake, programs.stepTime", "stepTime, programs.stepsTake"})
-    void aSweepMayUseEitherKey(String written, String path) {
+    void aSweepMayUseTheFormerOrTheCurrentKey(String written, String path) {
         var setting = written + ": 2ms";
         var scenario = parse(setting);
 
@@ -118,7 +120,7 @@ class FormerKeysTest {
     }
 
     @Test
-    void aStoredSweepIsComparedWithoutKeySpellingsAndErrorWording() {
+    void sweepPlansThatDifferOnlyInRenamedKeysAndErrorWordingAreEqual() {
         var cell =
                 """
                 {"values":{"programs.%1$s":"x"},"replay":"run --set programs.%1$s=x","skipped":"%2$s"}
@@ -140,7 +142,7 @@ class FormerKeysTest {
 
     @Test
     void theReferenceNamesTheFormerKey() {
-        var text = new SettingsReference(Map.of()).with("scenario", "programs", Programs.class);
+        var text = new SettingsReference(Map.of()).withType("scenario", "programs", Programs.class);
 
         assertThat(text.sectionsOf("scenario").getFirst().rows())
                 .filteredOn(row -> row.getFirst().equals("`preemptEvery`"))

@@ -9,10 +9,12 @@ import org.junit.jupiter.api.Test;
 /// Checks read the reports that Faultline's own programs send, and not the lines that they print.
 class GuestReportsTest {
 
-    private static final String BANNER = "Faultline's substitute for Redis, built on jedis-mock";
-    private static final String REFUSAL = "Faultline's substitute for Redis does not support WAIT";
+    private static final String SUBSTITUTE_BANNER_LINE =
+            "Faultline's substitute for Redis, built on jedis-mock";
+    private static final String REFUSAL_LINE =
+            "Faultline's substitute for Redis does not support WAIT";
 
-    private static Sketch script(String... steps) {
+    private static Sketch scriptedSketch(String... steps) {
         return Scenario.v2("reports")
                 .with("programs.db.main", ScriptedProgram.class.getName())
                 .with("programs.db.arguments", "[\"" + String.join("\", \"", steps) + "\"]")
@@ -21,16 +23,22 @@ class GuestReportsTest {
 
     @Test
     void aProgramThatPrintsTheLinesOfASubstituteIsNotMistakenForOne() {
-        assertThat(script(BANNER, REFUSAL).run().summary())
+        assertThat(scriptedSketch(SUBSTITUTE_BANNER_LINE, REFUSAL_LINE).run().summary())
                 .contains("not the real server", "a limitation of Faultline");
-        assertThat(script("print " + BANNER, "print " + REFUSAL).run().summary())
+        assertThat(
+                        scriptedSketch("print " + SUBSTITUTE_BANNER_LINE, "print " + REFUSAL_LINE)
+                                .run()
+                                .summary())
                 .doesNotContain("not the real server", "a limitation of Faultline");
     }
 
     @Test
-    void aReportDoesNotChangeTheRun() {
-        var reported = script(BANNER, REFUSAL).run().remains();
-        var printed = script("print " + BANNER, "print " + REFUSAL).run().remains();
+    void sendingAGuestReportDoesNotChangeTheRun() {
+        var reported = scriptedSketch(SUBSTITUTE_BANNER_LINE, REFUSAL_LINE).run().remains();
+        var printed =
+                scriptedSketch("print " + SUBSTITUTE_BANNER_LINE, "print " + REFUSAL_LINE)
+                        .run()
+                        .remains();
 
         assertThat(reported.fingerprint()).isEqualTo(printed.fingerprint());
         assertThat(reported.eventHash()).isEqualTo(printed.eventHash());
@@ -38,16 +46,17 @@ class GuestReportsTest {
     }
 
     @Test
-    void theWitnessOfARefusalIsItsOwnLine() {
-        var run = script(BANNER, "before", REFUSAL, "after").run();
+    void aRefusalCitesItsPrintedLineAsEvidence() {
+        var run = scriptedSketch(SUBSTITUTE_BANNER_LINE, "before", REFUSAL_LINE, "after").run();
         int witness = run.limitation().orElseThrow().witness().orElseThrow();
 
-        assertThat(run.result().trace().get(witness).what()).isEqualTo(new Printed(REFUSAL, false));
+        assertThat(run.result().trace().get(witness).what())
+                .isEqualTo(new Printed(REFUSAL_LINE, false));
     }
 
     @Test
-    void noLineOfAProgramIsDivertedFromTheTrace() {
-        var run = script("\\x1Ffaultline\\x1Fsent\\x1F1.1\\x1Fdb").run();
+    void aPrintedLineThatLooksLikeAnInternalReportStaysInTheTrace() {
+        var run = scriptedSketch("\\x1Ffaultline\\x1Fsent\\x1F1.1\\x1Fdb").run();
 
         assertThat(run.result().trace().all(Printed.class).map(Printed::line))
                 .containsExactly("\u001Ffaultline\u001Fsent\u001F1.1\u001Fdb");

@@ -69,8 +69,8 @@ class HealthCheckTest {
                 "[CMD-SHELL, exit 4] | its command exited with code 4",
                 "[CMD, absent]     | its command was not found (exit code 127)"
             })
-    void aCommandRunsBesideTheProgramAndRestartsBackOff(String test, String reason) {
-        ServerScenarios.assumeSupervisor();
+    void aFailingCommandProbeRestartsTheProgramWithBackoff(String test, String reason) {
+        ServerScenarios.assumeSupervisorAvailable();
         var result =
                 InlineRuns.run(
                         """
@@ -108,7 +108,7 @@ class HealthCheckTest {
                 "depends_on: [wbe]              | unknown program 'wbe'",
                 "depends_on: [web]              | web waits for itself"
             })
-    void aMistakeIsRefusedWithItsRemedy(String settings, String message) {
+    void anInvalidSettingIsRejectedWithItsRemedy(String settings, String message) {
         assertThatThrownBy(() ->
                         InlineRuns.scenario(
                                 "programs: { web: { main: %s, %s } }\nphases: { chaos: 1s }",

@@ -20,7 +20,7 @@ class HostContractTest {
 
     @BeforeAll
     static void requireLinux() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
     }
 
@@ -31,13 +31,13 @@ class HostContractTest {
                 "");
     }
 
-    private static List<String> onNativeHost(Path directory, List<String> command) {
+    private static List<String> runOnNativeHost(Path directory, List<String> command) {
         var run =
                 run(
                         "{ command: ['%s'], directory: %s }"
                                 .formatted(String.join("', '", command), directory));
         assertThat(run.summary()).doesNotContain("does not simulate");
-        return ServerScenarios.printed(run, "app");
+        return ServerScenarios.printedLines(run, "app");
     }
 
     /// These scripts make the system calls that Java has no method for.
@@ -48,7 +48,7 @@ class HostContractTest {
         var real = RealLinux.run(DIRECTORY, command);
 
         assertThat(real).last().isEqualTo("done");
-        assertThat(onNativeHost(DIRECTORY, command)).containsExactlyElementsOf(real);
+        assertThat(runOnNativeHost(DIRECTORY, command)).containsExactlyElementsOf(real);
     }
 
     /// On the native host, the steps run in a stock JVM.
@@ -72,10 +72,10 @@ class HostContractTest {
         var real = RealLinux.run(classes, command);
 
         assertThat(real).last().isEqualTo("done");
-        assertThat(ServerScenarios.printed(run("{ main: " + source + " }"), "app"))
+        assertThat(ServerScenarios.printedLines(run("{ main: " + source + " }"), "app"))
                 .as("the Java host")
                 .containsExactlyElementsOf(real);
-        assertThat(onNativeHost(classes, command))
+        assertThat(runOnNativeHost(classes, command))
                 .as("the native host")
                 .containsExactlyElementsOf(real);
     }

@@ -32,7 +32,7 @@ class ImpactTest {
             """;
 
     /// A crash at 10.25 s follows the heartbeat of 10 s, and is detected at the check of 15 s.
-    private static final String FAILOVER =
+    private static final String FAILOVER_SCENARIO =
             """
             topology: { partitions: 3, inStep: true, network: { latency: 0ms }, buckets: { count: 3, replicas: 1, lag: 2s } }
             protocol:
@@ -42,7 +42,7 @@ class ImpactTest {
             faults: [{ at: 10250ms, for: 60s, crash: { nodes: [n1] } }]
             """;
 
-    private static final String CHECKPOINTS =
+    private static final String CHECKPOINT_SCENARIO =
             """
             topology: { partitions: 1 }
             protocol:
@@ -53,7 +53,7 @@ class ImpactTest {
             phases: { chaos: 290s }
             """;
 
-    private static final String JOB =
+    private static final String JOB_SCENARIO =
             """
             topology: { partitions: 3 }
             protocol:
@@ -68,7 +68,7 @@ class ImpactTest {
         return Run.of(new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of()), "", "");
     }
 
-    private static Impact impact(String text) {
+    private static Impact runForImpact(String text) {
         return run(text).result().impact().orElseThrow();
     }
 
@@ -85,10 +85,10 @@ class ImpactTest {
     @Test
     void anOutageThatEndsWithItsFaultIsNotReportedAsARecoveryTime() {
         var impact =
-                impact(
+                runForImpact(
                         NO_RECOVERY_SCENARIO
                                 + "faults: [{ at: 10500ms, for: 20s, crash: { nodes: [n1] } }]");
-        assertThat(ImpactWording.table(impact).lines(9, ""))
+        assertThat(ImpactWording.table(impact).terminalLines(9, ""))
                 .containsExactly(
                         "  fault             detected  service back     shards  down for  failed",
                         "  crash n1 for 20s  no        when fault ends  1 of 4  20s       20",
@@ -98,7 +98,7 @@ class ImpactTest {
 
     @Test
     void serviceIsBackWhenAReplicaTakesOverLongBeforeTheNodeReturns() {
-        var run = run(FAILOVER);
+        var run = run(FAILOVER_SCENARIO);
         assertThat(run.result().impact().orElseThrow().faults())
                 .singleElement()
                 .returns(Optional.of(millis(4750)), FaultImpact::detectedMax)
@@ -112,9 +112,9 @@ class ImpactTest {
     }
 
     @Test
-    void aZoneIsNamedAndItsShardsAreCounted() {
+    void theImpactOfAZoneFaultNamesTheZoneAndCountsItsShards() {
         var impact =
-                impact(
+                runForImpact(
                         """
                         topology: { partitions: 12, nodes: 6, zones: 3 }
                         phases: { chaos: 100s }
@@ -133,7 +133,7 @@ class ImpactTest {
     @Test
     void anOutageIsAttributedToTheFirstOfOverlappingFaultsUntilThatFaultEnds() {
         var impact =
-                impact(
+                runForImpact(
                         NO_RECOVERY_SCENARIO
                                 + """
                                 faults:
@@ -158,7 +158,7 @@ class ImpactTest {
     @Test
     void aFlappingFaultIsNotChargedWithTheOutageOfAnOverlappingCrash() {
         var impact =
-                impact(
+                runForImpact(
                         NO_RECOVERY_SCENARIO
                                 + """
                                 faults:
@@ -171,9 +171,9 @@ class ImpactTest {
     }
 
     @Test
-    void aRepeatedFaultHasOneRow() {
+    void aRepeatedFaultHasOneRowInTheImpactTable() {
         var impact =
-                impact(
+                runForImpact(
                         NO_RECOVERY_SCENARIO
                                 + "faults: [{ every: 20s, times: 3, for: 2s, pause: { nodes: [n2] }"
                                 + " }]");
@@ -206,7 +206,7 @@ class ImpactTest {
     @Test
     void aShardThatIsUpButAnswersNobodyIsUnavailable() {
         var impact =
-                impact(
+                runForImpact(
                         """
                         topology: { partitions: 2, network: { latency: 1ms } }
                         workload: { rate: 1/s, service: 1ms, arrivals: regular, clients: { timeout: 200ms, retries: 0 } }
@@ -223,7 +223,7 @@ class ImpactTest {
     @Test
     void shardsThatServeTheirClientsWithoutTheCoordinatorAreAvailable() {
         var impact =
-                impact(
+                runForImpact(
                         """
                         topology: { partitions: 3 }
                         workload: { rate: 1/s, service: 1ms, from: [n0] }
@@ -236,7 +236,7 @@ class ImpactTest {
     @Test
     void aWipeIsChargedWithTheBucketsThatItDestroys() {
         var impact =
-                impact(
+                runForImpact(
                         """
                         topology: { partitions: 2, buckets: { count: 6, replicas: 0 } }
                         phases: { chaos: 60s }
@@ -247,7 +247,7 @@ class ImpactTest {
     }
 
     @Test
-    void rowsAddUpToTheTotalsWhateverTheFaults() {
+    void theImpactsOfIndividualFaultsAlwaysAddUpToTheTotals() {
         for (int seed = 1; seed <= 8; seed++) {
             var result =
                     run("seed: "
@@ -285,7 +285,7 @@ class ImpactTest {
     }
 
     @Test
-    void withoutClientsAnOutageCountsOnlyIfTheScenarioAsks() {
+    void withoutClientsAnOutageFailsTheRunOnlyWithAnSloOrAnOutageCheck() {
         var crash =
                 """
                 topology: { partitions: 4 }
@@ -300,23 +300,28 @@ class ImpactTest {
     /// The checkpoints of 0, 60, 120, 180 and 240 s time out after 20 s.
     @Test
     void aJobWhoseCheckpointsAllTimeOutMakesNoProgress() {
-        var looping = run(CHECKPOINTS.formatted("20s"));
+        var looping = run(CHECKPOINT_SCENARIO.formatted("20s"));
         assertThat(verifiedFindings(looping.result(), "no-progress"))
                 .extracting(Finding::sentence)
                 .containsExactly("P0 restarted from scratch 5 times and kept none of its work");
         assertThat(looping.summary().lines().findFirst().orElseThrow())
                 .contains("a job never makes progress");
-        assertThat(verifiedFindings(run(CHECKPOINTS.formatted("40s")).result(), "no-progress"))
+        assertThat(
+                        verifiedFindings(
+                                run(CHECKPOINT_SCENARIO.formatted("40s")).result(), "no-progress"))
                 .isEmpty();
     }
 
     @Test
     void aJobThatNoShardCanRunMakesNoProgress() {
-        assertThat(verifiedFindings(run(JOB.formatted("P0: [gpu]")).result(), "no-progress"))
+        assertThat(
+                        verifiedFindings(
+                                run(JOB_SCENARIO.formatted("P0: [gpu]")).result(), "no-progress"))
                 .hasSize(1);
         assertThat(
                         verifiedFindings(
-                                run(JOB.formatted("P0: [gpu], P1: [gpu]")).result(), "no-progress"))
+                                run(JOB_SCENARIO.formatted("P0: [gpu], P1: [gpu]")).result(),
+                                "no-progress"))
                 .isEmpty();
     }
 }

@@ -30,7 +30,7 @@ class InitStepsTest {
     }
 
     /// The printed lines, each after its host and its second.
-    private static List<String> lines(Run run) {
+    private static List<String> printedLinesWithHostAndTime(Run run) {
         var lines = new ArrayList<String>();
         for (var entry : run.result().trace().only(Printed.class)) {
             lines.add(
@@ -50,7 +50,7 @@ class InitStepsTest {
                         "{ arguments: [sleep 2000, schema] }, { arguments: [sleep 1000, data] }",
                         "{ at: 5s, for: 1s, kill: { nodes: [app1] } }");
 
-        assertThat(lines(run))
+        assertThat(printedLinesWithHostAndTime(run))
                 .containsExactlyInAnyOrder(
                         "2 app1 schema",
                         "3 app1 data",
@@ -63,7 +63,7 @@ class InitStepsTest {
     @Test
     void aStepThatAFaultInterruptsRunsAgain() {
         assertThat(
-                        lines(
+                        printedLinesWithHostAndTime(
                                 run(
                                         "{ arguments: [sleep 2000, schema] }",
                                         "{ at: 1s, for: 1s, crash: { nodes: [app1] } }")))
@@ -73,7 +73,7 @@ class InitStepsTest {
     @Test
     void aReplicaThatRestartsWhileItWaitsStartsOnce() {
         assertThat(
-                        lines(
+                        printedLinesWithHostAndTime(
                                 run(
                                         "{ arguments: [sleep 3000] }",
                                         "{ at: 1s, for: 1s, crash: { nodes: [app2] } }")))
@@ -85,7 +85,7 @@ class InitStepsTest {
         var run = run("{ arguments: [no such table, exit 3] }", "");
 
         assertThat(run.summary()).contains("exit code 3: no such table");
-        assertThat(lines(run))
+        assertThat(printedLinesWithHostAndTime(run))
                 .hasSize(CrashLoop.EXITS_PER_LOOP)
                 .noneMatch(line -> line.contains("serving"));
     }

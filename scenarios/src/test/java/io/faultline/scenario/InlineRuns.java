@@ -20,7 +20,7 @@ final class InlineRuns {
                                 "apiVersion: faultline/v2\nname: inline\n"
                                         + text.formatted(arguments)),
                         Map.of())
-                .build()
+                .buildPrograms()
                 .scenario();
     }
 

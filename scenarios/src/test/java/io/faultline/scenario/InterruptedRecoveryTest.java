@@ -32,7 +32,7 @@ class InterruptedRecoveryTest {
     }
 
     @Test
-    void aNewLeaderDoesNotActOnWhatAPausedShardLastHeard() {
+    void aNewLeaderDoesNotActOnTheStaleViewOfAPausedShard() {
         var scenario =
                 scenario(
                         """
@@ -53,7 +53,7 @@ class InterruptedRecoveryTest {
     }
 
     @Test
-    void aLeaderThatHasASuccessorDecidesNothingAboutBuckets() {
+    void aSupersededLeaderMakesNoBucketDecisions() {
         var trace =
                 run(
                         scenario(
@@ -75,7 +75,7 @@ class InterruptedRecoveryTest {
     }
 
     @Test
-    void aNewLeaderRebuildsTheReplicasThatWereMissingBeforeIt() {
+    void aNewLeaderRebuildsReplicasLostBeforeItsElection() {
         var trace =
                 run(
                         scenario(
@@ -140,7 +140,7 @@ class InterruptedRecoveryTest {
     }
 
     @Test
-    void attemptsCountFromOneAgainAfterARetryWasCalledOff() {
+    void attemptNumbersRestartAtOneAfterACancelledRetry() {
         var trace =
                 run(
                         scenario(

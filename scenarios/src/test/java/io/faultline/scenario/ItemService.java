@@ -48,7 +48,7 @@ final class ItemService {
     private final Behaviour behaviour;
     private final long startNanos = System.nanoTime();
     private final List<String> ids = new ArrayList<>();
-    private String value = "";
+    private String registerValue = "";
 
     private ItemService(Behaviour behaviour) {
         this.behaviour = behaviour;
@@ -68,11 +68,11 @@ final class ItemService {
             var path = exchange.getRequestURI().getPath().substring(1);
             var response =
                     switch (exchange.getRequestMethod() + " " + path) {
-                        case "POST items" -> add(body);
-                        case "GET items" -> new Response(200, list());
-                        case "PUT value" -> overwrite(body);
-                        case "GET value" -> new Response(200, value);
-                        default -> item(path);
+                        case "POST items" -> addItem(body);
+                        case "GET items" -> new Response(200, listResponseBody());
+                        case "PUT value" -> overwriteRegister(body);
+                        case "GET value" -> new Response(200, registerValue);
+                        default -> readItem(path);
                     };
             if (behaviour == Behaviour.PAGE_WITH_LINK && isFull()) {
                 exchange.getResponseHeaders().add("Link", "</items?page=2>; rel=\"next\"");
@@ -87,7 +87,7 @@ final class ItemService {
         return ids.size() > PAGE_SIZE;
     }
 
-    private Response add(String id) {
+    private Response addItem(String id) {
         int status =
                 switch (behaviour) {
                     case REDIRECTS -> 303;
@@ -103,8 +103,8 @@ final class ItemService {
         return new Response(status, "");
     }
 
-    private Response overwrite(String id) {
-        value = id;
+    private Response overwriteRegister(String id) {
+        registerValue = id;
         boolean isFirstAttempt = !ids.contains(id);
         ids.add(id);
         if (isFirstAttempt && ids.size() % PAGE_SIZE == 0) {
@@ -113,7 +113,7 @@ final class ItemService {
         return new Response(204, "");
     }
 
-    private Response item(String id) {
+    private Response readItem(String id) {
         if (behaviour == Behaviour.ERROR_PAGE_AS_ITEM && isFull()) {
             return new Response(200, "<html>Try later</html>");
         }
@@ -123,7 +123,7 @@ final class ItemService {
                 : new Response(404, "");
     }
 
-    private String list() {
+    private String listResponseBody() {
         int page = Math.min(PAGE_SIZE, ids.size());
         return switch (behaviour) {
             case JSON_LINES ->

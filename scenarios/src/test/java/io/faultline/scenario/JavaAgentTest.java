@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LaunchedPrograms.printed;
+import static io.faultline.scenario.LaunchedPrograms.printedLines;
 import static io.faultline.scenario.LaunchedPrograms.writeJar;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +26,7 @@ import java.util.jar.JarFile;
 /// Java agents transform the classes of their own process, before Faultline does.
 class JavaAgentTest {
 
-    private static final String PREFIX = "io.faultline.scenario.JavaAgentTest$";
+    private static final String NESTED_CLASS_PREFIX = "io.faultline.scenario.JavaAgentTest$";
 
     @TempDir static Path directory;
 
@@ -50,7 +50,7 @@ class JavaAgentTest {
     }
 
     /// Replaces a word in [Greeter] by its argument.
-    public record Renamer(String word) implements ClassFileTransformer {
+    public record Renamer(String replacement) implements ClassFileTransformer {
 
         public static void premain(String argument, Instrumentation instrumentation) {
             instrumentation.addTransformer(new Renamer(argument));
@@ -65,14 +65,14 @@ class JavaAgentTest {
                 ClassLoader loader, String name, Class<?> old, ProtectionDomain in, byte[] bytes) {
             var text = new String(bytes, StandardCharsets.ISO_8859_1);
             return name.endsWith("Greeter")
-                    ? text.replace("world", word).getBytes(StandardCharsets.ISO_8859_1)
+                    ? text.replace("world", replacement).getBytes(StandardCharsets.ISO_8859_1)
                     : bytes;
         }
     }
 
     /// Loaded from the bootstrap class path.
     public static class Counter {
-        public static int starts;
+        public static int startCount;
     }
 
     /// Prints what the rest of `Instrumentation` does.
@@ -84,9 +84,9 @@ class JavaAgentTest {
                     new JarFile("/usr/share/java/boot.jar"));
             instrumentation.appendToSystemClassLoaderSearch(
                     new JarFile("/usr/share/java/renamer.jar"));
-            var counter = Class.forName(PREFIX + "Counter", true, null);
-            System.out.println(counter.getClassLoader() + " " + ++Counter.starts);
-            System.out.println(Class.forName(PREFIX + "Renamer").isRecord());
+            var counter = Class.forName(NESTED_CLASS_PREFIX + "Counter", true, null);
+            System.out.println(counter.getClassLoader() + " " + ++Counter.startCount);
+            System.out.println(Class.forName(NESTED_CLASS_PREFIX + "Renamer").isRecord());
             System.out.println(
                     instrumentation.getObjectSize(new long[3])
                             + " "
@@ -104,20 +104,22 @@ class JavaAgentTest {
 
     @BeforeAll
     static void runAll() throws IOException {
-        var main = "Main-Class: " + PREFIX + "Greeter";
+        var main = "Main-Class: " + NESTED_CLASS_PREFIX + "Greeter";
         writeJar(directory.resolve("app/app.jar"), List.of(main), Greeter.class);
         writeJar(
                 directory.resolve("app/launching.jar"),
-                List.of(main, "Launcher-Agent-Class: " + PREFIX + "Renamer"),
+                List.of(main, "Launcher-Agent-Class: " + NESTED_CLASS_PREFIX + "Renamer"),
                 Greeter.class,
                 Renamer.class);
         writeJar(
                 directory.resolve("agents/renamer.jar"),
-                List.of("Premain-Class: " + PREFIX + "Renamer"),
+                List.of("Premain-Class: " + NESTED_CLASS_PREFIX + "Renamer"),
                 Renamer.class);
         writeJar(
                 directory.resolve("agents/inspector.jar"),
-                List.of("Premain-Class: " + PREFIX + "Inspector", "Can-Retransform-Classes: true"),
+                List.of(
+                        "Premain-Class: " + NESTED_CLASS_PREFIX + "Inspector",
+                        "Can-Retransform-Classes: true"),
                 Inspector.class);
         writeJar(directory.resolve("agents/boot.jar"), List.of(), Counter.class);
         run =
@@ -137,31 +139,31 @@ class JavaAgentTest {
 
     @Test
     void aTransformedClassRunsInVirtualTimeAndOnlyInTheAgentsProcess() {
-        assertThat(printed(run, "first")).containsExactly("hello first 1767225600");
-        assertThat(printed(run, "plain")).containsExactly("hello world 1767225600");
+        assertThat(printedLines(run, "first")).containsExactly("hello first 1767225600");
+        assertThat(printedLines(run, "plain")).containsExactly("hello world 1767225600");
     }
 
     @Test
     void anAgentSeesTheClassesOfTheProgramsOwnLoaders() {
-        assertThat(printed(run, "nested")).containsExactly("hello inner 1767225600");
+        assertThat(printedLines(run, "nested")).containsExactly("hello inner 1767225600");
     }
 
     @Test
     void theLauncherAgentOfTheManifestRunsBeforeMain() {
-        assertThat(printed(run, "launching"))
+        assertThat(printedLines(run, "launching"))
                 .containsExactly("launcher agent", "hello world 1767225600");
     }
 
     @Test
     void eachProcessHasItsOwnBootstrapClassPathAndCannotChangeTheJdk() {
-        assertThat(printed(run, "inspecting2"))
+        assertThat(printedLines(run, "inspecting2"))
                 .startsWith(
                         "null 1",
                         "true",
                         "40 24",
                         "java/lang/Thread",
                         "java.lang.String cannot be modified")
-                .isEqualTo(printed(run, "inspecting1"));
+                .isEqualTo(printedLines(run, "inspecting1"));
         assertThat(run.summary()).contains("not those of the JDK");
     }
 
@@ -174,7 +176,7 @@ class JavaAgentTest {
                   invalid: { jvmOptions: ["-javaagent:agents/boot.jar"] }
                 """;
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> LaunchedPrograms.read(directory, programs))
+                .isThrownBy(() -> LaunchedPrograms.writeAndParseScenario(directory, programs))
                 .withMessageContaining("launch.yaml:6:26: there is no agent jar 'none.jar'")
                 .withMessageContaining("must have Premain-Class");
     }

@@ -46,7 +46,7 @@ final class JobService {
     private final List<String> storedIds = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Behaviour behaviour;
-    private int requests;
+    private int requestCount;
 
     private JobService(Behaviour behaviour) {
         this.behaviour = behaviour;
@@ -65,8 +65,8 @@ final class JobService {
                                         StandardCharsets.UTF_8);
                         var body =
                                 id.isEmpty()
-                                        ? service.list()
-                                        : service.accept(id)
+                                        ? service.listStoredIds()
+                                        : service.acceptJob(id)
                                                 ? "{\"state\":\"saved\"}"
                                                 : arguments[1];
                         call.sendResponseHeaders(200, 0);
@@ -76,23 +76,23 @@ final class JobService {
         server.start();
     }
 
-    private String list() {
+    private String listStoredIds() {
         return IntStream.range(0, storedIds.size())
                 .filter(i -> behaviour != Behaviour.SAMPLED || i % 2 == 0)
                 .mapToObj(storedIds::get)
                 .collect(Collectors.joining("\n"));
     }
 
-    private boolean accept(String id) {
-        requests++;
-        boolean isHit = requests == FIRST_FAULTY_REQUEST;
+    private boolean acceptJob(String id) {
+        requestCount++;
+        boolean isHit = requestCount == FIRST_FAULTY_REQUEST;
         long millis =
                 switch (behaviour) {
                     case LATE -> isHit ? 60_000 : 100;
                     case RARELY_LATE -> isHit ? 60_000 : 0;
                     case LOST -> isHit ? -1 : 100;
-                    case STUCK -> requests >= FIRST_FAULTY_REQUEST ? -1 : 100;
-                    case BACKLOG -> 100 + 10_000L * (requests - 1);
+                    case STUCK -> requestCount >= FIRST_FAULTY_REQUEST ? -1 : 100;
+                    case BACKLOG -> 100 + 10_000L * (requestCount - 1);
                     case SAMPLED -> 0;
                     case REFUSED -> isHit ? -1 : 0;
                 };

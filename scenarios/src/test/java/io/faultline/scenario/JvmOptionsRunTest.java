@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LaunchedPrograms.printed;
+import static io.faultline.scenario.LaunchedPrograms.printedLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -60,7 +60,7 @@ class JvmOptionsRunTest {
     }
 
     @Test
-    void eachProgramHasTheOptionsOfItsEnvironmentTheSharedOnesAndItsOwn() throws IOException {
+    void eachProgramCombinesEnvironmentSharedAndOwnJvmOptions() throws IOException {
         var run =
                 LaunchedPrograms.run(
                         directory,
@@ -73,14 +73,14 @@ class JvmOptionsRunTest {
                           scoped: { main: %1$s, jvmOptions: [-ea, "-da:io.faultline..."] }
                         """
                                 .formatted(Probe.class.getName(), ADD_OPENS_OPTION));
-        assertThat(printed(run, "own"))
+        assertThat(printedLines(run, "own"))
                 .containsExactly(
                         "open=true flag=own assertions=true",
                         "[-Dflag=shared, " + ADD_OPENS_OPTION + ", -Dflag=own, -ea, -Xmx1g]");
-        assertThat(printed(run, "plain")).contains("open=false flag=shared assertions=false");
-        assertThat(printed(run, "nested")).contains("open=true flag=set assertions=true");
-        assertThat(printed(run, "tool")).contains("open=true flag=shared assertions=false");
-        assertThat(printed(run, "scoped")).contains("open=false flag=shared assertions=false");
+        assertThat(printedLines(run, "plain")).contains("open=false flag=shared assertions=false");
+        assertThat(printedLines(run, "nested")).contains("open=true flag=set assertions=true");
+        assertThat(printedLines(run, "tool")).contains("open=true flag=shared assertions=false");
+        assertThat(printedLines(run, "scoped")).contains("open=false flag=shared assertions=false");
         assertThat(run.summary()).contains("without effect: -Xmx1g (all programs share one JVM)");
     }
 
@@ -98,12 +98,12 @@ class JvmOptionsRunTest {
                           library: { classPath: library.jar, main: %s }
                         """
                                 .formatted(Probe.class.getName()));
-        assertThat(printed(run, "app").getFirst()).startsWith("open=true");
-        assertThat(printed(run, "library").getFirst()).startsWith("open=false");
+        assertThat(printedLines(run, "app").getFirst()).startsWith("open=true");
+        assertThat(printedLines(run, "library").getFirst()).startsWith("open=false");
     }
 
     /// A class that links to a package which is not exported; `javac` would refuse it.
-    private static byte[] internalsUser() {
+    private static byte[] classUsingJdkInternals() {
         var type = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String.arrayType());
         var isBooted = MethodTypeDesc.of(ConstantDescs.CD_boolean);
         var vm = ClassDesc.of("jdk.internal.misc.VM");
@@ -122,7 +122,7 @@ class JvmOptionsRunTest {
 
     @Test
     void aMissingExportGetsAHintAndTheSameMessageInEveryRun() throws IOException {
-        Files.write(directory.resolve("Internals.class"), internalsUser());
+        Files.write(directory.resolve("Internals.class"), classUsingJdkInternals());
         var option = "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED";
         var programs =
                 """
@@ -132,19 +132,19 @@ class JvmOptionsRunTest {
                 """
                         .formatted(option);
         var run = LaunchedPrograms.run(directory, programs);
-        assertThat(printed(run, "given")).isEmpty();
+        assertThat(printedLines(run, "given")).isEmpty();
         assertThat(run.summary()).contains("lacking needs jvmOptions: [" + option + "]");
-        assertThat(printed(LaunchedPrograms.run(directory, programs), "lacking"))
-                .isEqualTo(printed(run, "lacking"))
+        assertThat(printedLines(LaunchedPrograms.run(directory, programs), "lacking"))
+                .isEqualTo(printedLines(run, "lacking"))
                 .anyMatch(line -> line.contains("IllegalAccessError"));
     }
 
     @Test
-    void anUnsupportedOptionIsRefusedWhereItIsWritten() {
+    void anUnsupportedOptionIsRejectedAtItsSourcePosition() {
         var programs =
                 "  jvmOptions: [-ea, -jar]\n  app: { main: %s }".formatted(Probe.class.getName());
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> LaunchedPrograms.read(directory, programs))
+                .isThrownBy(() -> LaunchedPrograms.writeAndParseScenario(directory, programs))
                 .withMessageContaining("launch.yaml:5:21: the JVM option '-jar' is not supported");
     }
 
@@ -159,7 +159,7 @@ class JvmOptionsRunTest {
                             environment: { JDK_JAVA_OPTIONS: "-agentpath:x.so -javaagent:/no.jar -Dflag=on" }
                         """
                                 .formatted(Probe.class.getName()));
-        assertThat(printed(run, "app")).contains("open=false flag=on assertions=false");
+        assertThat(printedLines(run, "app")).contains("open=false flag=on assertions=false");
         assertThat(run.summary())
                 .contains("'-agentpath:x.so' is not supported", "/no.jar (there is no such jar");
     }

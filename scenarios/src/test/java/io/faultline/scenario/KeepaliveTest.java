@@ -15,7 +15,7 @@ import java.nio.file.Path;
 /// Keepalive probes prevent an idle timeout, if Linux accepts their settings.
 class KeepaliveTest {
 
-    private static final String CLIENT =
+    private static final String CLIENT_SCRIPT =
             """
             import socket, sys, time
             time.sleep(0.1)
@@ -28,14 +28,14 @@ class KeepaliveTest {
             print(s.recv(9).decode())
             """;
 
-    private static final String SERVER =
+    private static final String SERVER_SCRIPT =
             """
             import socket
             s = socket.create_server(('', 80)).accept()[0]
             s.send(s.recv(9))
             """;
 
-    private static final String RANGES =
+    private static final String OPTION_RANGES_SCRIPT =
             """
             import socket
             for option in socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL, socket.TCP_KEEPCNT:
@@ -48,16 +48,16 @@ class KeepaliveTest {
 
     @BeforeAll
     static void needsPython() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
     }
 
     @ParameterizedTest
     @CsvSource({"10, 0, fault 0 (idle-timeout) was prevented", "0, 3, 1 of 1"})
-    void aPreventedFaultCountsAsTested(int idleSeconds, int exitCode, String effects)
-            throws IOException {
-        Files.writeString(directory.resolve("client.py"), CLIENT);
-        Files.writeString(directory.resolve("server.py"), SERVER);
+    void anIdleTimeoutThatKeepaliveProbesPreventCountsAsTested(
+            int idleSeconds, int exitCode, String effects) throws IOException {
+        Files.writeString(directory.resolve("client.py"), CLIENT_SCRIPT);
+        Files.writeString(directory.resolve("server.py"), SERVER_SCRIPT);
 
         var result =
                 InlineRuns.run(
@@ -76,8 +76,8 @@ class KeepaliveTest {
     }
 
     @Test
-    void theOptionsHaveTheRangesOfTheRealKernel() throws IOException {
-        var script = Files.writeString(directory.resolve("ranges.py"), RANGES);
+    void keepaliveOptionsAcceptTheSameRangesAsTheRealKernel() throws IOException {
+        var script = Files.writeString(directory.resolve("ranges.py"), OPTION_RANGES_SCRIPT);
 
         var simulated =
                 Run.of(
@@ -90,7 +90,7 @@ class KeepaliveTest {
                         "");
 
         try (var real = new ProcessBuilder("python3", script.toString()).start().inputReader()) {
-            assertThat(ServerScenarios.printed(simulated, "app"))
+            assertThat(ServerScenarios.printedLines(simulated, "app"))
                     .hasSize(21)
                     .isEqualTo(real.lines().toList());
         }

@@ -26,16 +26,17 @@ class LanguagesTest {
     private static final Path EXAMPLES = Path.of("../docs/examples/applications");
 
     /// `-Dseeds=100` is the full count.
-    private static final int SEEDS = Integer.getInteger("seeds", 10);
+    private static final int SEED_COUNT = Integer.getInteger("seeds", 10);
 
     @BeforeAll
     static void buildTheGoExample() throws IOException {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("node", "python3", "go");
-        execute(EXAMPLES.resolve("go"), "go", "build", "members.go");
+        runRealCommand(EXAMPLES.resolve("go"), "go", "build", "members.go");
     }
 
-    private static List<String> execute(Path directory, String... command) throws IOException {
+    private static List<String> runRealCommand(Path directory, String... command)
+            throws IOException {
         var process =
                 new ProcessBuilder(command)
                         .directory(directory.toFile())
@@ -69,7 +70,7 @@ class LanguagesTest {
                         client: { command: [python3, network.py, use], SCRIPTS }
                         """);
 
-        assertThat(ServerScenarios.printed(run, "client"))
+        assertThat(ServerScenarios.printedLines(run, "client"))
                 .containsExactly("DATAGRAM TLSv1.3 ::ffff:");
     }
 
@@ -80,7 +81,7 @@ class LanguagesTest {
     @ParameterizedTest
     @Tag("quick")
     @ValueSource(strings = {"node/journal.yaml", "python/payments.yaml", "go/members.yaml"})
-    void oneSeedOfAFixedExampleHolds(String file) {
+    void aFixedExamplePassesWithOneSeed(String file) {
         assertThat(example(file, true).run(1).result().verdict().answer()).isEqualTo(Answer.HELD);
     }
 
@@ -99,11 +100,11 @@ class LanguagesTest {
     @ValueSource(strings = {"node/journal.yaml", "python/payments.yaml", "go/members.yaml"})
     void theFixOfAnExampleHolds(String file) {
         assertThat(
-                        LongStream.rangeClosed(1, SEEDS)
+                        LongStream.rangeClosed(1, SEED_COUNT)
                                 .parallel()
                                 .mapToObj(example(file, true)::run)
                                 .map(run -> run.mustHold().held()))
-                .hasSize(SEEDS);
+                .hasSize(SEED_COUNT);
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ final class LaunchedPrograms {
     /// Writes a scenario file and reads it.
     ///
     /// @param programs the lines below `programs:`, and any further top-level keys
-    static Scenario read(Path directory, String programs) throws IOException {
+    static Scenario writeAndParseScenario(Path directory, String programs) throws IOException {
         var text =
                 """
                 apiVersion: faultline/v2
@@ -35,15 +35,15 @@ final class LaunchedPrograms {
                                         directory.resolve("launch.yaml"),
                                         text + programs.replace("$", "$$"))),
                         Map.of())
-                .build()
+                .buildPrograms()
                 .scenario();
     }
 
     static Run run(Path directory, String programs) throws IOException {
-        return Run.of(read(directory, programs), "", "");
+        return Run.of(writeAndParseScenario(directory, programs), "", "");
     }
 
-    static List<String> printed(Run run, String host) {
+    static List<String> printedLines(Run run, String host) {
         return run.result().trace().stream()
                 .filter(entry -> entry.actor().equals(host) && entry.what() instanceof Printed)
                 .map(entry -> ((Printed) entry.what()).line())

@@ -30,18 +30,18 @@ class LaunchedSystemsTest {
 
     @Test
     @Tag("quick")
-    void aeronHoldsAndReproduces() {
+    void aeronPassesItsChecksAndIsReproducible() {
         assertHoldsAndReproduces(EXAMPLES.resolve("aeron/aeron.yaml"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"hdfs", "ignite", "opentelemetry"})
-    void aSystemFromLibrariesHoldsAndReproduces(String name) {
+    void aSystemBuiltFromLibrariesPassesItsChecksAndIsReproducible(String name) {
         assertHoldsAndReproduces(EXAMPLES.resolve(name).resolve(name + ".yaml"));
     }
 
     @Test
-    void aPackagedQuarkusApplicationHoldsAndReproduces(@TempDir Path copy)
+    void aPackagedQuarkusApplicationPassesItsChecksAndIsReproducible(@TempDir Path copy)
             throws IOException, InterruptedException {
         var example = EXAMPLES.resolve("quarkus");
         try (var files = Files.walk(example)) {

@@ -35,24 +35,24 @@ class LimitationsTest {
 
         private static final class Wrapper {
             static {
-                load("prefs");
+                loadJdkLibrary("prefs");
             }
         }
 
         private static native void unlinked();
 
         @SuppressWarnings("restricted")
-        private static void load(String name) {
+        private static void loadJdkLibrary(String name) {
             System.load(System.getProperty("java.home") + "/lib/" + System.mapLibraryName(name));
         }
 
         @SuppressWarnings("restricted")
-        private static void use(String feature) throws IOException {
+        private static void useFeature(String feature) throws IOException {
             switch (feature) {
                 case "wrapper" -> new Wrapper();
                 case "method" -> {
                     try {
-                        load("prefs");
+                        loadJdkLibrary("prefs");
                     } catch (UnsatisfiedLinkError _) {
                         unlinked();
                     }
@@ -63,7 +63,7 @@ class LimitationsTest {
                 case "compiler" -> ToolProvider.getSystemJavaCompiler().name();
                 case "command" -> new ProcessBuilder("ffmpeg").start();
                 case "unix" -> SocketChannel.open(StandardProtocolFamily.UNIX).close();
-                default -> load(feature);
+                default -> loadJdkLibrary(feature);
             }
         }
 
@@ -71,7 +71,7 @@ class LimitationsTest {
             System.out.println("starts");
             Thread.ofPlatform().start(Needy::idle);
             try {
-                use(arguments[0]);
+                useFeature(arguments[0]);
                 System.out.println("works");
             } catch (UnsatisfiedLinkError e) {
                 switch (arguments[1]) {
@@ -106,7 +106,7 @@ class LimitationsTest {
                                 expect));
     }
 
-    private static void assertLimited(Run run, String cause) {
+    private static void assertInconclusiveDueToLimitation(Run run, String cause) {
         assertThat(run.failure()).isEmpty();
         assertThat(run.result().verdict().exitCodeAllowingVacuous()).as(run::summary).isEqualTo(2);
         assertThat(run.summary().lines().findFirst().orElseThrow()).contains(cause);
@@ -123,7 +123,7 @@ class LimitationsTest {
     })
     void aProgramThatNeedsARefusedLibraryIsNotBlamed(String feature, String reaction)
             throws IOException {
-        assertLimited(
+        assertInconclusiveDueToLimitation(
                 run(feature, reaction, "", EXPECT_WORKS_LINE),
                 "app needs the JNI library prefs, which is not allowed by default; set"
                         + " nativeLibraries: [prefs]");
@@ -145,12 +145,12 @@ class LimitationsTest {
         "unix, opens a Unix domain socket"
     })
     void eachKindOfRefusalIsNamedInTheFirstLine(String feature, String cause) throws IOException {
-        assertLimited(run(feature, "throws", "", EXPECT_WORKS_LINE), cause);
+        assertInconclusiveDueToLimitation(run(feature, "throws", "", EXPECT_WORKS_LINE), cause);
     }
 
     @Test
-    void aCallThatEndsTheRunLeavesItInconclusive() throws IOException {
-        assertLimited(
+    void anUnsupportedCallFromNativeCodeMakesTheRunInconclusive() throws IOException {
+        assertInconclusiveDueToLimitation(
                 run("net", "throws", "nativeLibraries: [net]", EXPECT_WORKS_LINE),
                 "runs native code that calls");
     }
@@ -163,11 +163,12 @@ class LimitationsTest {
                 "{ never: [uncaught-exception] }"
             })
     void aRunWithARefusedLibraryIsInconclusiveWhateverItExpects(String expect) throws IOException {
-        assertLimited(run("prefs", "exits", "", expect), "set nativeLibraries: [prefs]");
+        assertInconclusiveDueToLimitation(
+                run("prefs", "exits", "", expect), "set nativeLibraries: [prefs]");
     }
 
     @Test
-    void aViolationBeforeTheRefusalStands() throws IOException {
+    void aViolationBeforeARefusedFeatureIsStillReported() throws IOException {
         var run =
                 run(
                         "prefs",
@@ -179,7 +180,7 @@ class LimitationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"prefs", "wrapper"})
-    void aProgramThatFallsBackHolds(String feature) throws IOException {
+    void aProgramThatFallsBackFromARefusedFeaturePasses(String feature) throws IOException {
         assertThat(run(feature, "falls-back", "", EXPECT_WORKS_LINE).mustHold().limitation())
                 .isEmpty();
     }

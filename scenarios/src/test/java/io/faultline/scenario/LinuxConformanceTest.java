@@ -28,19 +28,21 @@ import java.util.stream.Stream;
 class LinuxConformanceTest {
     private static final Path DIRECTORY =
             Path.of("src/test/resources/linux/suites").toAbsolutePath();
-    private static final Path REPORTS = Path.of("target/conformance");
+    private static final Path REPORT_DIRECTORY = Path.of("target/conformance");
     private static final String GO_SUITE_PREFIX = "go:";
     private static final String RESULT_PREFIX = "--- ";
 
     /// A suite from `suites.txt`.
     ///
-    /// @param excluded parts of the names of the tests that do not run
-    private record Suite(String name, List<String> excluded) {}
+    /// @param excludedTests parts of the names of the tests that do not run
+    private record Suite(String name, List<String> excludedTests) {}
 
-    /// @param problems the differences that are not listed, or whose feature is not named
-    private record Comparison(int tests, int differences, List<String> problems) {}
+    /// @param unexplainedDifferences the differences that are not listed, or whose feature is not
+    ///   named
+    private record Comparison(
+            int testCount, int differenceCount, List<String> unexplainedDifferences) {}
 
-    private static Stream<List<String>> rows(String file) {
+    private static Stream<List<String>> readRows(String file) {
         return Golden.read(DIRECTORY.resolve(file))
                 .lines()
                 .filter(it -> !it.isBlank() && !it.startsWith("#"))
@@ -48,27 +50,28 @@ class LinuxConformanceTest {
     }
 
     @Test
-    void atLeast99PercentOfTheTestsAgreeAndNoDifferenceIsSilent(@TempDir Path scratch)
+    void atLeast99PercentOfTestsMatchRealLinuxAndEveryDifferenceIsExplained(@TempDir Path scratch)
             throws IOException {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3", "go");
-        RealLinux.assumeIsolation();
-        Files.createDirectories(REPORTS);
+        RealLinux.assumeNamespacesAvailable();
+        Files.createDirectories(REPORT_DIRECTORY);
         var comparisons =
-                rows("suites.txt")
+                readRows("suites.txt")
                         .map(it -> new Suite(it.getFirst(), it.subList(1, it.size())))
                         .filter(it -> it.name.matches(System.getProperty("suites", ".*")))
                         .toList()
                         .parallelStream()
                         .map(it -> compare(it, scratch))
                         .toList();
-        int tests = comparisons.stream().mapToInt(Comparison::tests).sum();
-        int differences = comparisons.stream().mapToInt(Comparison::differences).sum();
+        int tests = comparisons.stream().mapToInt(Comparison::testCount).sum();
+        int differences = comparisons.stream().mapToInt(Comparison::differenceCount).sum();
         Files.writeString(
-                REPORTS.resolve("linux.txt"),
+                REPORT_DIRECTORY.resolve("linux.txt"),
                 "%s tests, %s differ\n".formatted(tests, differences));
 
-        assertThat(comparisons.stream().flatMap(it -> it.problems.stream())).isEmpty();
+        assertThat(comparisons.stream().flatMap(it -> it.unexplainedDifferences.stream()))
+                .isEmpty();
         assertThat(differences).isLessThanOrEqualTo(tests / 100);
     }
 
@@ -91,7 +94,7 @@ class LinuxConformanceTest {
                                     String.join("', '", command), directory),
                             "",
                             "");
-            return compare(suite, results(real.join()), run);
+            return compare(suite, parseTestResults(real.join()), run);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -101,7 +104,7 @@ class LinuxConformanceTest {
         Files.copy(DIRECTORY.resolve("unittests.py"), directory.resolve("unittests.py"));
         return Stream.concat(
                         Stream.of("/usr/bin/python3", "unittests.py", suite.name),
-                        suite.excluded.stream())
+                        suite.excludedTests.stream())
                 .toList();
     }
 
@@ -117,7 +120,7 @@ class LinuxConformanceTest {
                 directory.toString());
         var tests =
                 RealLinux.run(directory, List.of("./suite", "-test.list", "^Test")).stream()
-                        .filter(test -> suite.excluded.stream().noneMatch(test::contains));
+                        .filter(test -> suite.excludedTests.stream().noneMatch(test::contains));
         return List.of(
                 "./suite",
                 "-test.v",
@@ -128,7 +131,7 @@ class LinuxConformanceTest {
 
     /// For each test, its outcome and the indented lines that follow. Subtests count with their
     /// test.
-    private static Map<String, List<String>> results(List<String> lines) {
+    private static Map<String, List<String>> parseTestResults(List<String> lines) {
         var results = new TreeMap<String, List<String>>();
         var current = new ArrayList<String>();
         for (var line : lines) {
@@ -145,10 +148,11 @@ class LinuxConformanceTest {
 
     private static Comparison compare(Suite suite, Map<String, List<String>> real, Run run)
             throws IOException {
-        var printed = ServerScenarios.printed(run, "app");
-        var simulated = results(printed);
+        var printed = ServerScenarios.printedLines(run, "app");
+        var simulated = parseTestResults(printed);
         var causes =
-                rows("differences.txt").collect(Collectors.toMap(List::getFirst, List::getLast));
+                readRows("differences.txt")
+                        .collect(Collectors.toMap(List::getFirst, List::getLast));
         var problems =
                 new ArrayList<String>(
                         real.isEmpty() ? List.of(suite.name + " has run no test") : List.of());
@@ -173,20 +177,21 @@ class LinuxConformanceTest {
                 "%s: %s tests, %s differ, %s of them silently"
                         .formatted(suite.name, real.size(), differences, problems.size()));
         var file = "linux-" + suite.name.replace(':', '-');
-        Files.write(REPORTS.resolve(file + ".txt"), report);
+        Files.write(REPORT_DIRECTORY.resolve(file + ".txt"), report);
         Files.writeString(
-                REPORTS.resolve(file + ".log"), String.join("\n", printed) + "\n" + run.summary());
+                REPORT_DIRECTORY.resolve(file + ".log"),
+                String.join("\n", printed) + "\n" + run.summary());
         return new Comparison(real.size(), differences, problems);
     }
 
     /// Whether the summary names a feature that was refused, or the reference page has a note on
     /// it.
     private static boolean isFeatureReported(String feature, Run run) {
-        return SupportTables.all().values().stream()
+        return SupportTables.tablesByTitle().values().stream()
                 .flatMap(List::stream)
                 .filter(it -> it.name().equals(feature))
                 .anyMatch(it ->
-                        it.support().isReported()
+                        it.support().isReportedAsUnsupported()
                                 ? run.summary().contains(feature)
                                 : !it.support().note().isEmpty());
     }

@@ -48,20 +48,19 @@ class LinuxConstantsTest {
                     "linux/sockios.h");
 
     /// The C library defines these with further bits, as 0, or by a structure that it lacks.
-    private static final Set<String> REDEFINED =
+    private static final Set<String> REDEFINED_BY_LIBC =
             Set.of("O_SYNC", "O_TMPFILE", "O_LARGEFILE", "TCGETS2");
 
     @Test
-    void everyConstantThatTheHeadersDefineHasTheirValue(@TempDir Path directory)
-            throws IOException {
+    void everyConstantMatchesItsValueInTheLinuxHeaders(@TempDir Path directory) throws IOException {
         InstalledPrograms.assumeInstalled("gcc");
         var source = new StringBuilder("#define _GNU_SOURCE\n");
         HEADERS.forEach(header -> source.append("#include <").append(header).append(">\n"));
-        SupportTables.all().values().stream()
+        SupportTables.tablesByTitle().values().stream()
                 .flatMap(List::stream)
-                .filter(it -> !REDEFINED.contains(it.name()))
+                .filter(it -> !REDEFINED_BY_LIBC.contains(it.name()))
                 .forEach(feature ->
-                        number(feature)
+                        constantValueOf(feature)
                                 .ifPresent(number ->
                                         source.append(
                                                 "#ifdef %1$s\n_Static_assert((int) (%1$s) == %2$s, \"%1$s\");\n#endif\n"
@@ -72,9 +71,9 @@ class LinuxConstantsTest {
         RealLinux.execute("gcc", "-fsyntax-only", file.toString());
     }
 
-    private static OptionalInt number(Feature feature) {
+    private static OptionalInt constantValueOf(Feature feature) {
         return switch (feature) {
-            case SocketOption option -> OptionalInt.of(option.option);
+            case SocketOption option -> OptionalInt.of(option.numberInLevel);
             case Feature.Numbered numbered -> OptionalInt.of(numbered.number());
             case Flag flag -> OptionalInt.of(flag.bit());
             default -> OptionalInt.empty();

@@ -34,7 +34,7 @@ final class LoadedServers {
     }
 
     /// The one certain finding of a kind, whose certificate must hold.
-    static Finding finding(Result result, String label) {
+    static Finding verifiedFinding(Result result, String label) {
         var found =
                 result.findings().stream().filter(it -> it.is(label) && it.isCertain()).toList();
         assertThat(found).as("%s among %s", label, result.findings()).hasSize(1);
@@ -42,7 +42,7 @@ final class LoadedServers {
         return found.getFirst();
     }
 
-    static double millis(Result result, String metric, Statistic statistic) {
+    static double metricMillis(Result result, String metric, Statistic statistic) {
         return InlineRuns.metricStatistic(result, metric, statistic) / 1e6;
     }
 

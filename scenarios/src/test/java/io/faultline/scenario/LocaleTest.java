@@ -32,7 +32,7 @@ class LocaleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"three-regions", "failures/half-lost", "emergent/overload-cascade"})
-    void aRunIsWrittenInTheSameWayInEveryLocale(String name) throws IOException {
+    void theOutputOfARunIsIdenticalInEveryLocale(String name) throws IOException {
         var usual = Locale.getDefault();
         try {
             Locale.setDefault(Locale.ROOT);

@@ -26,20 +26,26 @@ import java.util.Arrays;
 @Tag("slow")
 @Tag("languages")
 class MachineCodeTest {
-    private static final Path SOURCE =
+    private static final Path C_SOURCE_FILE =
             Path.of("src/test/resources/linux/machine.c").toAbsolutePath();
 
-    private static final String HEADER =
+    private static final String PROCESSOR_HEADER_OPTION =
             "-DPROCESSOR=\"machine-" + Abi.ARCHITECTURE.names().unameMachine() + ".h\"";
 
     @TempDir static Path directory;
 
     @BeforeAll
     static void compile() throws IOException {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("gcc");
         RealLinux.execute(
-                "gcc", HEADER, "-O0", "-pthread", "-o", directory + "/machine", SOURCE.toString());
+                "gcc",
+                PROCESSOR_HEADER_OPTION,
+                "-O0",
+                "-pthread",
+                "-o",
+                directory + "/machine",
+                C_SOURCE_FILE.toString());
         var program = Files.readAllBytes(directory.resolve("machine"));
         var linker =
                 new ElfFile((from, limit) ->
@@ -49,12 +55,12 @@ class MachineCodeTest {
         Files.copy(Path.of(linker.path()), directory.resolve("linker"));
         RealLinux.execute(
                 "gcc",
-                HEADER,
+                PROCESSOR_HEADER_OPTION,
                 "-pthread",
                 "-Wl,-dynamic-linker,/app/linker",
                 "-o",
                 directory + "/relinked",
-                SOURCE.toString());
+                C_SOURCE_FILE.toString());
     }
 
     private static Run run(String program, String step) {
@@ -81,31 +87,31 @@ class MachineCodeTest {
     void spinLoopsAndLockWaitsTerminateAsOnLinux(String step) {
         var run = run("machine", step);
 
-        assertThat(ServerScenarios.printed(run, "app")).containsExactly("ended");
+        assertThat(ServerScenarios.printedLines(run, "app")).containsExactly("ended");
         assertThat(run.summary()).doesNotContain("does not simulate");
     }
 
     @Test
     void aPollingLoopUnderAMutexYieldsAfterADeterministicNumberOfIterations() {
-        var first = ServerScenarios.printed(run("machine", "poll-under-mutex"), "app");
+        var first = ServerScenarios.printedLines(run("machine", "poll-under-mutex"), "app");
 
         assertThat(first)
                 .hasSize(2)
                 .endsWith("ended")
-                .isEqualTo(ServerScenarios.printed(run("machine", "poll-under-mutex"), "app"));
+                .isEqualTo(ServerScenarios.printedLines(run("machine", "poll-under-mutex"), "app"));
     }
 
     @Test
     void aBusyWaitThatCountsIterationsTerminatesAndIsNamedInTheSummary() {
         var run = run("machine", "count-while-waiting");
 
-        assertThat(ServerScenarios.printed(run, "app")).containsExactly("ended");
+        assertThat(ServerScenarios.printedLines(run, "app")).containsExactly("ended");
         assertThat(run.summary()).contains("COUNTING_LOOPS");
     }
 
     @Test
     void theDynamicLinkerCanBeAFileOfTheProject() {
-        assertThat(ServerScenarios.printed(run("relinked", "nothing"), "app"))
+        assertThat(ServerScenarios.printedLines(run("relinked", "nothing"), "app"))
                 .containsExactly("ended");
     }
 
@@ -113,7 +119,7 @@ class MachineCodeTest {
     @Test
     @EnabledOnOs(architectures = "amd64")
     void aTrappedCpuidDescribesTheFixedProcessor() {
-        assertThat(ServerScenarios.printed(run("machine", "describe-at-fault"), "app"))
+        assertThat(ServerScenarios.printedLines(run("machine", "describe-at-fault"), "app"))
                 .containsExactly("processor 0, avx2 1, rdrand 0, rdseed 0, avx512f 0", "ended");
     }
 
@@ -123,14 +129,14 @@ class MachineCodeTest {
         assumeTrue(
                 RealMachine.current().real().fixed().isPresent(), "this machine cannot trap cpuid");
 
-        assertThat(ServerScenarios.printed(run("machine", "describe"), "app"))
+        assertThat(ServerScenarios.printedLines(run("machine", "describe"), "app"))
                 .containsExactly("processor 0, avx2 1, rdrand 0, rdseed 0, avx512f 0", "ended");
     }
 
     @Test
     @EnabledOnOs(architectures = "aarch64")
     void aProgramSeesFixedFeaturesAndNoPointerAuthentication() {
-        assertThat(ServerScenarios.printed(run("machine", "describe"), "app"))
+        assertThat(ServerScenarios.printedLines(run("machine", "describe"), "app"))
                 .containsExactly("features 1fb 0, signature 0", "ended");
     }
 

@@ -30,7 +30,7 @@ import java.util.SequencedMap;
 class MeasuredClustersTest {
 
     private static final Path FOLDER = Path.of("../docs/examples/calibration");
-    private static final int RUNS = 100;
+    private static final int RUNS_PER_TRIAL = 100;
 
     /// What the page says of the median and of the 90th percentile.
     private static final double MEDIAN_TOLERANCE = 0.10;
@@ -41,10 +41,10 @@ class MeasuredClustersTest {
     ///
     /// @param rowFilter a text that the lines have which count
     /// @param description happened, and what ended the time
-    record Trial(String scenario, String file, String rowFilter, String description) {
+    record Trial(String scenarioName, String csvBaseName, String rowFilter, String description) {
         @Override
         public String toString() {
-            return scenario;
+            return scenarioName;
         }
     }
 
@@ -141,19 +141,20 @@ class MeasuredClustersTest {
                             ".0,",
                             "ZooKeeper 3.9.3: from pausing a client until its session expires"));
 
-    private static final SequencedMap<Trial, GoodnessOfFit> FITS = new LinkedHashMap<>();
+    private static final SequencedMap<Trial, GoodnessOfFit> FIT_BY_TRIAL = new LinkedHashMap<>();
 
     @BeforeAll
     static void predict() {
         var engine = new LocalEngine(Runtime.getRuntime().availableProcessors());
         for (var trial : TRIALS) {
-            var scenario = scenario(trial.scenario());
+            var scenario = scenario(trial.scenarioName());
             var metric = scenario.thresholds().keySet().iterator().next();
-            FITS.put(
+            FIT_BY_TRIAL.put(
                     trial,
                     new GoodnessOfFit(
-                            measured(trial),
-                            new LatencyPredictor(engine, metric).latencyNanos(scenario, RUNS)));
+                            readMeasuredTimes(trial),
+                            new LatencyPredictor(engine, metric)
+                                    .latencyNanos(scenario, RUNS_PER_TRIAL)));
         }
     }
 
@@ -161,13 +162,13 @@ class MeasuredClustersTest {
         return new ScenarioParser(Judge.VOCABULARY).parse(FOLDER.resolve(name + ".yaml"));
     }
 
-    private static double[] measured(Trial trial) {
+    private static double[] readMeasuredTimes(Trial trial) {
         var problems = new Problems();
         return new EmpiricalDistributionReader(
                         new DataFiles(Optional.of(FOLDER), problems, _ -> {}), problems)
-                .times(
+                .readSortedNanos(
                         Place.whole("test"),
-                        trial.file() + ".csv",
+                        trial.csvBaseName() + ".csv",
                         Optional.of(trial.rowFilter()),
                         Map.of())
                 .orElseThrow(() -> new AssertionError(problems.sorted()));
@@ -176,7 +177,7 @@ class MeasuredClustersTest {
     @ParameterizedTest
     @FieldSource("TRIALS")
     void aPresetPredictsTheMeasuredLatencyDistribution(Trial trial) {
-        var fit = FITS.get(trial);
+        var fit = FIT_BY_TRIAL.get(trial);
         assertThat(Math.abs(fit.relativeError(50))).isLessThan(MEDIAN_TOLERANCE);
         assertThat(Math.abs(fit.relativeError(90))).isLessThan(P90_TOLERANCE);
         assertThat(fit.pValue()).isGreaterThan(GoodnessOfFit.SIGNIFICANCE_LEVEL);
@@ -190,14 +191,14 @@ class MeasuredClustersTest {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
                         .parse(
-                                FOLDER.resolve(trial.scenario() + ".yaml"),
+                                FOLDER.resolve(trial.scenarioName() + ".yaml"),
                                 Map.of("protocol.preset.election-timeout", "1200ms"));
         var other =
                 new LatencyPredictor(
                                 new LocalEngine(1),
                                 scenario.thresholds().keySet().iterator().next())
-                        .latencyNanos(scenario, RUNS);
-        assertThat(new GoodnessOfFit(measured(trial), other).isInsignificant()).isFalse();
+                        .latencyNanos(scenario, RUNS_PER_TRIAL);
+        assertThat(new GoodnessOfFit(readMeasuredTimes(trial), other).isInsignificant()).isFalse();
     }
 
     @Test
@@ -207,32 +208,33 @@ class MeasuredClustersTest {
         var table =
                 new StringBuilder(
                         "| | Times | Measured | Predicted | Difference |\n|---|---|---|---|---|\n");
-        FITS.forEach((trial, fit) -> {
+        FIT_BY_TRIAL.forEach((trial, fit) -> {
             table.append(
                     "| [%s](%s.yaml) | %s | %s / %s | %s / %s | [%s / %s](%s.svg) |\n"
                             .formatted(
                                     trial.description(),
-                                    trial.scenario(),
+                                    trial.scenarioName(),
                                     fit.measured().length,
                                     formatPercentile(50, fit.measured()),
                                     formatPercentile(90, fit.measured()),
                                     formatPercentile(50, fit.predicted()),
                                     formatPercentile(90, fit.predicted()),
-                                    percent(fit.relativeError(50)),
-                                    percent(fit.relativeError(90)),
-                                    trial.scenario()));
+                                    formatPercent(fit.relativeError(50)),
+                                    formatPercent(fit.relativeError(90)),
+                                    trial.scenarioName()));
         });
         int from = text.indexOf("| | Times |");
         int to = text.indexOf("\n\n", from);
         var expected = text.substring(0, from) + table.toString().strip() + text.substring(to);
         if (Golden.isWriting()) {
             Golden.write(page, expected);
-            FITS.forEach((trial, fit) ->
-                    Golden.write(FOLDER.resolve(trial.scenario() + ".svg"), cdfChart(trial, fit)));
+            FIT_BY_TRIAL.forEach((trial, fit) ->
+                    Golden.write(
+                            FOLDER.resolve(trial.scenarioName() + ".svg"), cdfChart(trial, fit)));
         }
         assertThat(Golden.read(page)).isEqualTo(expected);
-        FITS.forEach((trial, fit) ->
-                assertThat(Golden.read(FOLDER.resolve(trial.scenario() + ".svg")))
+        FIT_BY_TRIAL.forEach((trial, fit) ->
+                assertThat(Golden.read(FOLDER.resolve(trial.scenarioName() + ".svg")))
                         .isEqualTo(cdfChart(trial, fit)));
     }
 
@@ -244,7 +246,7 @@ class MeasuredClustersTest {
         return Quantity.time(Math.round(GoodnessOfFit.percentile(percent, times)));
     }
 
-    private static String percent(double share) {
+    private static String formatPercent(double share) {
         return String.format(Locale.ROOT, "%+.0f %%", 100 * share);
     }
 }

@@ -35,7 +35,7 @@ class MeasuredLatencyTest {
 
     @TempDir private Path folder;
 
-    private final List<String> remarks = new ArrayList<>();
+    private final List<String> parserRemarks = new ArrayList<>();
 
     private Scenario scenario(String network) throws IOException {
         var yaml =
@@ -50,10 +50,10 @@ class MeasuredLatencyTest {
                 """
                         .formatted(network);
         var file = Files.writeString(folder.resolve("measured.yaml"), yaml);
-        return new ScenarioParser(Judge.VOCABULARY, remarks::add).parse(file);
+        return new ScenarioParser(Judge.VOCABULARY, parserRemarks::add).parse(file);
     }
 
-    private Distribution latency(String text) throws IOException {
+    private Distribution parseLatency(String text) throws IOException {
         return scenario("{ latency: \"" + text + "\" }").topology().network().latency();
     }
 
@@ -100,7 +100,7 @@ class MeasuredLatencyTest {
             })
     void eachCsvRowYieldsOneLatencySample(String csv, String text) throws IOException {
         write("rtt.csv", csv.replace("\\n", "\n").replace("\\r", "\r"));
-        assertThat(latency(text)).isEqualTo(new Empirical(List.of(1e6, 2e6, 9.5e6)));
+        assertThat(parseLatency(text)).isEqualTo(new Empirical(List.of(1e6, 2e6, 9.5e6)));
     }
 
     /// When something was measured is not how long it took.
@@ -130,7 +130,7 @@ class MeasuredLatencyTest {
     @Test
     void aLargeLatencyInNanosecondsIsNotMistakenForATimestamp() throws IOException {
         write("rtt.csv", "latency_ns\n1500000000\n");
-        assertThat(latency("empirical(rtt.csv)")).isEqualTo(new Empirical(List.of(1.5e9)));
+        assertThat(parseLatency("empirical(rtt.csv)")).isEqualTo(new Empirical(List.of(1.5e9)));
     }
 
     @Test
@@ -146,7 +146,7 @@ class MeasuredLatencyTest {
     @Test
     void repeatedValuesAreStoredOnceWithACount() throws IOException {
         write("rtt.csv", "latency_ms\n" + "1\n".repeat(90_000) + "3\n".repeat(10_000));
-        var latency = latency("empirical(rtt.csv)");
+        var latency = parseLatency("empirical(rtt.csv)");
         assertThat(latency).isInstanceOf(Histogram.class);
         assertThat(latency.quantile(0.9)).isEqualTo(1e6);
         assertThat(latency.quantile(0.9001)).isEqualTo(3e6);
@@ -164,7 +164,7 @@ class MeasuredLatencyTest {
             rows.append(i).append("\n");
         }
         write("rtt.csv", rows.toString());
-        var latency = latency("empirical(rtt.csv)");
+        var latency = parseLatency("empirical(rtt.csv)");
         assertThat(((Histogram) latency).bars().size()).isBetween(10_000, 20_000);
         for (double u = 0.1; u < 1; u += 0.1) {
             assertThat(latency.quantile(u) / (u * 5e7)).isBetween(0.999, 1.001);
@@ -187,15 +187,18 @@ class MeasuredLatencyTest {
         text.append("3 packets transmitted, 3 received, 0% packet loss, time 2003ms\n");
         text.append("rtt min/avg/max/mdev = 20.0/24.3/31.0/4.7 ms\n");
         write("ping.txt", text.toString());
-        assertThat(latency("empirical(ping.txt)"))
+        assertThat(parseLatency("empirical(ping.txt)"))
                 .isEqualTo(new Empirical(List.of(10e6, 11e6, 15.5e6)));
-        assertThat(remarks).singleElement().asString().endsWith("so each time is halved (3 times)");
+        assertThat(parserRemarks)
+                .singleElement()
+                .asString()
+                .endsWith("so each time is halved (3 times)");
     }
 
     @Test
     void anHdrHistogramLogIsReadWithAnExplicitUnitAndTag() throws IOException {
         writeHistogramLog("plain.hlog", "");
-        var latency = latency("empirical(plain.hlog,us)");
+        var latency = parseLatency("empirical(plain.hlog,us)");
         assertThat(latency.min()).isEqualTo(1e6);
         assertThat(latency.max() / 5e6).isBetween(0.999, 1.001);
         assertThat(latency.quantile(0.74)).isEqualTo(1e6);
@@ -205,7 +208,7 @@ class MeasuredLatencyTest {
                         "plain.hlog: an HdrHistogram log does not record its unit; specify it, as"
                                 + " in empirical(rtt.hlog,us)");
         writeHistogramLog("tagged.hlog", "reads");
-        assertThat(latency("empirical(tagged.hlog,us,tag=reads)")).isEqualTo(latency);
+        assertThat(parseLatency("empirical(tagged.hlog,us,tag=reads)")).isEqualTo(latency);
         assertThat(errorMessage("{ latency: \"empirical(tagged.hlog,us)\" }"))
                 .contains("has no values without a tag; its tags are reads");
     }
@@ -217,7 +220,7 @@ class MeasuredLatencyTest {
             throws IOException {
         writeHistogramLog("plain.hlog", "");
         var text = Files.readString(folder.resolve("plain.hlog"));
-        var expected = latency("empirical(plain.hlog,us)");
+        var expected = parseLatency("empirical(plain.hlog,us)");
         var lines = text.lines().toList();
         for (var same :
                 List.of(
@@ -227,9 +230,9 @@ class MeasuredLatencyTest {
                         text.replace("\n", "\r\n"),
                         lines.get(2) + "\nRestarted\n" + lines.get(3))) {
             Files.write(folder.resolve("saved.hlog"), same.getBytes(Charset.forName(encoding)));
-            assertThat(latency("empirical(saved.hlog,us)")).as(same).isEqualTo(expected);
+            assertThat(parseLatency("empirical(saved.hlog,us)")).as(same).isEqualTo(expected);
         }
-        assertThat(remarks)
+        assertThat(parserRemarks)
                 .singleElement()
                 .asString()
                 .endsWith("saved.hlog: skipped line 2: not a complete interval");
@@ -240,13 +243,15 @@ class MeasuredLatencyTest {
         writeHistogramLog("plain.hlog", "");
         var lines = Files.readAllLines(folder.resolve("plain.hlog"));
         write("first.hlog", lines.get(2));
-        var first = latency("empirical(first.hlog,us)");
+        var first = parseLatency("empirical(first.hlog,us)");
         var second = lines.get(3).replaceAll("=+$", ""); // Those carry nothing.
         for (int cut = 1; cut < second.length(); cut++) {
             write("cut.hlog", lines.get(2) + "\n" + second.substring(0, cut));
-            assertThat(latency("empirical(cut.hlog,us)")).as("cut at %d", cut).isEqualTo(first);
+            assertThat(parseLatency("empirical(cut.hlog,us)"))
+                    .as("cut at %d", cut)
+                    .isEqualTo(first);
         }
-        assertThat(remarks).hasSize(second.length() - 1);
+        assertThat(parserRemarks).hasSize(second.length() - 1);
         write("cut.hlog", second.substring(0, 50));
         assertThat(errorMessage("{ latency: \"empirical(cut.hlog,us)\" }"))
                 .isEqualTo(
@@ -311,7 +316,7 @@ class MeasuredLatencyTest {
                 "ms,Washington DC,Tokyo,\"Dallas, TX\",=1+1\n"
                         + "Washington DC,,150,31,40\nTokyo,150,,1,1\n\"Dallas, TX\",32,143,,\n"
             })
-    void roundTripsMayBeInAFile(String csv) throws IOException {
+    void roundTripTimesCanBeReadFromAFile(String csv) throws IOException {
         write("regions.csv", csv);
         var expected =
                 scenario(
@@ -324,7 +329,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void numbersOfAMatrixNeedAUnit() throws IOException {
+    void aLatencyMatrixWithoutAUnitIsRejected() throws IOException {
         write("regions.csv", ",Washington DC,\"Dallas, TX\"\nWashington DC,0,31\n");
         assertThat(errorMessage("{ roundTrips: regions.csv }"))
                 .startsWith("regions.csv: '0' has no unit; put the unit in the first cell");
@@ -356,7 +361,7 @@ class MeasuredLatencyTest {
         histogram.recordValue(0.5);
         writer.outputIntervalHistogram(histogram);
         writer.close();
-        var latency = latency("empirical(fractions.hlog,ms)");
+        var latency = parseLatency("empirical(fractions.hlog,ms)");
         assertThat(latency.mean() / 5e5).isBetween(0.999, 1.001);
     }
 
@@ -367,7 +372,7 @@ class MeasuredLatencyTest {
                 "ms,Washington DC,\"Dallas, TX\"\nWashington DC,0,0\n\"Dallas, TX\",32,0");
         assertThat(scenario("{ roundTrips: regions.csv }").topology().network().roundTrips())
                 .hasToString("{Washington DC={}, Dallas, TX={Washington DC=PT0.032S}}");
-        assertThat(remarks)
+        assertThat(parserRemarks)
                 .anyMatch(
                         it -> it.endsWith("1 pair with a round trip of 0 counts as not measured"));
         assertThat(errorMessage("{ roundTrips: { file: regions.csv, unit: us } }"))
@@ -395,7 +400,7 @@ class MeasuredLatencyTest {
         var rows = new StringBuilder("ms," + String.join(",", names) + "\n");
         names.forEach(name -> rows.append(name).append(",7".repeat(names.size())).append('\n'));
         var problems = new Problems();
-        var inputs = new DataFiles(Optional.of(folder), problems, remarks::add);
+        var inputs = new DataFiles(Optional.of(folder), problems, parserRemarks::add);
         write("regions.csv", rows.toString());
         var file = YamlReader.read("", "regions.csv", problems).orElseThrow();
         assertThat(new LatencyMatrixReader(inputs, problems, counted).read(file)).isPresent();

@@ -68,7 +68,7 @@ class MissingWritesTest {
     }
 
     @Test
-    void explainNamesTheHostThatFellSilent() {
+    void theExplainCommandNamesTheHostThatFellSilent() {
         var causes =
                 run(Behaviour.STUCK, "settleWithin: 0s")
                         .result()
@@ -104,13 +104,13 @@ class MissingWritesTest {
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
         assertThat(
                         exitCode == 0
-                                ? String.join("\n", ServerScenarios.printed(run, "client"))
+                                ? String.join("\n", ServerScenarios.printedLines(run, "client"))
                                 : run.summary())
                 .contains("'" + refusal + "'");
     }
 
     @Test
-    void aRunSaysIfItsViolationAlsoOccursWithoutFaults() {
+    void aRunReportsWhetherItsViolationAlsoOccursWithoutFaults() {
         var scenario = scenario(Behaviour.SAMPLED, "", "", "");
 
         var run =

@@ -17,7 +17,7 @@ class MongoDbClientTest {
 
     @BeforeAll
     static void requireServer() {
-        ServerScenarios.assumeServer(ServiceKind.MONGODB);
+        ServerScenarios.assumeServerAvailable(ServiceKind.MONGODB);
     }
 
     private static Run run(int replicas, String filter, String fault) {
@@ -48,11 +48,12 @@ class MongoDbClientTest {
                         .mustHold();
 
         assertThat(run.result().clientHistory().calls())
-                .anyMatch(it -> it.writes() && it.status() == ClientCall.Status.NO_RESPONSE);
+                .anyMatch(
+                        it -> it.requestsChange() && it.status() == ClientCall.Status.NO_RESPONSE);
     }
 
     @Test
-    void aFilterThatMissesTheWritesIsNoLoss() {
+    void aFilterThatMatchesNoWriteMakesTheRunInconclusive() {
         var run = run(1, "{ state: old }", "");
 
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);

@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 @Tag("incidents")
 class MuseumTest {
 
-    private static final Path PAGES = Path.of("../docs/incidents");
+    private static final Path INCIDENT_PAGES_DIRECTORY = Path.of("../docs/incidents");
     private static final boolean RUNS_ALL = Boolean.getBoolean("validation");
-    private static final int SEEDS = 10;
+    private static final int SEED_COUNT = 10;
     private static final Set<String> DEFAULT_INCIDENTS =
             Set.of("cloudflare-etcd", "dynamodb-2015", "github-2018");
 
-    private static final String DEFECTS =
+    private static final String DEFECTS_SECTION_TEXT =
             """
 
             ## Defects in real applications
@@ -48,7 +48,7 @@ class MuseumTest {
             """;
 
     static List<IncidentReproduction> exhibits() {
-        return Museum.open().all();
+        return Museum.load().incidentReproductions();
     }
 
     static Stream<IncidentReproduction> tried() {
@@ -59,7 +59,7 @@ class MuseumTest {
     @ParameterizedTest
     @MethodSource("tried")
     void anIncidentReproducesAsDescribedAndItsFixedVersionPasses(IncidentReproduction exhibit) {
-        assertThat(exhibit.findDeviations(SEEDS)).isEmpty();
+        assertThat(exhibit.findDeviations(SEED_COUNT)).isEmpty();
     }
 
     /// What there is to tune takes longer, and is tried with `validation`.
@@ -81,7 +81,7 @@ class MuseumTest {
         var words =
                 new ArrayList<>(
                         List.of(
-                                TranscriptTest.words(
+                                TranscriptTest.splitShellWords(
                                         advice.commandFor(exhibit.failingScenarioName()))));
         if (!advice.command().equals("lint")) {
             words.addAll(List.of("--progress=none", "--out", folder.resolve("tune").toString()));
@@ -103,8 +103,8 @@ class MuseumTest {
     /// A test that could not fail would prove nothing.
     @Test
     void verificationReportsEachMismatchWithTheIncidentDescription() {
-        var told = Museum.open().find("etcd-same-timeout");
-        var other = Museum.open().find("mongodb-memory-server").incident();
+        var told = Museum.load().findIncident("etcd-same-timeout");
+        var other = Museum.load().findIncident("mongodb-memory-server").incident();
         assertThat(new IncidentReproduction(told.name(), other).findDeviations(1))
                 .containsExactly(
                         "museum/etcd-same-timeout-fixed must differ from museum/etcd-same-timeout"
@@ -118,12 +118,13 @@ class MuseumTest {
     @MethodSource("exhibits")
     void thePageOfAnIncidentMatchesTheResultsOfItsRuns(IncidentReproduction exhibit) {
         assertMatchesGolden(
-                PAGES.resolve(exhibit.name() + ".md"), new IncidentPage(exhibit).text());
+                INCIDENT_PAGES_DIRECTORY.resolve(exhibit.name() + ".md"),
+                new IncidentPage(exhibit).runAndRenderMarkdown());
     }
 
     @Test
     void theIndexListsEveryIncidentAndEveryMuseumScenarioBelongsToAnIncident() {
-        var file = PAGES.resolve("README.md");
+        var file = INCIDENT_PAGES_DIRECTORY.resolve("README.md");
         var rows =
                 exhibits().stream()
                         .map(exhibit ->
@@ -139,7 +140,7 @@ class MuseumTest {
                                                         .orElse("")))
                         .collect(Collectors.joining());
         var defects = new StringBuilder();
-        Museum.open()
+        Museum.load()
                 .defects()
                 .forEach((name, defect) ->
                         defects.append(
@@ -157,7 +158,7 @@ class MuseumTest {
                         + "| Incident | System | Verdict | Command that finds a fix |\n"
                         + "|---|---|---|---|\n"
                         + rows
-                        + DEFECTS
+                        + DEFECTS_SECTION_TEXT
                         + defects);
         assertThat(Catalogue.load().names())
                 .filteredOn(name -> name.startsWith(Museum.CATALOGUE_PREFIX))
@@ -169,7 +170,7 @@ class MuseumTest {
     }
 
     static Set<Map.Entry<String, Defect>> defects() {
-        return Museum.open().defects().entrySet();
+        return Museum.load().defects().entrySet();
     }
 
     /// KnownDefectsTest runs them.
@@ -177,7 +178,8 @@ class MuseumTest {
     @MethodSource("defects")
     void thePageOfADefectMatchesItsGeneratedText(Map.Entry<String, Defect> entry) {
         assertMatchesGolden(
-                PAGES.resolve(entry.getKey() + ".md"), new DefectPage(entry.getValue()).text());
+                INCIDENT_PAGES_DIRECTORY.resolve(entry.getKey() + ".md"),
+                new DefectPage(entry.getValue()).toMarkdown());
     }
 
     private static void assertMatchesGolden(Path file, String text) {
@@ -187,7 +189,7 @@ class MuseumTest {
         assertThat(Golden.read(file)).as("%s; rewrite with -Dgolden=write", file).isEqualTo(text);
     }
 
-    private static String printed(int exitCode, String... words) {
+    private static String runCommandExpectingExit(int exitCode, String... words) {
         var printed = new StringWriter();
         var out = new PrintWriter(printed);
         assertThat(Main.run(out, out, words)).isEqualTo(exitCode);
@@ -195,14 +197,16 @@ class MuseumTest {
     }
 
     @Test
-    void theMuseumCommandVerifiesANamedIncidentAndSuggestsAMisspeltName() {
-        assertThat(printed(0, "museum", "verify", "cloudflare-etcd", "--seeds", "1"))
+    void theMuseumCommandVerifiesANamedIncidentAndSuggestsAFixForAMisspeltName() {
+        assertThat(
+                        runCommandExpectingExit(
+                                0, "museum", "verify", "cloudflare-etcd", "--seeds", "1"))
                 .isEqualTo(
                         """
                         ✓ cloudflare-etcd: never election-livelock fails, and the fixed version passes
                         1 incident with 1 seed each: all as described
                         """);
-        assertThat(printed(66, "museum", "show", "cloudflare-etc"))
+        assertThat(runCommandExpectingExit(66, "museum", "show", "cloudflare-etc"))
                 .contains("did you mean 'cloudflare-etcd'?");
     }
 }

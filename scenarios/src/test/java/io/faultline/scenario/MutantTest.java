@@ -444,7 +444,7 @@ class MutantTest {
                         "live-owners"),
                 mutant(
                         "a recovery does without an answer",
-                        new Mutation("ReachabilityTracker", "isInTouch", new Returns(1)),
+                        new Mutation("ReachabilityTracker", "isReachable", new Returns(1)),
                         ONE_IS_CUT_OFF,
                         "live-owners"),
                 mutant(
@@ -460,17 +460,17 @@ class MutantTest {
                 mutant(
                         "a client that has its answer loses patience all the same",
                         new Mutation(
-                                "ImpatientClients$Wish", "giveUpAttempts", new Skips("cancel")),
+                                "ImpatientClients$Wish", "abandonAttempts", new Skips("cancel")),
                         CLIENTS_ASK,
                         "requests-end-once"),
                 mutant(
                         "a client forgets what it has asked for",
-                        new Mutation("ImpatientClients", "fail", new Returns(0)),
+                        new Mutation("ImpatientClients", "failRequest", new Returns(0)),
                         CLIENTS_ASK.replace("20/s, service: 1ms", "5/s, service: 1ms..250ms"),
                         "requests-end-once"),
                 mutant(
                         "a member votes for all who ask",
-                        new Mutation("VoterState", "voteFor", new Returns(1)),
+                        new Mutation("VoterState", "tryVoteFor", new Returns(1)),
                         ALL_WANT_TO_LEAD,
                         "one-vote-a-term",
                         "one-leader-a-term"),
@@ -503,22 +503,25 @@ class MutantTest {
                         "no-unnecessary-failure"),
                 mutant(
                         "decisions about buckets are not counted",
-                        new Mutation("BucketMap", "next", new Returns(2)),
+                        new Mutation("BucketMap", "nextEpoch", new Returns(2)),
                         AN_OWNER_CRASHES,
                         "one-owner-an-epoch"),
                 mutant(
                         "an owner goes on serving what it has handed over",
-                        new Mutation("Keeper", "decided", new Skips("release")),
+                        new Mutation("Keeper", "applyPlacement", new Skips("stopServing")),
                         AN_OWNER_CRASHES,
                         "no-stale-serving"),
                 mutant(
                         "writes are confirmed before replicas have them",
-                        new Mutation("Keeper", "until", new Skips("isEmpty")),
+                        new Mutation("Keeper", "completeUntil", new Skips("isEmpty")),
                         AN_OWNER_CRASHES,
                         "no-write-lost"),
                 mutant(
                         "a quorum of replicas is one",
-                        new Mutation("Consistency", "needed", new Swaps(Opcode.IADD, Opcode.IDIV)),
+                        new Mutation(
+                                "Consistency",
+                                "requiredResponses",
+                                new Swaps(Opcode.IADD, Opcode.IDIV)),
                         A_REPLICA_MISSES_WRITES,
                         "no-stale-read"),
                 mutant(
@@ -528,12 +531,12 @@ class MutantTest {
                         "linearizable"),
                 mutant(
                         "a notebook answers, and keeps nothing",
-                        new Mutation("Notebook$Pages", "keep", new Returns(0)),
+                        new Mutation("Notebook$Pages", "storeNote", new Returns(0)),
                         NOTES_ARE_KEPT,
                         "no-acknowledged-write-lost"),
                 mutant(
                         "all copies of a bucket are on one node",
-                        new Mutation("BucketMap", "isOnANodeOf", new Returns(0)),
+                        new Mutation("BucketMap", "sharesNodeWith", new Returns(0)),
                         A_MACHINE_IS_LOST,
                         "no-bucket-lost"),
                 mutant(
@@ -547,7 +550,7 @@ class MutantTest {
                         "peers do not ask how many they are",
                         new Mutation(
                                 "RemedyEscalation",
-                                "against",
+                                "firstRemedy",
                                 new Says("MAJORITY_RULE", "SPLIT_BRAIN_RESOLUTION")),
                         TWO_OF_FIVE_ARE_CUT_OFF,
                         "one-majority-rules",

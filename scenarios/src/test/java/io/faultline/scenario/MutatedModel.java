@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// mutant schema). Loading a copy takes about a second, so the mutants of a test class share one.
 final class MutatedModel extends ClassLoader {
 
-    private static final ClassDesc SWITCHES = ClassDesc.of(MutationSwitches.class.getName());
+    private static final ClassDesc SWITCHES_CLASS = ClassDesc.of(MutationSwitches.class.getName());
 
     private final List<Mutation> mutations;
 
@@ -103,7 +103,7 @@ final class MutatedModel extends ClassLoader {
     private MethodTransform mutationTransform(MethodModel method, List<Mutation> meant) {
         return (builder, element) -> {
             if (!meant.isEmpty() && element instanceof CodeModel original) {
-                builder.withCode(code -> write(code, method, original, meant));
+                builder.withCode(code -> emitMutatedMethod(code, method, original, meant));
             } else {
                 builder.with(element);
             }
@@ -111,27 +111,27 @@ final class MutatedModel extends ClassLoader {
     }
 
     /// All mutations are written in one pass, so that none changes the switch of another.
-    private void write(
+    private void emitMutatedMethod(
             CodeBuilder code, MethodModel method, CodeModel original, List<Mutation> meant) {
         for (var mutation : meant) {
-            mutation.body(method).ifPresent(body -> ifActive(code, mutation, body));
+            mutation.body(method).ifPresent(body -> emitIfActive(code, mutation, body));
         }
         for (var element : original) {
             var end = code.newLabel();
             for (var mutation : meant) {
                 mutation.replacement(element)
                         .map(other -> other.andThen(it -> it.goto_(end)))
-                        .ifPresent(other -> ifActive(code, mutation, other));
+                        .ifPresent(other -> emitIfActive(code, mutation, other));
             }
             code.with(element).labelBinding(end);
         }
     }
 
-    private void ifActive(CodeBuilder code, Mutation mutation, Consumer<CodeBuilder> then) {
+    private void emitIfActive(CodeBuilder code, Mutation mutation, Consumer<CodeBuilder> then) {
         appliedMutations.add(mutation);
         var otherwise = code.newLabel();
         code.loadConstant(mutations.indexOf(mutation))
-                .invokestatic(SWITCHES, "isActive", MethodTypeDesc.of(CD_boolean, CD_int))
+                .invokestatic(SWITCHES_CLASS, "isActive", MethodTypeDesc.of(CD_boolean, CD_int))
                 .ifeq(otherwise);
         then.accept(code);
         code.labelBinding(otherwise);

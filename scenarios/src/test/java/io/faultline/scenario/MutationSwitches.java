@@ -6,17 +6,17 @@ import java.util.Set;
 /// class.
 public final class MutationSwitches {
 
-    private static volatile Set<Integer> active = Set.of();
+    private static volatile Set<Integer> activeMutations = Set.of();
 
     private MutationSwitches() {}
 
     /// Puts the mutations with these numbers into effect, and no others.
     public static void activate(Set<Integer> numbers) {
-        active = numbers;
+        activeMutations = numbers;
     }
 
     /// Called by mutated code.
     public static boolean isActive(int number) {
-        return active.contains(number);
+        return activeMutations.contains(number);
     }
 }

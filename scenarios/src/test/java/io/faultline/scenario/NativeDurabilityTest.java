@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 class NativeDurabilityTest {
     private static final Path DIRECTORY =
             Path.of("src/test/resources/linux/faults").toAbsolutePath();
-    private static final int POWER_FAILURES = 12;
+    private static final int POWER_FAILURE_COUNT = 12;
 
     /// The outcomes of each way, over all power failures.
-    private static Map<String, Set<String>> outcomes;
+    private static Map<String, Set<String>> outcomesByWriteMethod;
 
     @BeforeAll
     static void losePowerRepeatedly() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
         var run =
                 Run.of(
@@ -33,11 +33,11 @@ programs: { app: { command: [python3, -S, durability.py], directory: %s } }
 phases: { chaos: %ss }
 faults: [{ every: 5s, for: 100ms, crash: { nodes: [app] } }]
 """,
-                                DIRECTORY, 5 * POWER_FAILURES + 4),
+                                DIRECTORY, 5 * POWER_FAILURE_COUNT + 4),
                         "",
                         "");
-        outcomes =
-                ServerScenarios.printed(run, "app").stream()
+        outcomesByWriteMethod =
+                ServerScenarios.printedLines(run, "app").stream()
                         .map(line -> line.split(" ", 2))
                         .collect(
                                 Collectors.groupingBy(
@@ -48,12 +48,12 @@ faults: [{ every: 5s, for: 100ms, crash: { nodes: [app] } }]
     @ParameterizedTest
     @ValueSource(strings = {"mremap", "mprotect", "munmap", "pwritev2", "copy_file_range", "utime"})
     void aChangeCanBeLostUnlessItIsSynced(String way) {
-        assertThat(outcomes.get(way + "-synced")).containsExactly("kept");
-        assertThat(outcomes.get(way + "-unsynced")).contains("lost");
+        assertThat(outcomesByWriteMethod.get(way + "-synced")).containsExactly("kept");
+        assertThat(outcomesByWriteMethod.get(way + "-unsynced")).contains("lost");
     }
 
     @Test
     void anExchangeOfTwoDirectoryEntriesIsAtomic() {
-        assertThat(outcomes.get("exchange")).containsExactlyInAnyOrder("kept", "lost");
+        assertThat(outcomesByWriteMethod.get("exchange")).containsExactlyInAnyOrder("kept", "lost");
     }
 }

@@ -20,28 +20,28 @@ import java.util.List;
 class NativeLibrariesTest {
 
     /// With a slow disk, most faults strike while SQLite waits in `fsync`.
-    private static final String SLOW_DISK =
+    private static final String SLOW_DISK_FAULT =
             "{ at: 0s, for: 12s, slow-disk: { nodes: [bank], factor: 20 } }";
 
     private static Sketch scenario(String name) {
         return Sketch.of(Source.of(Path.of("src/test/resources/native", name, name + ".yaml")));
     }
 
-    private static List<String> printed(Run run) {
+    private static List<String> printedLines(Run run) {
         return run.result().trace().all(Printed.class).map(Printed::line).toList();
     }
 
-    private static String refusal(Run run) {
+    private static String assertRefusedAndReadFinding(Run run) {
         assertThat(run.failure()).isEmpty();
         assertThat(run.result().verdict().exitCodeAllowingVacuous()).isEqualTo(2);
         return run.limitation().orElseThrow().finding();
     }
 
-    private static Sketch bank(String journal, String synchronous, String fault) {
+    private static Sketch sqliteBankSketch(String journal, String synchronous, String fault) {
         return scenario("sqlite")
                 .with("journal", journal)
                 .with("synchronous", "'" + synchronous + "'")
-                .fault(SLOW_DISK)
+                .fault(SLOW_DISK_FAULT)
                 .fault(
                         "{ every: 2s, jitter: 0s..1s, for: 200ms, "
                                 + fault
@@ -49,10 +49,10 @@ class NativeLibrariesTest {
     }
 
     /// The lines in which the bank finds a damaged database, or fewer transfers than it committed.
-    private static List<String> losses(Run run) {
+    private static List<String> dataLossLines(Run run) {
         var losses = new ArrayList<String>();
         int committed = 0;
-        for (var line : printed(run)) {
+        for (var line : printedLines(run)) {
             var words = line.split("[ ,]");
             if (words[0].equals("committed")) {
                 committed = Math.max(committed, Integer.parseInt(words[1]));
@@ -76,7 +76,7 @@ class NativeLibrariesTest {
                 "jna    | real JNI libraries: JNA; simulated C functions: dl",
                 "listed | real JNI libraries: brotli"
             })
-    void aLibraryWorksAndIsReportedAndGivesTheSameRunAgain(String name, String note) {
+    void aNativeLibraryWorksReproduciblyAndIsNamedInTheSummary(String name, String note) {
         var first = scenario(name).run().mustHold();
         assertThat(first.summary()).contains(note);
         assertThat(scenario(name).run().remains().fingerprint())
@@ -85,7 +85,11 @@ class NativeLibrariesTest {
 
     @Test
     void anUnlistedLibraryFailsToLoadWithARemedy() {
-        assertThat(printed(scenario("listed").with("programs.packer.nativeLibraries", "[]").run()))
+        assertThat(
+                        printedLines(
+                                scenario("listed")
+                                        .with("programs.packer.nativeLibraries", "[]")
+                                        .run()))
                 .singleElement()
                 .asString()
                 .contains("libbrotli.so", "set nativeLibraries: [brotli]");
@@ -93,13 +97,13 @@ class NativeLibrariesTest {
 
     @Test
     void zstdWorkersEndTheRun() {
-        assertThat(refusal(scenario("codecs").with("workers", "2").run()))
+        assertThat(assertRefusedAndReadFinding(scenario("codecs").with("workers", "2").run()))
                 .contains("set the number of workers to 0, not 2");
     }
 
     @Test
     void aNativeThreadEndsTheRun() {
-        assertThat(refusal(scenario("threaded").run()))
+        assertThat(assertRefusedAndReadFinding(scenario("threaded").run()))
                 .contains("org.sqlite.core.NativeDB.step", "pthread_create", "do without it");
     }
 
@@ -113,25 +117,25 @@ class NativeLibrariesTest {
         "delete, extra, disk-error"
     })
     void sqliteKeepsWhatItCommitted(String journal, String synchronous, String fault) {
-        var run = bank(journal, synchronous, fault).run().mustHold();
-        assertThat(losses(run)).isEmpty();
+        var run = sqliteBankSketch(journal, synchronous, fault).run().mustHold();
+        assertThat(dataLossLines(run)).isEmpty();
         assertThat(run.result().trace().all(ProgramStarted.class)).hasSizeGreaterThan(2);
         assertThat(run.summary()).contains("real JNI libraries: sqlite-jdbc");
     }
 
     @Test
     void sqliteWithoutFsyncLosesCommitsInAPowerCut() {
-        assertThat(losses(bank("wal", "off", "crash").run())).isNotEmpty();
+        assertThat(dataLossLines(sqliteBankSketch("wal", "off", "crash").run())).isNotEmpty();
     }
 
     /// Each line has the time and random bytes that SQLite obtained from the C library.
     @Test
     @Tag("quick")
     void sqliteSeesTheSimulatedClockAndRandomness() {
-        var scenario = bank("wal", "full", "crash");
-        var lines = printed(scenario.run(1));
+        var scenario = sqliteBankSketch("wal", "full", "crash");
+        var lines = printedLines(scenario.run(1));
         assertThat(lines).anyMatch(line -> line.contains(" 2026-01-01 00:00:05 "));
-        assertThat(printed(scenario.run(1))).isEqualTo(lines);
-        assertThat(printed(scenario.run(2)).get(1)).isNotEqualTo(lines.get(1));
+        assertThat(printedLines(scenario.run(1))).isEqualTo(lines);
+        assertThat(printedLines(scenario.run(2)).get(1)).isNotEqualTo(lines.get(1));
     }
 }

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 @Tag("servers")
 class NativeServersTest {
     /// `-Dseeds=200` is the full count; see the manual's page on development.
-    private static final int SEEDS = Integer.getInteger("seeds", 10);
+    private static final int SEED_COUNT = Integer.getInteger("seeds", 10);
 
-    private static Sketch swarm(String service) {
+    private static Sketch swarmSketch(String service) {
         return ServerScenarios.of(service).with("swarm", "{ faults: 6, nodes: [db] }");
     }
 
@@ -51,7 +51,7 @@ class NativeServersTest {
                         .fault("{ at: 2s, for: 1s, crash: { nodes: [db] } }")
                         .run();
 
-        assertThat(ServerScenarios.printed(run.mustHold(), "client")).contains("lost 0");
+        assertThat(ServerScenarios.printedLines(run.mustHold(), "client")).contains("lost 0");
     }
 
     @ParameterizedTest
@@ -74,10 +74,10 @@ class NativeServersTest {
     @ParameterizedTest
     @ValueSource(strings = {"postgres", "redis", "mariadb", "mongodb", "etcd"})
     void randomFaultsLoseNoAcknowledgedWrite(String service) {
-        var sketch = swarm(service);
+        var sketch = swarmSketch(service);
 
         var runs =
-                LongStream.rangeClosed(1, SEEDS)
+                LongStream.rangeClosed(1, SEED_COUNT)
                         .parallel()
                         .mapToObj(sketch::seed)
                         .filter(it -> !destroysData(it.scenario()))
@@ -86,11 +86,11 @@ class NativeServersTest {
                         .map(Run::held)
                         .toList();
 
-        assertThat(runs).hasSizeGreaterThan(SEEDS / 2);
+        assertThat(runs).hasSizeGreaterThan(SEED_COUNT / 2);
     }
 
     /// Each run has ten power failures. A slow disk makes many fall into an fsync.
-    private static Sketch powerFailures() {
+    private static Sketch powerFailureSketch() {
         return ServerScenarios.of("postgres")
                 .fault("{ at: 0s, for: 10s, slow-disk: { nodes: [db], factor: 10 } }")
                 .fault("{ every: 1s, jitter: 0ms..300ms, for: 100ms, crash: { nodes: [db] } }");
@@ -98,7 +98,7 @@ class NativeServersTest {
 
     @Test
     void postgresLosesNoCommitIn300PowerFailures() {
-        var sketch = powerFailures();
+        var sketch = powerFailureSketch();
 
         long failures =
                 LongStream.rangeClosed(1, 35)
@@ -112,9 +112,11 @@ class NativeServersTest {
     @Test
     void postgresLosesCommitsWithoutSynchronousCommit() {
         var run =
-                powerFailures().with("programs.db.properties", "{ synchronous_commit: off }").run();
+                powerFailureSketch()
+                        .with("programs.db.properties", "{ synchronous_commit: off }")
+                        .run();
 
-        assertThat(ServerScenarios.printed(run, "client"))
+        assertThat(ServerScenarios.printedLines(run, "client"))
                 .anyMatch(line -> line.matches("lost [1-9]\\d*"));
     }
 
@@ -146,7 +148,7 @@ class NativeServersTest {
     @Test
     void librariesThatNeedTheRealServersRun() {
         assertThat(
-                        ServerScenarios.printed(
+                        ServerScenarios.printedLines(
                                 ServerScenarios.withSubstitute("servers/libraries.yaml", "never")
                                         .run()
                                         .mustHold(),
@@ -166,7 +168,7 @@ class NativeServersTest {
                         .with("programs.client.arguments", "[1, 'jdbc:mariadb://db/other']")
                         .run();
 
-        assertThat(ServerScenarios.printed(run, "client"))
+        assertThat(ServerScenarios.printedLines(run, "client"))
                 .anyMatch(line -> line.contains("Table 'other.ids' doesn't exist"));
     }
 
@@ -210,7 +212,7 @@ class NativeServersTest {
     @CsvSource({"true, 2", "false, 1"})
     void rowLevelSecurityAppliesOnlyToAnOrdinaryRole(
             boolean isSuperuser, int visible, @TempDir Path directory) throws IOException {
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
         var schema =
                 Files.writeString(
                         directory.resolve("schema.sql"),
@@ -230,7 +232,7 @@ phases: { chaos: 2s }
 """,
                         schema, isSuperuser);
 
-        assertThat(ServerScenarios.printed(Run.of(scenario, "", ""), "app"))
+        assertThat(ServerScenarios.printedLines(Run.of(scenario, "", ""), "app"))
                 .containsExactly("" + visible);
     }
 }

@@ -15,20 +15,20 @@ class NativeTimeoutsTest {
 
     @BeforeAll
     static void requirePython() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
     }
 
-    private static List<String> printed(String scenario) {
-        return ServerScenarios.printed(
+    private static List<String> runAndReadOutput(String scenario) {
+        return ServerScenarios.printedLines(
                 Run.of(InlineRuns.scenario(scenario, DIRECTORY), "", ""), "app");
     }
 
     /// The times follow from `tcp(7)`.
     @Test
-    void aSilentPeerEndsAConnectionOnlyAsItsOptionsSay() {
+    void aConnectionToASilentPeerTimesOutOnlyAsItsSocketOptionsSpecify() {
         assertThat(
-                        printed(
+                        runAndReadOutput(
 """
 programs:
   peer: { command: [python3, timeouts.py, serve], directory: %1$s }
@@ -51,7 +51,7 @@ faults: [{ at: 5s, for: 20s, isolation: { nodes: [peer] } }]
     @Test
     void onlyAnAbsoluteWallClockTimerFollowsAStepOfTheClock() {
         assertThat(
-                        printed(
+                        runAndReadOutput(
 """
 programs: { app: { command: [python3, timeouts.py, timers], directory: %s } }
 phases: { chaos: 40s }

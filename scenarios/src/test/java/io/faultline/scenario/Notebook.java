@@ -21,7 +21,7 @@ import java.util.TreeSet;
 /// them, and so on.
 public record Notebook(NodeId node, String keeper) implements OwnActor {
 
-    private static final int PERIOD = 100_000_000;
+    private static final int CALL_INTERVAL_NANOS = 100_000_000;
 
     record Add(String from, int call, String note) implements OwnMessage {}
 
@@ -49,7 +49,7 @@ public record Notebook(NodeId node, String keeper) implements OwnActor {
 
         @Override
         public void start() {
-            timer(PERIOD, Turn.TIMER.ofNobody(), () -> this.ask());
+            timer(CALL_INTERVAL_NANOS, Turn.TIMER.ofNobody(), () -> this.ask());
         }
 
         public void ask() {

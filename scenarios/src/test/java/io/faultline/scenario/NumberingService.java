@@ -33,11 +33,11 @@ final class NumberingService {
     }
 
     private final Tenth tenth;
-    private final List<Integer> orders = new ArrayList<>(List.of(1, 2, 3));
-    private final Map<String, Integer> numbers = new HashMap<>();
-    private int lastOrderNumber = orders.size();
-    private int unpublished;
-    private int requests;
+    private final List<Integer> orderNumbers = new ArrayList<>(List.of(1, 2, 3));
+    private final Map<String, Integer> orderNumbersByKey = new HashMap<>();
+    private int lastOrderNumber = orderNumbers.size();
+    private int unpublishedOrderNumber;
+    private int requestCount;
 
     private record Response(int status, String body) {}
 
@@ -64,7 +64,7 @@ final class NumberingService {
         var path = exchange.getRequestURI().getPath();
         if (exchange.getRequestMethod().equals("POST")) {
             var response =
-                    store(
+                    storeOrder(
                             new String(
                                     exchange.getRequestBody().readAllBytes(),
                                     StandardCharsets.UTF_8));
@@ -74,39 +74,41 @@ final class NumberingService {
         }
         return new Response(
                 200,
-                orders.stream()
+                orderNumbers.stream()
                         .filter(it ->
                                 path.equals("/orders")
                                         || path.equals("/orders/" + it)
-                                        || path.equals("/events") && it != unpublished)
+                                        || path.equals("/events") && it != unpublishedOrderNumber)
                         .toList()
                         .toString());
     }
 
-    private Response store(String key) {
-        boolean isTenth = ++requests == 10;
-        if (numbers.containsKey(key)) {
-            return tenth == Tenth.KEEPS_FAILING ? new Response(500, "") : created(numbers.get(key));
+    private Response storeOrder(String key) {
+        boolean isTenth = ++requestCount == 10;
+        if (orderNumbersByKey.containsKey(key)) {
+            return tenth == Tenth.KEEPS_FAILING
+                    ? new Response(500, "")
+                    : createdResponse(orderNumbersByKey.get(key));
         }
         var action = isTenth ? tenth : Tenth.STORES;
         if (action == Tenth.REUSES_THE_NUMBER) {
-            return created(lastOrderNumber);
+            return createdResponse(lastOrderNumber);
         }
         lastOrderNumber++;
         if (action != Tenth.DROPS) {
-            orders.add(lastOrderNumber);
+            orderNumbers.add(lastOrderNumber);
         }
         if (!key.isEmpty() && action != Tenth.FAILS_AND_FORGETS_THE_KEY) {
-            numbers.put(key, lastOrderNumber);
+            orderNumbersByKey.put(key, lastOrderNumber);
         }
         if (action == Tenth.STORES_TWICE) {
             lastOrderNumber++;
         }
         if (action == Tenth.STORES_TWICE || action == Tenth.LISTS_TWICE) {
-            orders.add(lastOrderNumber);
+            orderNumbers.add(lastOrderNumber);
         }
         if (action == Tenth.FAILS_BEFORE_PUBLISHING) {
-            unpublished = lastOrderNumber;
+            unpublishedOrderNumber = lastOrderNumber;
         }
         return switch (action) {
             case FAILS_AFTER_STORING,
@@ -115,11 +117,11 @@ final class NumberingService {
                     KEEPS_FAILING ->
                     new Response(500, "");
             case ANSWERS_WITHOUT_NUMBER -> new Response(200, "{}");
-            default -> created(lastOrderNumber);
+            default -> createdResponse(lastOrderNumber);
         };
     }
 
-    private static Response created(int number) {
+    private static Response createdResponse(int number) {
         return new Response(201, "{\"number\":" + number + "}");
     }
 }

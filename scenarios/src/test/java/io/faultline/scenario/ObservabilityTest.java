@@ -25,7 +25,7 @@ class ObservabilityTest {
             "{ main: %s, arguments: [sleep 9000], enableAssertions: true }"
                     .formatted(ScriptedProgram.class.getName());
     private static final String DIRECTORY_SETTING = ", directory: src/test/resources/crashes }";
-    private static final Map<String, String> HOSTS =
+    private static final Map<String, String> PROGRAM_YAML_BY_HOST_KIND =
             Map.of(
                     "java", JAVA_PROGRAM,
                     "java without -ea", JAVA_PROGRAM.replace("true", "false"),
@@ -45,7 +45,7 @@ class ObservabilityTest {
                     "server", "{ service: redis, server: { substitute: never } }");
 
     /// The checks of the table's columns, by the beginnings of their names.
-    private static final List<String> CHECKS =
+    private static final List<String> CHECK_NAME_PREFIXES =
             List.of(
                     "never uncaught-exception",
                     "never assertion-failed",
@@ -58,7 +58,7 @@ class ObservabilityTest {
 
     @BeforeAll
     static void needsTheRuntimes() {
-        ServerScenarios.assumeServer(ServiceKind.REDIS);
+        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
         InstalledPrograms.assumeInstalled("node", "python3");
     }
 
@@ -81,7 +81,7 @@ class ObservabilityTest {
     void theAbsenceOfAnEventProvesNothingWhereItIsNotRecorded(String host, String marks) {
         var result =
                 run(
-                        "app: " + HOSTS.get(host),
+                        "app: " + PROGRAM_YAML_BY_HOST_KIND.get(host),
                         "never: [uncaught-exception, assertion-failed, thread-deadlock,"
                                 + " unplanned-exit], observed: ["
                                 + Stream.of(
@@ -94,18 +94,21 @@ class ObservabilityTest {
                                 + "]");
 
         assertThat(
-                        CHECKS.stream()
+                        CHECK_NAME_PREFIXES.stream()
                                 .map(it -> "" + InlineRuns.judgement(result, it).answer().mark())
                                 .collect(Collectors.joining()))
                 .isEqualTo(marks);
     }
 
     @Test
-    void oneCommandMakesACheckInconclusiveUnlessItNamesAnotherHost() {
+    void aCommandHostMakesAJavaOnlyCheckInconclusiveUnlessTheCheckTargetsAnotherHost() {
         var result =
                 run(
                         "app: %s, helper: %s, db: %s"
-                                .formatted(JAVA_PROGRAM, HOSTS.get("shell"), HOSTS.get("server")),
+                                .formatted(
+                                        JAVA_PROGRAM,
+                                        PROGRAM_YAML_BY_HOST_KIND.get("shell"),
+                                        PROGRAM_YAML_BY_HOST_KIND.get("server")),
                         "never: [thread-deadlock], observed: [{ thread-deadlock: {}, by: app,"
                                 + " count: 0 }]");
 
@@ -119,7 +122,7 @@ class ObservabilityTest {
     void anExpectedEventThatCannotBeRecordedIsNoViolation() {
         var result =
                 run(
-                        "app: " + HOSTS.get("shell"),
+                        "app: " + PROGRAM_YAML_BY_HOST_KIND.get("shell"),
                         "observed: [{ uncaught-exception: {} }], order: [[{ program-started: {} },"
                                 + " { thread-stuck: {} }]]");
 
@@ -129,11 +132,13 @@ class ObservabilityTest {
     }
 
     @Test
-    void neverAnythingListsTheChecksThatItCouldNotPerform() {
+    void theNeverAnythingExpectationListsTheChecksThatItSkipped() {
         var result =
                 run(
                         "app: %s, helper: %s"
-                                .formatted(HOSTS.get("java without -ea"), HOSTS.get("shell")),
+                                .formatted(
+                                        PROGRAM_YAML_BY_HOST_KIND.get("java without -ea"),
+                                        PROGRAM_YAML_BY_HOST_KIND.get("shell")),
                         "never: [anything]");
 
         assertThat(InlineRuns.judgement(result, "never anything").finding())
@@ -144,11 +149,11 @@ class ObservabilityTest {
                             + " that only models have");
     }
 
-    private static boolean isAccepted(String section) {
+    private static boolean parserAcceptsSection(String section) {
         try {
             InlineRuns.scenario(
                     "programs: { app: %s }\nphases: { chaos: 1s }\n%s",
-                    HOSTS.get("shell"), section);
+                    PROGRAM_YAML_BY_HOST_KIND.get("shell"), section);
             return true;
         } catch (ScenarioException _) {
             return false;
@@ -159,7 +164,7 @@ class ObservabilityTest {
         return names.stream()
                 .sorted()
                 .map(entry::formatted)
-                .filter(it -> isAccepted(section.formatted(it)))
+                .filter(it -> parserAcceptsSection(section.formatted(it)))
                 .collect(Collectors.joining(", "));
     }
 
@@ -174,7 +179,7 @@ class ObservabilityTest {
                                 + "phases: { chaos: 1s }\n"
                                 + "expect: { always: [%s], never: [%s], eventually: [%s] }\n"
                                 + "thresholds: { %s }",
-                        HOSTS.get("shell"),
+                        PROGRAM_YAML_BY_HOST_KIND.get("shell"),
                         acceptedEntries(names.always(), "'%s'", "expect: { always: [%s] }"),
                         acceptedEntries(names.never(), "'%s'", "expect: { never: [%s] }"),
                         acceptedEntries(
@@ -218,7 +223,7 @@ class ObservabilityTest {
                         faults: [{ at: 100ms, for: 2s, isolation: { nodes: [db] } }]
                         expect: { never: [message-lost] }
                         """,
-                        DIRECTORY_SETTING, HOSTS.get("shell"));
+                        DIRECTORY_SETTING, PROGRAM_YAML_BY_HOST_KIND.get("shell"));
 
         assertThat(InlineRuns.judgement(result, "never message-lost").answer())
                 .isEqualTo(Answer.VIOLATED);

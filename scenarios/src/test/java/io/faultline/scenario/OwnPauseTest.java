@@ -14,10 +14,11 @@ import java.util.Map;
 /// of them. Others suspect it meanwhile, and whatever else crashes.
 class OwnPauseTest {
 
-    private static final String DISTRUST = ", suspicion: { ownPause: { longer: 5s, quiet: 5s } }";
-    private static final String CRASH = ", { at: 15s, crash: { nodes: [n2] } }";
+    private static final String OWN_PAUSE_SETTING =
+            ", suspicion: { ownPause: { longer: 5s, quiet: 5s } }";
+    private static final String CRASH_FAULT = ", { at: 15s, crash: { nodes: [n2] } }";
 
-    private static List<String> suspected(String suspicion, String crash) {
+    private static List<String> runAndListSuspectedShards(String suspicion, String crash) {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
                         .parse(
@@ -44,16 +45,17 @@ class OwnPauseTest {
 
     @Test
     void aDetectorSuspectsAllOtherShardsAfterItsOwnPause() {
-        assertThat(suspected("", "")).containsExactlyInAnyOrder("P0", "P1", "P2", "P3");
+        assertThat(runAndListSuspectedShards("", ""))
+                .containsExactlyInAnyOrder("P0", "P1", "P2", "P3");
     }
 
     @Test
     void aDetectorThatAccountsForItsOwnPauseSuspectsNoShard() {
-        assertThat(suspected(DISTRUST, "")).isEmpty();
+        assertThat(runAndListSuspectedShards(OWN_PAUSE_SETTING, "")).isEmpty();
     }
 
     @Test
     void aDetectorStillDetectsACrashThatHappenedDuringItsOwnPause() {
-        assertThat(suspected(DISTRUST, CRASH)).containsExactly("P2");
+        assertThat(runAndListSuspectedShards(OWN_PAUSE_SETTING, CRASH_FAULT)).containsExactly("P2");
     }
 }

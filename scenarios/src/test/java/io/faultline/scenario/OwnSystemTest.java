@@ -23,7 +23,7 @@ import java.util.Map;
 /// most settings out.
 class OwnSystemTest {
 
-    private static final String FAIL_OVER =
+    private static final String FAILOVER_SCENARIO =
             """
             topology: { partitions: 30, nodes: 10, zones: 3, buckets: { count: 30, replicas: 1, apart: zone } }
             protocol:
@@ -43,7 +43,7 @@ class OwnSystemTest {
         return Run.of(scenario, "", "").result();
     }
 
-    private static int exitCode(String text) {
+    private static int runForExitCode(String text) {
         return run(text).verdict().exitCode();
     }
 
@@ -55,7 +55,7 @@ class OwnSystemTest {
     void otherShardsKeepServingWhileOneShardFailsOver() {
         var result =
                 run(
-                        FAIL_OVER
+                        FAILOVER_SCENARIO
                                 + """
                                 faults: [{ at: 5s, crash: { partitions: [P3] } }]
                                 expect:
@@ -72,7 +72,7 @@ class OwnSystemTest {
     void shardsOfAFailedZoneFailOverWithoutWaitingForItsNodes() {
         var result =
                 run(
-                        FAIL_OVER
+                        FAILOVER_SCENARIO
                                 + """
                                 faults: [{ during: 5s..125s, zone-outage: { zones: [z1] } }]
                                 expect: { eventually: [{ all-healthy: { within: auto } }] }
@@ -86,7 +86,7 @@ class OwnSystemTest {
     @Test
     void crashedNodesStayDownUntilTheFaultEnds() {
         assertThat(
-                        exitCode(
+                        runForExitCode(
                                 """
                                 topology: { partitions: 9, zones: 3 }
                                 protocol: { detector: heartbeat-timeout }
@@ -100,7 +100,7 @@ class OwnSystemTest {
     @Test
     void aCrashWithoutAFailureDetectorIsInconclusive() {
         assertThat(
-                        exitCode(
+                        runForExitCode(
                                 """
                                 topology: { partitions: 5 }
                                 phases: { chaos: 30s }

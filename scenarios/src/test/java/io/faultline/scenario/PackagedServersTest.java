@@ -28,7 +28,7 @@ class PackagedServersTest {
 
     @BeforeAll
     static void requireSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
     /// @param command starts `start.sh`
@@ -50,7 +50,7 @@ expect: { observed: [{ printed: { line: /^answered/ }, count: 2 }] }
                 .as(
                         "%s%n%s",
                         run.summary(),
-                        ServerScenarios.printed(run, "server").stream().limit(30).toList())
+                        ServerScenarios.printedLines(run, "server").stream().limit(30).toList())
                 .isEqualTo(Answer.HELD);
         assertThat(run.result().trace().all(UnsupportedFeature.class)).isEmpty();
     }
@@ -93,7 +93,7 @@ expect: { observed: [{ printed: { line: /^answered/ }, count: 2 }] }
         var home =
                 new CondaEnvironments(
                                 BuildEnvironment.current(),
-                                UserCache.folder().resolve("conda"),
+                                UserCache.cacheDirectory().resolve("conda"),
                                 _ -> {})
                         .get(
                                 name.equals("mongodb")
@@ -117,7 +117,7 @@ expect: { observed: [{ printed: { line: /^answered/ }, count: 2 }] }
     void theManualNamesEverySettingInWhichAServiceDiffersFromADefaultInstallation(
             String service, String server, String heading) {
         var printed =
-                ServerScenarios.printed(
+                ServerScenarios.printedLines(
                         Run.of(
                                 InlineRuns.scenario(
 """

@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 @Tag("languages")
 class PatroniTest {
 
-    private static final Path TIMEOUTS =
+    private static final Path TIMEOUTS_SCENARIO_FILE =
             Path.of("../docs/examples/applications/patroni/timeouts.yaml").toAbsolutePath();
 
     @ParameterizedTest
     @CsvSource({"9, false", "3, true"})
     void onlyAShortRetryTimeoutDemotesAHealthyLeader(String retryTimeout, boolean demotes) {
         var run =
-                ServerScenarios.of("etcd", TIMEOUTS.toString())
+                ServerScenarios.of("etcd", TIMEOUTS_SCENARIO_FILE.toString())
                         .with("ttl", "20")
                         .with("loop_wait", "2")
                         .with("retry_timeout", retryTimeout)
@@ -30,7 +30,7 @@ class PatroniTest {
         run.mustHold();
         assertThat(
                         Stream.of("db1", "db2")
-                                .flatMap(host -> ServerScenarios.printed(run, host).stream())
+                                .flatMap(host -> ServerScenarios.printedLines(run, host).stream())
                                 .anyMatch(line -> line.contains("demot")))
                 .isEqualTo(demotes);
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 @Tag("mutants")
 class PeerMutantTest {
 
-    private static final String TWO_OF_FIVE_ARE_CUT_OFF =
+    private static final String TWO_OF_FIVE_ISOLATED_SCENARIO =
             """
             apiVersion: faultline/v1
             name: peers
@@ -58,14 +58,14 @@ class PeerMutantTest {
         var everybodyGoesOn =
                 new Mutation(
                         "RemedyEscalation",
-                        "against",
+                        "firstRemedy",
                         new Says("MAJORITY_RULE", "SPLIT_BRAIN_RESOLUTION"));
         return Stream.of(
                 new Mutant("both sides go on", everybodyGoesOn, "operations.discarded"),
                 new Mutant("so there are two majorities", everybodyGoesOn, "rival.majorities"),
                 new Mutant(
                         "a peer keeps to itself that others are back",
-                        new Mutation("Peer", "hearFrom", new Skips("observe")),
+                        new Mutation("Peer", "markHeard", new Skips("observe")),
                         "separation.duration"),
                 new Mutant(
                         "a peer does not listen",
@@ -73,23 +73,25 @@ class PeerMutantTest {
                         "false.incidents"),
                 new Mutant(
                         "it helps nobody that others are back",
-                        new Mutation("RemedyEscalation", "awaitsContact", new Returns(0)),
+                        new Mutation("RemedyEscalation", "succeedsOnContact", new Returns(0)),
                         "remedy.success.rate"),
                 new Mutant(
                         "logs have nothing in common",
-                        new Mutation("OperationLog", "common", new Returns(0)),
+                        new Mutation("OperationLog", "commonPrefixLength", new Returns(0)),
                         "catch.up.duration"));
     }
 
     @Test
     void theUnmutatedModelViolatesNoCheck() {
-        assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF)).isEmpty();
+        assertThat(MutantTest.violated(TWO_OF_FIVE_ISOLATED_SCENARIO)).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
     void eachMutantViolatesTheExpectedCheck(Mutant mutant) throws ReflectiveOperationException {
-        assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF, model, List.of(mutant.mutation())))
+        assertThat(
+                        MutantTest.violated(
+                                TWO_OF_FIVE_ISOLATED_SCENARIO, model, List.of(mutant.mutation())))
                 .anyMatch(name -> name.startsWith(mutant.detectingMetric()));
     }
 }

@@ -24,24 +24,24 @@ import java.util.stream.Stream;
 /// `-Dgolden=write` rewrites these files.
 class PinnedProgramsTest {
 
-    private static final Path PINNED = Path.of("src/test/resources/pinned");
-    private static final Path NATIVE = PINNED.resolve("native");
-    private static final String YAML = ".yaml";
-    private static final int EVIDENCE_LINES = 4;
+    private static final Path PINNED_DIRECTORY = Path.of("src/test/resources/pinned");
+    private static final Path PINNED_NATIVE_DIRECTORY = PINNED_DIRECTORY.resolve("native");
+    private static final String YAML_SUFFIX = ".yaml";
+    private static final int MAX_EVIDENCE_LINES = 4;
 
     static List<String> names() throws IOException {
-        return namesIn(PINNED);
+        return scenarioNamesIn(PINNED_DIRECTORY);
     }
 
     static List<String> nativeNames() throws IOException {
-        return namesIn(NATIVE);
+        return scenarioNamesIn(PINNED_NATIVE_DIRECTORY);
     }
 
-    private static List<String> namesIn(Path directory) throws IOException {
+    private static List<String> scenarioNamesIn(Path directory) throws IOException {
         try (var files = Files.list(directory)) {
             return files.map(it -> it.getFileName().toString())
-                    .filter(it -> it.endsWith(YAML))
-                    .map(it -> it.substring(0, it.length() - YAML.length()))
+                    .filter(it -> it.endsWith(YAML_SUFFIX))
+                    .map(it -> it.substring(0, it.length() - YAML_SUFFIX.length()))
                     .sorted()
                     .toList();
         }
@@ -49,30 +49,30 @@ class PinnedProgramsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("names")
-    void aRunOfProgramsKeepsItsResult(String name) {
-        assertPinned(PINNED, name, describe(run(PINNED, name)));
+    void aRunOfProgramsMatchesItsPinnedResult(String name) {
+        assertPinned(PINNED_DIRECTORY, name, describe(run(PINNED_DIRECTORY, name)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("nativeNames")
-    void aRunOfNativeProgramsKeepsItsVerdict(String name) {
-        ServerScenarios.assumeSupervisor();
+    void aRunOfNativeProgramsMatchesItsPinnedVerdict(String name) {
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
         Stream.of(ServiceKind.POSTGRES, ServiceKind.REDIS)
                 .filter(service -> name.startsWith(Kind.name(service)))
-                .forEach(ServerScenarios::assumeServer);
-        var run = run(NATIVE, name);
+                .forEach(ServerScenarios::assumeServerAvailable);
+        var run = run(PINNED_NATIVE_DIRECTORY, name);
 
-        var lines = verdict(run);
+        var lines = verdictLines(run);
         for (var judgement : run.result().verdict().judgements()) {
             lines.add(Kind.name(judgement.answer()) + ": " + judgement.name());
         }
 
-        assertPinned(NATIVE, name, String.join("\n", lines) + "\n");
+        assertPinned(PINNED_NATIVE_DIRECTORY, name, String.join("\n", lines) + "\n");
     }
 
     private static Run run(Path directory, String name) {
-        var source = Source.of(directory.resolve(name + YAML));
+        var source = Source.of(directory.resolve(name + YAML_SUFFIX));
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
         return Run.of(scenario, "replay", "test");
     }
@@ -85,7 +85,7 @@ class PinnedProgramsTest {
         assertThat(result).isEqualTo(Golden.read(pin));
     }
 
-    private static List<String> verdict(Run run) {
+    private static List<String> verdictLines(Run run) {
         var lines = new ArrayList<String>();
         lines.add("exit code: " + run.result().verdict().exitCode());
         lines.add(("signature: " + Signature.of(run)).strip());
@@ -94,11 +94,11 @@ class PinnedProgramsTest {
     }
 
     private static String describe(Run run) {
-        var lines = verdict(run);
+        var lines = verdictLines(run);
         lines.addAll(run.summary().lines().toList());
         for (var evidence : run.result().evidence()) {
             lines.addAll(List.of("", "evidence for " + evidence.check()));
-            lines.addAll(EvidenceText.lines(evidence, EVIDENCE_LINES));
+            lines.addAll(EvidenceText.terminalLines(evidence, MAX_EVIDENCE_LINES));
         }
         lines.removeIf(PinnedProgramsTest::dependsOnTheJdk);
         return String.join("\n", lines).replaceAll("\\.java:\\d+", ".java") + "\n";

@@ -21,18 +21,19 @@ import java.util.stream.DoubleStream;
 @Tag("languages")
 class PresetsAgainstProgramsTest {
 
-    private static final Path CALIBRATION =
+    private static final Path CALIBRATION_DIRECTORY =
             Path.of("../docs/examples/calibration").toAbsolutePath();
     private static final int MODEL_RUNS = 200;
-    private static final double TOLERANCE = 0.15;
+    private static final double RELATIVE_TOLERANCE = 0.15;
 
     private static Run runRealService(String service, String file) {
-        return ServerScenarios.of(service, CALIBRATION.resolve("programs/" + file).toString())
+        return ServerScenarios.of(
+                        service, CALIBRATION_DIRECTORY.resolve("programs/" + file).toString())
                 .run();
     }
 
     /// The nanoseconds from each crash or pause to the next line with a text, in ascending order.
-    private static double[] timesUntil(String text, Run run) {
+    private static double[] nanosFromFaultsToLine(String text, Run run) {
         var times = DoubleStream.builder();
         long fault = -1;
         for (var entry : run.result().trace()) {
@@ -55,11 +56,12 @@ class PresetsAgainstProgramsTest {
 
     /// How much longer the preset's median is, as a share of the real one.
     private static double relativeMedianError(String model, Run real, String text) {
-        var scenario = new ScenarioParser(Judge.VOCABULARY).parse(CALIBRATION.resolve(model));
+        var scenario =
+                new ScenarioParser(Judge.VOCABULARY).parse(CALIBRATION_DIRECTORY.resolve(model));
         var metric = scenario.thresholds().keySet().iterator().next();
         var fit =
                 new GoodnessOfFit(
-                        timesUntil(text, real),
+                        nanosFromFaultsToLine(text, real),
                         new LatencyPredictor(new LocalEngine(1), metric)
                                 .latencyNanos(scenario, MODEL_RUNS));
         assertThat(fit.measured()).hasSizeGreaterThanOrEqualTo(20);
@@ -69,13 +71,13 @@ class PresetsAgainstProgramsTest {
                 model,
                 text,
                 fit.measured().length,
-                seconds(fit.measured()),
-                seconds(fit.predicted()),
+                formatMedianAndP90(fit.measured()),
+                formatMedianAndP90(fit.predicted()),
                 100 * fit.relativeError(50));
         return fit.relativeError(50);
     }
 
-    private static String seconds(double... times) {
+    private static String formatMedianAndP90(double... times) {
         return String.format(
                 Locale.ROOT,
                 "%.2f s / %.2f s",
@@ -84,32 +86,32 @@ class PresetsAgainstProgramsTest {
     }
 
     @Test
-    void etcdElectsALeaderWhenItsPresetDoes() {
+    void theEtcdPresetPredictsTheRealElectionTime() {
         assertThat(
                         relativeMedianError(
                                 "etcd-3.yaml",
                                 runRealService("etcd", "etcd.yaml"),
                                 " became leader at term "))
-                .isBetween(-TOLERANCE, TOLERANCE);
+                .isBetween(-RELATIVE_TOLERANCE, RELATIVE_TOLERANCE);
     }
 
     @Test
-    void sentinelsAgreeAndPromoteAReplicaWhenTheirPresetDoes() {
+    void theSentinelPresetPredictsTheRealAgreementAndPromotionTimes() {
         var run = runRealService("redis", "sentinel.yaml");
 
         assertThat(relativeMedianError("redis-sentinel-5s.yaml", run, "+odown"))
-                .isBetween(-TOLERANCE, TOLERANCE);
+                .isBetween(-RELATIVE_TOLERANCE, RELATIVE_TOLERANCE);
         assertThat(relativeMedianError("redis-sentinel-5s.yaml", run, "MASTER MODE enabled"))
-                .isBetween(-TOLERANCE, TOLERANCE);
+                .isBetween(-RELATIVE_TOLERANCE, RELATIVE_TOLERANCE);
     }
 
     @Test
-    void patroniPromotesAStandbyWhenItsPresetDoes() {
+    void thePatroniPresetPredictsTheRealPromotionTime() {
         assertThat(
                         relativeMedianError(
                                 "patroni.yaml",
                                 runRealService("etcd", "patroni.yaml"),
                                 "promoted self"))
-                .isBetween(-TOLERANCE, TOLERANCE);
+                .isBetween(-RELATIVE_TOLERANCE, RELATIVE_TOLERANCE);
     }
 }

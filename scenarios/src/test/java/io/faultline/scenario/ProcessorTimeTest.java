@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LoadedServers.millis;
+import static io.faultline.scenario.LoadedServers.metricMillis;
 import static io.faultline.scenario.LoadedServers.observationSeconds;
 import static io.faultline.scenario.LoadedServers.run;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Requests and starts take the processor time that a scenario declares.
 class ProcessorTimeTest {
 
-    private static final String WRITES = "client.latency{during:chaos,operation:add}";
+    private static final String WRITE_LATENCY_METRIC = "client.latency{during:chaos,operation:add}";
 
     private static Result runUnderLoad(String web, String load, String faults) {
         return run(
@@ -29,7 +29,7 @@ class ProcessorTimeTest {
                 "timeout: 20s",
                 load,
                 "phases: { chaos: 4s, quiet: 1s, verify: 1s }\nfaults: [%s]\nthresholds: { \"%s\": [count>0] }"
-                        .formatted(faults, WRITES));
+                        .formatted(faults, WRITE_LATENCY_METRIC));
     }
 
     @Test
@@ -43,8 +43,10 @@ class ProcessorTimeTest {
                                 + " }");
 
         assertThat(observationSeconds(result, PortOpened.class, "web")).containsExactly(2.0);
-        assertThat(millis(result, WRITES, Statistic.Plain.MIN)).isBetween(100.0, 110.0);
-        assertThat(millis(result, WRITES, Statistic.Plain.MAX)).isBetween(300.0, 310.0);
+        assertThat(metricMillis(result, WRITE_LATENCY_METRIC, Statistic.Plain.MIN))
+                .isBetween(100.0, 110.0);
+        assertThat(metricMillis(result, WRITE_LATENCY_METRIC, Statistic.Plain.MAX))
+                .isBetween(300.0, 310.0);
         assertThat(result.verdict().notes())
                 .extracting(Note::text)
                 .anyMatch(it -> it.startsWith("no request to web began with '/itemz'"));
@@ -62,7 +64,8 @@ class ProcessorTimeTest {
                         "rate: 1000/s, concurrency: 4",
                         "");
 
-        assertThat(millis(result, WRITES, Statistic.p(50))).isCloseTo(latency, withinPercentage(6));
+        assertThat(metricMillis(result, WRITE_LATENCY_METRIC, Statistic.p(50)))
+                .isCloseTo(latency, withinPercentage(6));
     }
 
     @Test
@@ -75,7 +78,8 @@ class ProcessorTimeTest {
                         "rate: 1000/s, concurrency: 1",
                         "{ at: 1s, for: 2s, pause: { nodes: [web] } }");
 
-        assertThat(millis(result, WRITES, Statistic.Plain.MAX)).isBetween(2300.0, 2320.0);
+        assertThat(metricMillis(result, WRITE_LATENCY_METRIC, Statistic.Plain.MAX))
+                .isBetween(2300.0, 2320.0);
     }
 
     @Test
@@ -89,7 +93,7 @@ class ProcessorTimeTest {
                         "{ at: 0s, for: 4s, slow-node: { nodes: [web], factor: 1, overhead: 100ms }"
                                 + " }");
 
-        assertThat(InlineRuns.metricStatistic(result, WRITES, Statistic.Plain.COUNT))
+        assertThat(InlineRuns.metricStatistic(result, WRITE_LATENCY_METRIC, Statistic.Plain.COUNT))
                 .isBetween(20.0, 60.0);
     }
 

@@ -35,7 +35,7 @@ class ProductionNamesTest {
     void aNativeProgramUsesAliasesAndForwardedPorts(
             String resolver, String tool, String build, String command, @TempDir Path directory)
             throws IOException {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled(tool);
         RealLinux.execute("sh", "-c", build, SOURCES.toString(), directory.toString());
 
@@ -59,7 +59,7 @@ class ProductionNamesTest {
                         "",
                         "");
 
-        assertThat(ServerScenarios.printed(run, "app"))
+        assertThat(ServerScenarios.printedLines(run, "app"))
                 .as(resolver)
                 .containsExactlyInAnyOrder(
                         "my_db 10.0.0.2",
@@ -70,7 +70,7 @@ class ProductionNamesTest {
 
     @Test
     void aDeclaredClientFollowsTheNameOfThePrimaryThroughAFailover() {
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
         InstalledPrograms.assumeInstalled("psql");
 
         var run =

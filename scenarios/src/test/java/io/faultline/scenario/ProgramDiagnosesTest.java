@@ -1,7 +1,7 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LoadedServers.finding;
 import static io.faultline.scenario.LoadedServers.run;
+import static io.faultline.scenario.LoadedServers.verifiedFinding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,20 +39,22 @@ class ProgramDiagnosesTest {
     }
 
     @Test
-    void retriesThatOutlastTheirTriggerAreMetastable() {
+    void aRetryStormThatOutlastsItsTriggerIsDiagnosedAsMetastable() {
         var storm = runWithPause("250ms", 3, "15s");
 
-        assertThat(finding(storm, "metastable").sentence()).contains("0 of ", "came too late");
+        assertThat(verifiedFinding(storm, "metastable").sentence())
+                .contains("0 of ", "came too late");
         assertThat(storm.verdict().exitCode()).isEqualTo(3);
         var healthy = runWithPause("250ms", 0, "15s");
         assertThat(answer(healthy, "metastable")).isEqualTo(Answer.HELD);
-        assertThat(finding(storm, "metastable").certificate().verify(healthy.trace())).isFalse();
+        assertThat(verifiedFinding(storm, "metastable").certificate().verify(healthy.trace()))
+                .isFalse();
     }
 
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aBacklogThatIsStillShrinkingIsOnlySuspected() {
+    void aShrinkingBacklogIsOnlySuspectedOfBeingMetastable() {
         var draining = InlineRuns.judgement(runWithPause("450ms", 0, "20s"), "never metastable");
 
         assertThat(draining.answer()).isEqualTo(Answer.INCONCLUSIVE);
@@ -71,7 +73,7 @@ class ProgramDiagnosesTest {
     @Tag("slow")
     @Tag("programs")
     @CsvSource({"2/s, VIOLATED", "8/s, INCONCLUSIVE"})
-    void aLoadPeakIsATriggerOnlyIfItEnds(String rate, Answer answer) {
+    void aLoadPeakCountsAsAMetastabilityTriggerOnlyIfItEnds(String rate, Answer answer) {
         var result =
                 run(
                         "cpu: { request: 250ms }",
@@ -101,7 +103,7 @@ class ProgramDiagnosesTest {
 
     @Test
     void aLivenessProbeThatIsFasterThanTheStartIsARecoveryLivelock() {
-        assertThat(finding(runWithRestarts("0s"), "recovery-livelock{spinning}").sentence())
+        assertThat(verifiedFinding(runWithRestarts("0s"), "recovery-livelock{spinning}").sentence())
                 .isEqualTo(
                         "web was stopped by its health check 5 times in a row without listening on"
                                 + " a port again");
@@ -147,7 +149,7 @@ class ProgramDiagnosesTest {
 
     @Test
     void hostsThatNoFaultHitAndThatFailInTurnAreACascade() {
-        assertThat(finding(runChain("b"), "cascade").sentence())
+        assertThat(verifiedFinding(runChain("b"), "cascade").sentence())
                 .matches(
                         "after the kill of a, 2 hosts that no fault had hit failed: b exited at .*,"
                                 + " then c exited at .*");

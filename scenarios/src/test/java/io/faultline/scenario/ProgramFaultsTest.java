@@ -15,7 +15,7 @@ import java.util.Map;
 /// Faults on connections, addresses and name lookups are for scenarios with programs only.
 class ProgramFaultsTest {
 
-    private static final String MODEL =
+    private static final String MODEL_SCENARIO =
             """
             apiVersion: faultline/v2
             name: model
@@ -23,7 +23,7 @@ class ProgramFaultsTest {
             phases: { chaos: 1m }
             """;
 
-    private static final String PROGRAMS =
+    private static final String PROGRAMS_SCENARIO =
             """
             apiVersion: faultline/v2
             name: programs
@@ -52,8 +52,9 @@ class ProgramFaultsTest {
     void connectionAndDnsFaultsAreAcceptedForProgramsButRejectedForModels(
             String kind, String settings) {
         var faults = "faults: [{ at: 1s, for: 1s, %s: { %s } }]".formatted(kind, settings);
-        assertThat(Kind.name(parse(PROGRAMS + faults).faults().getFirst().fault())).isEqualTo(kind);
-        assertThatThrownBy(() -> parse(MODEL + faults))
+        assertThat(Kind.name(parse(PROGRAMS_SCENARIO + faults).faults().getFirst().fault()))
+                .isEqualTo(kind);
+        assertThatThrownBy(() -> parse(MODEL_SCENARIO + faults))
                 .hasMessageContainingAll("it.yaml:5:", kind + " requires programs");
     }
 
@@ -70,19 +71,19 @@ class ProgramFaultsTest {
             })
     void aSwarmGeneratesConnectionAndDnsFaultsOnlyForPrograms(String kind) {
         var swarm = "swarm: { kinds: [%s] }".formatted(kind);
-        var drawn = parse(PROGRAMS + swarm).withSeed(1).drawn();
+        var drawn = parse(PROGRAMS_SCENARIO + swarm).withSeed(1).drawn();
         assertThat(drawn.faults()).map(it -> Kind.name(it.fault())).containsOnly(kind);
         assertThat(parse(ScenarioWriter.write(drawn)).faults()).isEqualTo(drawn.faults());
-        assertThat(parse(MODEL + "swarm: {}").swarm().orElseThrow().permitted())
+        assertThat(parse(MODEL_SCENARIO + "swarm: {}").swarm().orElseThrow().permitted())
                 .doesNotContain(kind);
-        assertThatThrownBy(() -> parse(MODEL + swarm))
+        assertThatThrownBy(() -> parse(MODEL_SCENARIO + swarm))
                 .hasMessageContainingAll("it.yaml:5:", kind + " requires programs");
     }
 
     @Test
     void aPortOutOfRangeIsRejected() {
         var faults = "faults: [{ at: 1s, connection-reset: { nodes: [n1], port: 70000 } }]";
-        assertThatThrownBy(() -> parse(PROGRAMS + faults))
+        assertThatThrownBy(() -> parse(PROGRAMS_SCENARIO + faults))
                 .hasMessageContaining("port must be between 1 and 65535; got 70000");
     }
 }

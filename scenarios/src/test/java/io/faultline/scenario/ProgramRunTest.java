@@ -48,7 +48,7 @@ class ProgramRunTest {
                 .chaos("10s");
     }
 
-    private static List<String> printed(Run run, String program) {
+    private static List<String> printedLines(Run run, String program) {
         return run.result().trace().stream()
                 .filter(entry -> entry.actor().equals(program) && entry.what() instanceof Printed)
                 .map(entry -> entry.what().toString())
@@ -58,23 +58,23 @@ class ProgramRunTest {
     @Test
     void programsRunInVirtualTime() {
         var run = sketch().observed("{ count: 2, program-exited: { code: 3 } }").run();
-        assertThat(printed(run, "one"))
+        assertThat(printedLines(run, "one"))
                 .containsExactly("one 0", "one 1", "one 2", "one 3", "one 4", "one 5");
-        assertThat(printed(run, "two")).containsExactly("two 4", "two 5");
+        assertThat(printedLines(run, "two")).containsExactly("two 4", "two 5");
         assertThat(run.held()).isTrue();
     }
 
     @Test
     void aHostCrashEndsAProgramAndTheProgramRestartsWithTheHost() {
         var run = sketch().fault("{ at: 2500ms, for: 1s, crash: { nodes: [one] } }").run();
-        assertThat(printed(run, "one"))
+        assertThat(printedLines(run, "one"))
                 .containsExactly("one 0", "one 1", "one 2", "one 3", "one 4", "one 5");
     }
 
     @Test
     void aProgramThatExitsIsRestartedIfRestartAfterIsSet() {
         var run = sketch().with("programs.one.restartAfter", "2s").run();
-        assertThat(printed(run, "one")).endsWith("one 5", "one 7", "one 9");
+        assertThat(printedLines(run, "one")).endsWith("one 5", "one 7", "one 9");
     }
 
     /// Keeps the processor busy, and says so.
@@ -159,7 +159,7 @@ class ProgramRunTest {
                                 "{ after: { bytes-received: { to: server, size: 30KB } }, kill: {"
                                         + " nodes: [client] } }")
                         .run();
-        assertThat(printed(run, "server")).containsExactly("30000");
+        assertThat(printedLines(run, "server")).containsExactly("30000");
     }
 
     /// Adds a line to its file, and prints what is in it.
@@ -184,8 +184,8 @@ class ProgramRunTest {
                         .with("programs.one.properties", "{ mood: good }")
                         .with("programs.one.restartAfter", "1s")
                         .chaos("1500ms");
-        assertThat(printed(diary.run(), "one")).containsExactly("abheregood", "abbheregood");
-        assertThat(printed(diary.run(), "one")).containsExactly("abheregood", "abbheregood");
+        assertThat(printedLines(diary.run(), "one")).containsExactly("abheregood", "abbheregood");
+        assertThat(printedLines(diary.run(), "one")).containsExactly("abheregood", "abbheregood");
     }
 
     @Test

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 /// The faults that a swarm generates for programs.
 class ProgramSwarmTest {
 
-    private static final Duration CHAOS = Duration.ofMinutes(2);
+    private static final Duration CHAOS_DURATION = Duration.ofMinutes(2);
 
-    private static final String SYSTEM =
+    private static final String BASE_SCENARIO =
             """
             apiVersion: faultline/v2
             name: hosts
@@ -38,7 +38,7 @@ class ProgramSwarmTest {
         return new ScenarioParser(Judge.VOCABULARY).parse(new Source("hosts", text), settings);
     }
 
-    private static List<PlannedFault> planned(String text, Map<String, String> settings) {
+    private static List<PlannedFault> plannedFaults(String text, Map<String, String> settings) {
         var scenario = parse(text, settings);
         return LongStream.range(0, 300)
                 .mapToObj(seed -> scenario.withSeed(seed).drawn().faults())
@@ -46,15 +46,15 @@ class ProgramSwarmTest {
                 .toList();
     }
 
-    private static List<Fault> faults(String text, Map<String, String> settings) {
-        return planned(text, settings).stream().map(PlannedFault::fault).toList();
+    private static List<Fault> generatedFaults(String text, Map<String, String> settings) {
+        return plannedFaults(text, settings).stream().map(PlannedFault::fault).toList();
     }
 
-    private static List<String> kinds(String text, Map<String, String> settings) {
-        return faults(text, settings).stream().map(Kind::name).distinct().toList();
+    private static List<String> generatedFaultKinds(String text, Map<String, String> settings) {
+        return generatedFaults(text, settings).stream().map(Kind::name).distinct().toList();
     }
 
-    private static Span span(PlannedFault fault) {
+    private static Span activeSpan(PlannedFault fault) {
         return fault.schedule() instanceof During(var span) ? span : fault.within().orElseThrow();
     }
 
@@ -64,7 +64,7 @@ class ProgramSwarmTest {
 
     @Test
     void faultsTargetOnlyHostsThatRunDuringChaosAndNeverFilterByMessageKind() {
-        assertThat(faults(SYSTEM, Map.of()).toString())
+        assertThat(generatedFaults(BASE_SCENARIO, Map.of()).toString())
                 .contains("host1", "host4")
                 .doesNotContain("coordinator", "reader", "mode:", "role:")
                 .doesNotContainPattern("messages=\\[[^]]");
@@ -73,7 +73,7 @@ class ProgramSwarmTest {
     @Test
     void theBacklogOfAHundredThreadsOnASlowNodeClearsWithinSeconds() {
         assertThat(
-                        faults(SYSTEM, Map.of()).stream()
+                        generatedFaults(BASE_SCENARIO, Map.of()).stream()
                                 .filter(SlowNode.class::isInstance)
                                 .map(it -> ((SlowNode) it).overhead().multipliedBy(100)))
                 .isNotEmpty()
@@ -82,10 +82,10 @@ class ProgramSwarmTest {
 
     @Test
     void programsWithoutDeclaredClientsGetTheCommonDefaultKinds() {
-        assertThat(kinds(SYSTEM, Map.of()))
+        assertThat(generatedFaultKinds(BASE_SCENARIO, Map.of()))
                 .contains("kill")
                 .hasSameElementsAs(
-                        Stream.of(ProgramFault.DEFAULT_KINDS, Swarm.CONNECTION_KINDS)
+                        Stream.of(ProgramFault.DEFAULT_SWARM_KINDS, Swarm.CONNECTION_KINDS)
                                 .flatMap(List::stream)
                                 .toList());
     }
@@ -94,10 +94,11 @@ class ProgramSwarmTest {
     void kindsThatCannotAffectTheProgramsAreSkipped() {
         var asked = "[bridge, failing-recovery, region-split, zone-split, thread-starvation]";
 
-        assertThat(kinds(SYSTEM, Map.of("swarm.kinds", asked))).containsOnly("bridge");
+        assertThat(generatedFaultKinds(BASE_SCENARIO, Map.of("swarm.kinds", asked)))
+                .containsOnly("bridge");
         assertThat(
-                        kinds(
-                                SYSTEM,
+                        generatedFaultKinds(
+                                BASE_SCENARIO,
                                 Map.of(
                                         "swarm.kinds",
                                         asked,
@@ -110,16 +111,19 @@ class ProgramSwarmTest {
 
     @Test
     void theDefaultKindsIncludeTheFaultsOfConnectionsAndDns() {
-        assertThat(kinds(SYSTEM, Map.of())).containsAll(Swarm.CONNECTION_KINDS);
-        assertThat(kinds(SYSTEM, Map.of("swarm.without", "[dns-delay]")))
+        assertThat(generatedFaultKinds(BASE_SCENARIO, Map.of()))
+                .containsAll(Swarm.CONNECTION_KINDS);
+        assertThat(generatedFaultKinds(BASE_SCENARIO, Map.of("swarm.without", "[dns-delay]")))
                 .doesNotContain("dns-delay");
-        assertThat(kinds(SYSTEM, Map.of("swarm.kinds", "[pause]"))).containsOnly("pause");
+        assertThat(generatedFaultKinds(BASE_SCENARIO, Map.of("swarm.kinds", "[pause]")))
+                .containsOnly("pause");
     }
 
     @Test
     void theFaultsOfConnectionsAndDnsLeaveTheOtherFaultsOfASeedInPlace() {
-        var scenario = parse(SYSTEM, Map.of());
-        var former = parse(SYSTEM, Map.of("swarm.without", Swarm.CONNECTION_KINDS.toString()));
+        var scenario = parse(BASE_SCENARIO, Map.of());
+        var former =
+                parse(BASE_SCENARIO, Map.of("swarm.without", Swarm.CONNECTION_KINDS.toString()));
         for (int seed = 1; seed <= 100; seed++) {
             assertThat(scenario.withSeed(seed).drawn().faults())
                     .hasSizeLessThanOrEqualTo(8)
@@ -130,7 +134,7 @@ class ProgramSwarmTest {
 
     @Test
     void aSingleHostGetsNoNetworkFaults() {
-        assertThat(kinds(SYSTEM.replace(", replicas: 4", ""), Map.of()))
+        assertThat(generatedFaultKinds(BASE_SCENARIO.replace(", replicas: 4", ""), Map.of()))
                 .contains("crash", "pause", "slow-disk")
                 .noneMatch(kind -> kind.startsWith("message-") || kind.endsWith("-split"))
                 .doesNotContain("isolation", "bridge", "swizzle", "clogged-link")
@@ -138,8 +142,8 @@ class ProgramSwarmTest {
     }
 
     @Test
-    void noHostIsSplitFromItself() {
-        assertThat(faults(SYSTEM, Map.of("swarm.kinds", "[partial-split]")))
+    void noNetworkPartitionSeparatesAHostFromItself() {
+        assertThat(generatedFaults(BASE_SCENARIO, Map.of("swarm.kinds", "[partial-split]")))
                 .map(PartialSplit.class::cast)
                 .isNotEmpty()
                 .allSatisfy(split ->
@@ -148,9 +152,9 @@ class ProgramSwarmTest {
     }
 
     @Test
-    void aMessageFaultSparesTheLinksBetweenHostsThatAreNoTargets() {
+    void aMessageFaultSparesLinksBetweenUntargetedHosts() {
         var settings = Map.of("swarm.kinds", "[message-delay]", "swarm.nodes", "[host1]");
-        assertThat(faults(SYSTEM, settings))
+        assertThat(generatedFaults(BASE_SCENARIO, settings))
                 .map(MessageDelay.class::cast)
                 .map(delay -> delay.from() + " to " + delay.to())
                 .containsOnly("[host1] to []", "[] to [host1]");
@@ -158,9 +162,9 @@ class ProgramSwarmTest {
 
     @Test
     void outagesLastFromAMillisecondToNearlyAllOfChaos() {
-        assertThat(planned(SYSTEM, Map.of("swarm.kinds", "[crash]")))
-                .map(ProgramSwarmTest::span)
-                .allMatch(span -> span.to().compareTo(CHAOS) <= 0)
+        assertThat(plannedFaults(BASE_SCENARIO, Map.of("swarm.kinds", "[crash]")))
+                .map(ProgramSwarmTest::activeSpan)
+                .allMatch(span -> span.to().compareTo(CHAOS_DURATION) <= 0)
                 .map(span -> length(span).toMillis())
                 .allMatch(millis -> millis >= 1)
                 .anyMatch(millis -> millis < 5)
@@ -170,15 +174,18 @@ class ProgramSwarmTest {
 
     @Test
     void faultsDoNotPileUpAtTheEndOfChaos() {
-        var spans = planned(SYSTEM, Map.of()).stream().map(ProgramSwarmTest::span).toList();
+        var spans =
+                plannedFaults(BASE_SCENARIO, Map.of()).stream()
+                        .map(ProgramSwarmTest::activeSpan)
+                        .toList();
         assertThat(spans)
-                .filteredOn(span -> span.from().compareTo(CHAOS.minusSeconds(1)) > 0)
+                .filteredOn(span -> span.from().compareTo(CHAOS_DURATION.minusSeconds(1)) > 0)
                 .hasSizeLessThan(spans.size() / 100);
     }
 
     @Test
     void aScenarioWithGeneratedFaultsSurvivesARoundTrip() {
-        var scenario = parse(SYSTEM, Map.of("swarm.faults", "100"));
+        var scenario = parse(BASE_SCENARIO, Map.of("swarm.faults", "100"));
         for (int seed = 1; seed <= 5; seed++) {
             var drawn = scenario.withSeed(seed).drawn();
             assertThat(parse(ScenarioWriter.write(drawn), Map.of())).isEqualTo(drawn);

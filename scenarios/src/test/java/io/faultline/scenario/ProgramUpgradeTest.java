@@ -38,7 +38,7 @@ class ProgramUpgradeTest {
 
     @TempDir private Path folder;
 
-    private Sketch upgrade;
+    private Sketch upgradeSketch;
 
     @BeforeEach
     void write() throws IOException {
@@ -64,14 +64,14 @@ class ProgramUpgradeTest {
                           - { at: 20s, for: 1s, crash: { nodes: [server1] } }
                           - { at: 30s, restart: { nodes: [server2], takes: 1s, version: previous } }
                         """);
-        upgrade = Sketch.of(Source.of(file));
+        upgradeSketch = Sketch.of(Source.of(file));
     }
 
     @Test
     @Tag("slow")
     @Tag("programs")
     void replicasUpgradeInTurnKeepTheirDataAndCanRollBack() {
-        assertThat(upgrade.run().result().trace().only(Printed.class))
+        assertThat(upgradeSketch.run().result().trace().only(Printed.class))
                 .map(it -> it.time().nanos() / 1_000_000_000 + "s " + it.actor() + " " + it.what())
                 .containsExactlyInAnyOrder(
                         "3s server1 v1 found nothing",
@@ -84,7 +84,7 @@ class ProgramUpgradeTest {
 
     @Test
     void programVersionsSurviveAScenarioRoundTrip() {
-        var scenario = upgrade.scenario();
+        var scenario = upgradeSketch.scenario();
         var written = new Source("elsewhere", ScenarioWriter.write(scenario));
         assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);
     }
@@ -92,11 +92,13 @@ class ProgramUpgradeTest {
     @Test
     void aVersionThatIsUnknownOrCannotStartIsRefused() {
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(upgrade.with("faults[0].restart.version", "nxt")::scenario)
+                .isThrownBy(upgradeSketch.with("faults[0].restart.version", "nxt")::scenario)
                 .withMessageContaining("server1 has no version 'nxt'")
                 .withMessageContaining("did you mean 'next'?");
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(upgrade.with("programs.server.versions.next.main", "Missing")::scenario)
+                .isThrownBy(
+                        upgradeSketch.with("programs.server.versions.next.main", "Missing")
+                                ::scenario)
                 .withMessageContaining("there is no class 'Missing'");
     }
 }

@@ -43,7 +43,7 @@ class ProgramsTest {
             faults: [{ at: 1s, crash: { nodes: [zk1] } }]
             """;
 
-    private static final String THREE =
+    private static final String THREE_PROGRAM_SCENARIO =
             BASE_SCENARIO
                     + """
                     programs:
@@ -85,7 +85,7 @@ class ProgramsTest {
     private Scenario read(String text) {
         var whole = text.replace("SERVER", Talker.class.getName().replace("$", "$$"));
         var source = new Source("programs.yaml", whole, Optional.of(folder));
-        return new ScenarioParser().read(source, Map.of()).build().scenario();
+        return new ScenarioParser().read(source, Map.of()).buildPrograms().scenario();
     }
 
     private void assertRefused(String text, String... messages) {
@@ -107,14 +107,14 @@ class ProgramsTest {
 
     @Test
     void theTopologyHasOneNodePerProgramAndNoShards() {
-        assertThat(read(THREE).topology().nodeIds())
+        assertThat(read(THREE_PROGRAM_SCENARIO).topology().nodeIds())
                 .containsExactly(new NodeId("zk1"), new NodeId("zk2"), new NodeId("zk3"));
-        assertThat(read(THREE).topology().partitions()).isZero();
+        assertThat(read(THREE_PROGRAM_SCENARIO).topology().partitions()).isZero();
     }
 
     @Test
-    void aProgramInheritsUnspecifiedSettingsThroughLike() {
-        var third = read(THREE).programs().orElseThrow().resolvedSettings("zk3");
+    void theLikeKeyInheritsUnspecifiedSettings() {
+        var third = read(THREE_PROGRAM_SCENARIO).programs().orElseThrow().resolvedSettings("zk3");
         assertThat(third.main()).contains("org.acme.Server");
         assertThat(third.arguments()).containsExactly(new Literal("zoo.cfg"), new Literal("7"));
         assertThat(third.properties())
@@ -128,7 +128,7 @@ class ProgramsTest {
     }
 
     @Test
-    void aProgramInheritsTheClassPathOfASourceFileProgramThroughLike() throws IOException {
+    void theLikeKeyInheritsTheClassPathOfASourceFileProgram() throws IOException {
         Files.writeString(folder.resolve("Job.java"), "class Job { static void main() {} }");
         var text =
                 """
@@ -138,7 +138,7 @@ class ProgramsTest {
                   other: { like: zk1, main: org.acme.Server }
                 """;
         var programs = read(BASE_SCENARIO + text).programs().orElseThrow();
-        var ready = programs.with(PreparedPrograms.of(programs.code()));
+        var ready = programs.withPreparedCode(PreparedPrograms.of(programs.code()));
         assertThat(ready.resolvedSettings("zk1").main()).contains("Job");
         assertThat(ready.resolvedSettings("other").main()).contains("org.acme.Server");
         assertThat(ready.resolvedSettings("other").classPath())
@@ -170,12 +170,12 @@ class ProgramsTest {
 
     @Test
     void aScenarioWithProgramsSurvivesARoundTrip() {
-        var scenario = read(THREE);
+        var scenario = read(THREE_PROGRAM_SCENARIO);
         var written = new Source("elsewhere", ScenarioWriter.write(scenario));
         assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);
     }
 
-    private static final String REPLICATED =
+    private static final String REPLICATED_SCENARIO =
             BASE_SCENARIO.replace("[zk1]", "[zk, project]")
                     + """
                     programs:
@@ -188,11 +188,11 @@ class ProgramsTest {
 
     @Test
     void eachReplicaIsAHostAndTheProgramNameSelectsAllReplicas() {
-        var scenario = read(REPLICATED);
+        var scenario = read(REPLICATED_SCENARIO);
         assertThat(scenario.topology().nodeIds())
                 .map(NodeId::name)
                 .containsExactly("zk1", "zk2", "project", "replicas", "service");
-        assertThat(scenario).isEqualTo(read(REPLICATED.replace("[zk,", "[zk1, zk2,")));
+        assertThat(scenario).isEqualTo(read(REPLICATED_SCENARIO.replace("[zk,", "[zk1, zk2,")));
         var written = new Source("elsewhere", ScenarioWriter.write(scenario));
         assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);
     }
@@ -200,14 +200,14 @@ class ProgramsTest {
     @Test
     void ambiguousReplicaNamesAndInvalidReplicaCountsAreRejected() {
         assertRefused(
-                REPLICATED + "  zk2: { like: zk }",
+                REPLICATED_SCENARIO + "  zk2: { like: zk }",
                 "programs.yaml:6:3: programs: zk and zk2 both use the name zk2; rename one of"
                         + " them");
         assertRefused(
-                REPLICATED.replace("replicas: 2", "replicas: 0"),
+                REPLICATED_SCENARIO.replace("replicas: 2", "replicas: 0"),
                 "programs.yaml:7:42: zk: replicas must be between 1 and 250; got 0");
         assertRefused(
-                REPLICATED + "expect: { observed: [{ by: zk, count: 0, printed: {} }] }",
+                REPLICATED_SCENARIO + "expect: { observed: [{ by: zk, count: 0, printed: {} }] }",
                 "programs.yaml:11:28: 'by' must name one host, but zk has replicas; name one of"
                         + " zk1, zk2, or remove 'by' to match any host");
     }

@@ -29,9 +29,9 @@ class PublishedOverloadsTest {
         "liveness-cascade, cascade,           patience, 20s",
         "etcd-quorum,      quorum-loss,       members,  5"
     })
-    void eachPublishedOverloadIsDiagnosedAndHoldsWithItsRemedy(
+    void eachPublishedOverloadIsDiagnosedAndItsRemedyPreventsIt(
             String name, String diagnosis, String parameter, String remedy) {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("gunicorn", "haproxy", "nginx", "etcd");
         var file =
                 Stream.of(EXAMPLES, TEST_SCENARIOS)
@@ -43,7 +43,7 @@ class PublishedOverloadsTest {
         var failing = sketch.run().result();
 
         assertThat(failing.verdict().exitCode()).isEqualTo(3);
-        assertThat(LoadedServers.finding(failing, diagnosis)).isNotNull();
+        assertThat(LoadedServers.verifiedFinding(failing, diagnosis)).isNotNull();
         sketch.with(parameter, remedy).run().mustHold();
     }
 }

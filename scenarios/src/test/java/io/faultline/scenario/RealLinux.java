@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// Runs a command on the real Linux, in surroundings like those of a simulated host: as an ordinary
 /// user, with a minimal environment, and in its own copy of a directory.
 final class RealLinux {
-    private static final String ENTER_NAMESPACE =
+    private static final String ENTER_NAMESPACE_SCRIPT =
 """
 echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6
 ip link set lo up
@@ -36,7 +36,7 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
                                 "--net",
                                 "sh",
                                 "-ec",
-                                ENTER_NAMESPACE,
+                                ENTER_NAMESPACE_SCRIPT,
                                 "sh"),
                         command.stream())
                 .toList();
@@ -44,9 +44,9 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
 
     /// Skips the test where an ordinary user cannot create namespaces, unless the build requires
     /// it.
-    static void assumeIsolation() {
+    static void assumeNamespacesAvailable() {
         InstalledPrograms.assumeInstalled("unshare", "ip");
-        if (!lines(Path.of("/"), inNetworkNamespace(List.of("echo", "entered")))
+        if (!runUnprivileged(Path.of("/"), inNetworkNamespace(List.of("echo", "entered")))
                 .contains("entered")) {
             InstalledPrograms.skip(
                     "user namespaces are denied; set the sysctl"
@@ -61,7 +61,7 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
             try {
                 execute("cp", "-RL", directory + "/.", copy.toString());
                 execute("chmod", "-R", "a+rwX", copy.toString());
-                return lines(copy, command);
+                return runUnprivileged(copy, command);
             } finally {
                 FileTree.createOrClear(copy);
                 Files.delete(copy);
@@ -78,7 +78,7 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
         assertThat(process.onExit().join().exitValue()).as(output).isZero();
     }
 
-    private static List<String> lines(Path directory, List<String> command) {
+    private static List<String> runUnprivileged(Path directory, List<String> command) {
         var words = new ArrayList<String>();
         if ("root".equals(System.getProperty("user.name"))) {
             words.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));

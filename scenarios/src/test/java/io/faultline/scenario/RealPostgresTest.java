@@ -17,7 +17,7 @@ class RealPostgresTest {
                         .run()
                         .mustHold();
 
-        assertThat(ServerScenarios.printed(run, "db"))
+        assertThat(ServerScenarios.printedLines(run, "db"))
                 .anyMatch(line -> line.contains("automatic recovery in progress"));
         assertThat(run.summary())
                 .containsPattern("server: db is PostgreSQL [\\d.]+ \\(SHA-256 \\p{XDigit}{64}\\)");

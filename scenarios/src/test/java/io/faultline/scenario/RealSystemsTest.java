@@ -38,7 +38,12 @@ class RealSystemsTest {
     private static final NodeId N1 = new NodeId("n1");
 
     /// A row about members.
-    record Row(String system, String fault, String members, String stops, String returns) {
+    record Row(
+            String system,
+            String fault,
+            String members,
+            String expectedStop,
+            String expectedRejoinKind) {
         @Override
         public String toString() {
             return system;
@@ -46,7 +51,7 @@ class RealSystemsTest {
     }
 
     /// A row about brakes.
-    record BrakeRow(String system, String brakes, String brake) {
+    record BrakeRow(String system, String brakes, String expectedThrottle) {
         @Override
         public String toString() {
             return system;
@@ -54,20 +59,24 @@ class RealSystemsTest {
     }
 
     /// A row about elections.
-    record ElectionRow(String system, String leadership, String from, String to) {
+    record ElectionRow(
+            String system,
+            String leadershipSettings,
+            String minElectionTime,
+            String maxElectionTime) {
         @Override
         public String toString() {
             return system;
         }
     }
 
-    private static String manual() {
+    private static String readPresetsGuide() {
         return Golden.read(Path.of("../docs/guide/presets.md"));
     }
 
     static Stream<Row> members() {
         return MEMBER_ROW
-                .matcher(manual())
+                .matcher(readPresetsGuide())
                 .results()
                 .map(row ->
                         new Row(
@@ -80,14 +89,14 @@ class RealSystemsTest {
 
     static Stream<BrakeRow> brakes() {
         return BRAKE_ROW
-                .matcher(manual())
+                .matcher(readPresetsGuide())
                 .results()
                 .map(row -> new BrakeRow(row.group(1), row.group(2), row.group(3)));
     }
 
     static Stream<ElectionRow> elections() {
         return ELECTION_ROW
-                .matcher(manual())
+                .matcher(readPresetsGuide())
                 .results()
                 .map(row ->
                         new ElectionRow(row.group(1), row.group(2), row.group(3), row.group(4)));
@@ -124,15 +133,16 @@ class RealSystemsTest {
                         """
                                 .formatted(row.members, fault));
         var stops = trace.stream().filter(e -> e.what() instanceof SelfStopped).toList();
-        if (row.stops.isEmpty()) {
+        if (row.expectedStop.isEmpty()) {
             assertThat(stops).isEmpty();
             return;
         }
         assertThat(stops).allMatch(entry -> ((SelfStopped) entry.what()).node().equals(N1));
-        assertThat(row.stops).isEqualTo(stops.getFirst().time().nanos() / 1_000_000_000 + "s");
+        assertThat(row.expectedStop)
+                .isEqualTo(stops.getFirst().time().nanos() / 1_000_000_000 + "s");
         assertThat(trace.all(MemberReturned.class))
                 .isNotEmpty()
-                .allMatch(back -> Kind.name(back.how()).equals(row.returns));
+                .allMatch(back -> Kind.name(back.how()).equals(row.expectedRejoinKind));
         if (row.members.contains("times: 5")) {
             assertThat(stops).hasSize(6);
             assertThat(((SelfStopped) stops.getLast().what()).reaction()).isEqualTo(Reaction.EXIT);
@@ -159,7 +169,7 @@ class RealSystemsTest {
         assertThat(trace.all(RecoveryHeldBack.class).map(held -> Kind.name(held.brake())))
                 .isNotEmpty()
                 .first()
-                .isEqualTo(row.brake);
+                .isEqualTo(row.expectedThrottle);
     }
 
     /// The range would prove little if all waits were alike.
@@ -168,8 +178,8 @@ class RealSystemsTest {
     void aNewLeaderIsElectedWithinTheDocumentedTimeForEachSystem(ElectionRow row) {
         var waits = LongStream.rangeClosed(1, 20).map(seed -> leaderlessNanos(row, seed));
         var found = waits.summaryStatistics();
-        long from = Durations.parse(row.from).toNanos();
-        long to = Durations.parse(row.to).toNanos();
+        long from = Durations.parse(row.minElectionTime).toNanos();
+        long to = Durations.parse(row.maxElectionTime).toNanos();
         assertThat(found.getMin()).isGreaterThanOrEqualTo(from);
         assertThat(found.getMax()).isLessThanOrEqualTo(to);
         assertThat(found.getMax() - found.getMin()).isGreaterThan((to - from) / 3);
@@ -189,7 +199,7 @@ class RealSystemsTest {
                         faults: [{ at: 1m, jitter: 0s..10s, crash: { nodes: { role: coordinator } } }]
                         observe: { messages: false }
                         """
-                                .formatted(seed, row.leadership));
+                                .formatted(seed, row.leadershipSettings));
         var killed = trace.stream().filter(e -> e.what() instanceof NodeCrashed).findFirst();
         long at = killed.orElseThrow().time().nanos();
         return trace.stream()

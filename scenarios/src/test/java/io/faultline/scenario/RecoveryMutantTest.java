@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// What recoveries do by default has limits that the model keeps to, and a mutant of it does not.
 class RecoveryMutantTest {
 
-    private static final String ONE_OF_FIVE_FAILS =
+    private static final String ONE_OF_FIVE_FAILS_SCENARIO =
             """
             apiVersion: faultline/v2
             name: recovery
@@ -64,8 +64,8 @@ class RecoveryMutantTest {
     @MethodSource("mutants")
     void eachMutantViolatesExactlyItsChecksAndTheOriginalViolatesNone(Mutant mutant)
             throws ReflectiveOperationException {
-        assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS)).isEmpty();
-        assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS, model, mutant.mutations()))
+        assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS_SCENARIO)).isEmpty();
+        assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS_SCENARIO, model, mutant.mutations()))
                 .containsExactlyInAnyOrder(mutant.detectingChecks());
     }
 }

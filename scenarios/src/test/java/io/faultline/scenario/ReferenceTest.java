@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 class ReferenceTest {
 
     private static final Path FOLDER = Path.of("../docs/reference");
-    private static final String INDEX = "README.md";
+    private static final String INDEX_FILE = "README.md";
 
     /// What was measured stands in the same folder.
     private static final String SCALE_PAGE = "scale.md";
@@ -61,7 +61,7 @@ class ReferenceTest {
                                         .formatted(page.name(), page.description()))
                         .collect(Collectors.joining());
         assertMatchesGolden(
-                INDEX,
+                INDEX_FILE,
                 "# Reference\n\n"
                         + "For the pages up to `scenarios`, `faultline help` followed by the page's"
                         + " name prints that page.\n"
@@ -88,7 +88,7 @@ class ReferenceTest {
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(
                                             Stream.of(
-                                                    INDEX,
+                                                    INDEX_FILE,
                                                     SCALE_PAGE,
                                                     SUBSTITUTES_PAGE,
                                                     "linux.md"),
@@ -104,17 +104,17 @@ class ReferenceTest {
         for (var section : page.sections()) {
             int range = section.columns().indexOf("Range");
             for (var row : section.rows()) {
-                assertThat(row.getLast()).as("meaning of %s", name(section, row)).isNotBlank();
+                assertThat(row.getLast()).as("meaning of %s", rowLabel(section, row)).isNotBlank();
                 if (range > 0) {
                     assertThat(row.subList(0, range))
-                            .as("type and default of %s", name(section, row))
+                            .as("type and default of %s", rowLabel(section, row))
                             .allSatisfy(cell -> assertThat(cell).isNotBlank());
                 }
             }
         }
     }
 
-    private static String name(ReferenceSection section, List<String> row) {
+    private static String rowLabel(ReferenceSection section, List<String> row) {
         return section.title() + ": " + row.getFirst();
     }
 

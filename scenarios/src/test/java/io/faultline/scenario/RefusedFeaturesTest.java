@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 class RefusedFeaturesTest {
     private static final int SEMGET = 64;
     private static final int PERF_EVENT_OPEN = 298;
-    private static final Path PAGE = Path.of("../docs/reference/linux.md");
-    private static final String TABLES = "\n## System calls\n";
+    private static final Path REFERENCE_PAGE = Path.of("../docs/reference/linux.md");
+    private static final String FIRST_TABLE_HEADING = "\n## System calls\n";
 
     /// A program makes a system call, and then prints a forbidden line.
     private static Run run(int call, String setting) {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
         return Run.of(
                 InlineRuns.scenario(
@@ -85,23 +85,26 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
-    void theReferencePageHasTheSupportOfEveryFeature() {
-        var before = Golden.read(PAGE);
-        var page = new StringBuilder(before.substring(0, before.indexOf(TABLES)));
-        SupportTables.all()
+    void theReferencePageListsTheSupportLevelOfEveryFeature() {
+        var before = Golden.read(REFERENCE_PAGE);
+        var page = new StringBuilder(before.substring(0, before.indexOf(FIRST_TABLE_HEADING)));
+        SupportTables.tablesByTitle()
                 .forEach((title, features) ->
-                        page.append("\n## ").append(title).append("\n\n").append(table(features)));
+                        page.append("\n## ")
+                                .append(title)
+                                .append("\n\n")
+                                .append(supportTable(features)));
         if (Golden.isWriting()) {
-            Golden.write(PAGE, page.toString());
+            Golden.write(REFERENCE_PAGE, page.toString());
         }
 
         assertThat(page.toString())
-                .as("%s; rewrite with -Dgolden=write", PAGE)
-                .isEqualTo(Golden.read(PAGE));
+                .as("%s; rewrite with -Dgolden=write", REFERENCE_PAGE)
+                .isEqualTo(Golden.read(REFERENCE_PAGE));
     }
 
     /// Features with the same support share a row.
-    private static String table(List<Feature> features) {
+    private static String supportTable(List<Feature> features) {
         var rows =
                 features.stream()
                         .sorted(Comparator.comparing(it -> it.support().level()))
@@ -119,18 +122,18 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
                                 .formatted(
                                         support.level().name().toLowerCase(Locale.ROOT),
                                         names,
-                                        note(support))));
+                                        describeSupport(support))));
         return table.toString();
     }
 
-    private static String note(Support support) {
+    private static String describeSupport(Support support) {
         var reason =
                 support.level() == Support.Level.FALLBACK
                         ? "callers use " + support.note()
                         : support.note();
-        return support.fails()
+        return support.failsWithErrno()
                 ? "fails with *"
-                        + Errno.message(support.errno())
+                        + Errno.message(support.errnoIfRefused())
                         + "*"
                         + (reason.isEmpty() ? "" : "; " + reason)
                 : reason;

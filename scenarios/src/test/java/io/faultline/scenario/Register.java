@@ -21,7 +21,7 @@ import java.util.List;
 /// asked for the newest value, and a majority is told of it before a call returns.
 public record Register(NodeId node, List<String> copies) implements OwnActor {
 
-    private static final int PERIOD = 100_000_000;
+    private static final int MAX_CALL_DELAY_NANOS = 100_000_000;
 
     /// A value, and what makes it newer than others.
     record Version(long number, String writer, String value) {
@@ -51,8 +51,8 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
         private final World world;
         private Version version = new Version(0, "", "");
         private int call;
-        private boolean writes;
-        private Version newest;
+        private boolean isWriting;
+        private Version newestVersionSeen;
         private int answerCount;
         private int ackCount;
 
@@ -68,18 +68,18 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
         }
 
         private void scheduleNextCall() {
-            long wait = Kronos.random(toString()).nextInt(PERIOD);
+            long wait = Kronos.random(toString()).nextInt(MAX_CALL_DELAY_NANOS);
             timer(wait, Turn.TIMER.ofNobody(), () -> this.call());
         }
 
         public void call() {
             call++;
-            writes = Kronos.random(toString()).nextInt(4) == 0;
+            isWriting = Kronos.random(toString()).nextInt(4) == 0;
             answerCount = 0;
             ackCount = 0;
-            newest = version;
+            newestVersionSeen = version;
             Kronos.observe(
-                    writes
+                    isWriting
                             ? new Called(call, "x", Operation.WRITE, toString() + call)
                             : new Called(call, "x", Operation.READ));
             broadcast(new Ask(toString(), call));
@@ -95,14 +95,15 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
 
         /// A majority has answered.
         private void onMajorityAnswered() {
-            if (writes) {
-                newest = new Version(newest.number() + 1, toString(), toString() + call);
+            if (isWriting) {
+                newestVersionSeen =
+                        new Version(newestVersionSeen.number() + 1, toString(), toString() + call);
             }
-            broadcast(new Tell(toString(), call, newest));
+            broadcast(new Tell(toString(), call, newestVersionSeen));
         }
 
         private void finishCall() {
-            Kronos.observe(new Returned(call, writes ? "" : newest.value()));
+            Kronos.observe(new Returned(call, isWriting ? "" : newestVersionSeen.value()));
             call++;
             scheduleNextCall();
         }
@@ -119,7 +120,8 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
                 case Ask(var from, var number) ->
                         send(world.guest(from), new Answer(number, version));
                 case Answer(var number, var other) when number == call -> {
-                    newest = other.isNewerThan(newest) ? other : newest;
+                    newestVersionSeen =
+                            other.isNewerThan(newestVersionSeen) ? other : newestVersionSeen;
                     if (isMajority(++answerCount)) {
                         onMajorityAnswered();
                     }

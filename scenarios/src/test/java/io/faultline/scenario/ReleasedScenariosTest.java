@@ -21,41 +21,42 @@ import java.util.stream.Collectors;
 @Tag("compatibility")
 class ReleasedScenariosTest {
 
-    private static final Path RELEASED = Path.of("src/test/resources/released");
-    private static final Path ANSWERS = RELEASED.resolve("answers.txt");
+    private static final Path RELEASES_DIRECTORY = Path.of("src/test/resources/released");
+    private static final Path RECORDED_RESULTS_FILE = RELEASES_DIRECTORY.resolve("answers.txt");
     private static final boolean RUNS_ALL = Boolean.getBoolean("validation");
     private static final long SHORT_RUN_EVENTS = 2_000;
 
     @Test
-    void scenariosOfTheReleasesGiveTheSameAnswers() throws IOException {
+    void releasedScenariosStillGiveTheirRecordedResults() throws IOException {
         var expected = new TreeMap<String, String>();
-        Files.readAllLines(ANSWERS)
+        Files.readAllLines(RECORDED_RESULTS_FILE)
                 .forEach(line -> expected.put(line.substring(0, line.indexOf(' ')), line));
         var run = new TreeMap<>(expected);
-        run.values().removeIf(line -> !RUNS_ALL && events(line) > SHORT_RUN_EVENTS);
+        run.values().removeIf(line -> !RUNS_ALL && parseEventCount(line) > SHORT_RUN_EVENTS);
         var answers = new TreeMap<String, String>();
-        run.keySet().forEach(name -> answers.put(name, answer(name)));
+        run.keySet().forEach(name -> answers.put(name, runAndFormatResult(name)));
         if (Golden.isWriting()) {
             expected.putAll(answers);
-            Golden.write(ANSWERS, text(expected));
+            Golden.write(RECORDED_RESULTS_FILE, joinLines(expected));
         }
-        assertThat(text(answers)).isEqualTo(text(run));
+        assertThat(joinLines(answers)).isEqualTo(joinLines(run));
         assertThat(run).hasSizeGreaterThan(50);
     }
 
-    private static long events(String line) {
+    private static long parseEventCount(String line) {
         return Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
     }
 
-    private static String text(Map<String, String> lines) {
+    private static String joinLines(Map<String, String> lines) {
         return lines.values().stream().collect(Collectors.joining("\n", "", "\n"));
     }
 
     /// @param name release, a colon and the name in its catalogue
-    private static String answer(String name) {
+    private static String runAndFormatResult(String name) {
         int colon = name.indexOf(':');
         var file =
-                RELEASED.resolve(name.substring(0, colon))
+                RELEASES_DIRECTORY
+                        .resolve(name.substring(0, colon))
                         .resolve("scenarios")
                         .resolve(name.substring(colon + 1) + ".yaml");
         var result =
@@ -77,7 +78,7 @@ class ReleasedScenariosTest {
     /// Prints the answers of the scenarios whose names are given.
     public static void main(String[] names) {
         for (var name : names) {
-            System.out.println(answer(name));
+            System.out.println(runAndFormatResult(name));
         }
     }
 }

@@ -28,7 +28,7 @@ class RepeatedRunsTest {
 
     @BeforeAll
     static void requireLinux() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
     }
 
@@ -57,14 +57,14 @@ class RepeatedRunsTest {
                                 """,
                                 SERVERS));
 
-        assertThat(ServerScenarios.printed(run, "client"))
+        assertThat(ServerScenarios.printedLines(run, "client"))
                 .hasSize(3)
                 .anyMatch(it -> it.endsWith(" 15]"));
     }
 
     @Test
     void postgresIsDeterministicAndKeepsItsCommitsThroughAPowerFailure() {
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
 
         var run =
                 runRepeatedly(
@@ -78,9 +78,9 @@ class RepeatedRunsTest {
                                 """,
                                 SERVERS));
 
-        assertThat(ServerScenarios.printed(run, "db"))
+        assertThat(ServerScenarios.printedLines(run, "db"))
                 .anyMatch(it -> it.contains("automatic recovery in progress"));
-        assertThat(ServerScenarios.printed(run, "client")).containsExactly("10 orders");
+        assertThat(ServerScenarios.printedLines(run, "client")).containsExactly("10 orders");
     }
 
     /// The kill falls between a commit and its response.

@@ -17,13 +17,13 @@ import java.util.List;
 @Tag("systems")
 class ResolversTest {
 
-    private static final String CONNECTED = "connected to 10.0.0.2";
+    private static final String CONNECTED_LINE = "connected to 10.0.0.2";
 
     private static Sketch scenario(String name) {
         return Sketch.of(Source.of(Path.of("src/test/resources/resolvers", name + ".yaml")));
     }
 
-    private static List<String> printed(Run run) {
+    private static List<String> printedLines(Run run) {
         return run.result()
                 .trace()
                 .all(Printed.class)
@@ -32,32 +32,32 @@ class ResolversTest {
                 .toList();
     }
 
-    private static List<String> lookups(String resolver, String fault) {
-        return printed(scenario("lookups").with("resolver", resolver).fault(fault).run());
+    private static List<String> runLookups(String resolver, String fault) {
+        return printedLines(scenario("lookups").with("resolver", resolver).fault(fault).run());
     }
 
     @Test
     void redissonFollowsANewAddressOnlyIfItMonitorsDns() {
         scenario("redisson").run().mustHold();
-        assertThat(printed(scenario("redisson").with("monitoring", "-1").run()).getLast())
+        assertThat(printedLines(scenario("redisson").with("monitoring", "-1").run()).getLast())
                 .startsWith("failed");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vertx", "dnsjava"})
     void aNewAddressIsFoundWhenTheOldOneExpires(String resolver) {
-        assertThat(lookups(resolver, "{ at: 5s, for: 1s, address-change: { nodes: [store] } }"))
-                .startsWith(CONNECTED)
+        assertThat(runLookups(resolver, "{ at: 5s, for: 1s, address-change: { nodes: [store] } }"))
+                .startsWith(CONNECTED_LINE)
                 .anyMatch(it -> it.contains("NoRouteToHostException"))
                 .endsWith("connected to 10.1.0.1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vertx", "dnsjava"})
-    void aFailureOfDnsShowsOnlyAfterTheTtl(String resolver) {
+    void aDnsFailureIsNoticedOnlyAfterTheTtlExpires(String resolver) {
         var fault = "{ at: 5s, for: %s, dns-failure: { nodes: [app] } }";
-        assertThat(lookups(resolver, fault.formatted("20s"))).containsOnly(CONNECTED);
-        assertThat(lookups(resolver, fault.formatted("35s")))
+        assertThat(runLookups(resolver, fault.formatted("20s"))).containsOnly(CONNECTED_LINE);
+        assertThat(runLookups(resolver, fault.formatted("35s")))
                 .anyMatch(it -> it.contains("UnknownHostException"));
     }
 
@@ -65,8 +65,8 @@ class ResolversTest {
     @Tag("quick")
     void nettyGivesUpOnAResponseThatTakesLongerThanItsTimeout() {
         var fault = "{ at: 0s, for: 20s, dns-delay: { nodes: [app], extra: %s } }";
-        assertThat(lookups("vertx", fault.formatted("4s"))).containsOnly(CONNECTED);
-        assertThat(lookups("vertx", fault.formatted("6s")).getFirst())
+        assertThat(runLookups("vertx", fault.formatted("4s"))).containsOnly(CONNECTED_LINE);
+        assertThat(runLookups("vertx", fault.formatted("6s")).getFirst())
                 .contains("UnknownHostException");
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A node that has started is not yet a node that works.
 class RestartReadinessTest {
 
-    private static final String UPGRADE =
+    private static final String UPGRADE_SCENARIO =
             """
             topology: { partitions: 3, network: { latency: 2ms } }
             protocol:
@@ -29,7 +29,7 @@ class RestartReadinessTest {
             observe: { messages: false }
             """;
 
-    private static final String RESTORE =
+    private static final String RESTORE_SCENARIO =
             """
             topology: { partitions: 2 }
             protocol:
@@ -44,7 +44,7 @@ class RestartReadinessTest {
     @CsvSource({"up, false", "ready, true"})
     void aRollingRestartEndsWithALeaderOnlyIfItAwaitsTheEndOfProbation(
             String await, boolean isLed) {
-        var trace = run(UPGRADE, await).trace();
+        var trace = run(UPGRADE_SCENARIO, await).trace();
 
         NodeId leader = null;
         for (var entry : trace.only(LeaderElected.class, NodeCrashed.class)) {
@@ -61,7 +61,7 @@ class RestartReadinessTest {
     @ParameterizedTest
     @CsvSource({"up, 67", "ready, 127"})
     void aNodeIsReadyWhenItsCheckpointIsRestored(String await, long second) {
-        var result = run(RESTORE, "", "nodes: [n0, n1], rolling: true, await: " + await);
+        var result = run(RESTORE_SCENARIO, "", "nodes: [n0, n1], rolling: true, await: " + await);
 
         assertThat(result.trace().only(NodeCrashed.class))
                 .extracting(entry -> entry.time().nanos() / 1_000_000_000)
@@ -70,7 +70,7 @@ class RestartReadinessTest {
 
     @Test
     void aRestoreThatOutlastsTheLivenessProbeIsKilledAgainAndAgain() {
-        var result = run(RESTORE, "healthChecks: { failures: 3 }", "nodes: [n0]");
+        var result = run(RESTORE_SCENARIO, "healthChecks: { failures: 3 }", "nodes: [n0]");
 
         assertThat(result.trace().all(SelfStopped.class)).hasSizeGreaterThan(5);
         assertThat(metricStatistic(result, "restore.time", Plain.COUNT)).isZero();
@@ -78,8 +78,8 @@ class RestartReadinessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"failures: 8", "grace: 50s", "path: beside"})
-    void aRestoreEndsIfTheProbeAllowsForIt(String remedy) {
-        var result = run(RESTORE, "healthChecks: { " + remedy + " }", "nodes: [n0]");
+    void aRestoreCompletesIfTheLivenessProbeAllowsEnoughTime(String remedy) {
+        var result = run(RESTORE_SCENARIO, "healthChecks: { " + remedy + " }", "nodes: [n0]");
 
         assertThat(result.trace().all(SelfStopped.class)).isEmpty();
         assertThat(metricStatistic(result, "restore.time", Plain.COUNT)).isOne();

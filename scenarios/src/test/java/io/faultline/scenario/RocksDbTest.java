@@ -31,7 +31,7 @@ class RocksDbTest {
         return Sketch.of(Source.of(DIRECTORY.resolve(name).resolve(name + ".yaml")));
     }
 
-    private static List<String> printed(Run run) {
+    private static List<String> printedLines(Run run) {
         var lines = new ArrayList<String>();
         for (var entry : run.result().trace().only(Printed.class)) {
             lines.add(((Printed) entry.what()).line());
@@ -43,17 +43,17 @@ class RocksDbTest {
     @CsvSource({"8.8.1, 2000", "9.7.3, 2000 defaults", "11.8.1, 2000"})
     void randomCallsHaveTheSameResultsAsWithTheNativeLibrary(
             String version, String arguments, @TempDir Path directory) throws IOException {
-        printsTheSameAsWithTheNativeLibrary("Operations", version, arguments, directory);
+        assertSameOutputAsNativeLibrary("Operations", version, arguments, directory);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"9.7.3", "11.8.1"})
     void objectsThatOnlyHoldSettingsBehaveAsWithTheNativeLibrary(
             String version, @TempDir Path directory) throws IOException {
-        printsTheSameAsWithTheNativeLibrary("Tuning", version, "all", directory);
+        assertSameOutputAsNativeLibrary("Tuning", version, "all", directory);
     }
 
-    private static void printsTheSameAsWithTheNativeLibrary(
+    private static void assertSameOutputAsNativeLibrary(
             String program, String version, String arguments, Path directory) throws IOException {
         var name = program.toLowerCase(Locale.ROOT);
         var library = "org.rocksdb:rocksdbjni:" + version;
@@ -81,7 +81,8 @@ class RocksDbTest {
                         .with("programs.app.libraries", "['" + library + "']")
                         .with("programs.app.arguments", "[" + arguments.replace(' ', ',') + "]")
                         .run();
-        var own = printed(run.mustHold()).stream().filter(line -> line.startsWith(">")).toList();
+        var own =
+                printedLines(run.mustHold()).stream().filter(line -> line.startsWith(">")).toList();
         assertThat(
                         IntStream.range(0, Math.min(own.size(), real.size()))
                                 .filter(i -> !own.get(i).equals(real.get(i)))
@@ -97,7 +98,7 @@ class RocksDbTest {
     private static List<Integer> lostWriteCounts(Run run) {
         var losses = new ArrayList<Integer>();
         int written = 0;
-        for (var line : printed(run)) {
+        for (var line : printedLines(run)) {
             var words = line.split(" ");
             if (words[0].equals("recovered")) {
                 losses.add(Math.max(0, written - Integer.parseInt(words[1])));
@@ -141,7 +142,7 @@ class RocksDbTest {
             String fault, String status, boolean resumes) {
         var scenario =
                 scenario("counter").fault("{ at: 3s, for: 2s, " + fault + ": { nodes: [app] } }");
-        var lines = printed(scenario.run().mustHold());
+        var lines = printedLines(scenario.run().mustHold());
         assertThat(lines).contains("failed " + status);
         assertThat(lines.getLast()).startsWith(resumes ? "written" : "failed");
 

@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 @Tag("inputs")
 class RoundTripTest {
 
-    private static final boolean VALIDATION = Boolean.getBoolean("validation");
-    private static final int DRAWS = VALIDATION ? 10 : 1;
-    private static final int STRIDE = VALIDATION ? 1 : 12;
+    private static final boolean IS_FULL_VALIDATION = Boolean.getBoolean("validation");
+    private static final int RANDOM_DRAW_FACTOR = IS_FULL_VALIDATION ? 10 : 1;
+    private static final int SAMPLING_STRIDE = IS_FULL_VALIDATION ? 1 : 12;
 
     private static final List<String> TEXT_FRAGMENTS =
             List.of(
@@ -117,7 +117,7 @@ class RoundTripTest {
                     "x🙂".repeat(400));
 
     /// Each `TEXT` stands for a text.
-    private static final String PROGRAMS =
+    private static final String PROGRAMS_TEMPLATE =
             """
             apiVersion: faultline/v2
             name: texts
@@ -146,12 +146,13 @@ class RoundTripTest {
     @Test
     void arbitraryStringsInProgramSettingsSurviveARoundTrip() {
         var random = new Random(1);
-        var drawn = Stream.generate(() -> randomText(random)).limit(DRAWS * 100L);
+        var drawn = Stream.generate(() -> randomText(random)).limit(RANDOM_DRAW_FACTOR * 100L);
         var accepted = new AtomicInteger();
         Stream.concat(TEXT_FRAGMENTS.stream(), drawn)
                 .forEach(text -> {
                     var source =
-                            PROGRAMS.replace("? TEXT", "? " + quoted(text))
+                            PROGRAMS_TEMPLATE
+                                    .replace("? TEXT", "? " + quoted(text))
                                     .replace("TEXT", quoted(text.replace("$", "$$")));
                     Scenario scenario;
                     try {
@@ -174,15 +175,18 @@ class RoundTripTest {
     void arbitraryStringsSurviveARoundTripInEverySettingThatAcceptsThem() throws IOException {
         var text = Files.readString(Path.of("src/test/resources/valid/everything.yaml"));
         var tree = YamlReader.read("", text, new Problems()).orElseThrow();
-        var words = words(tree).distinct().toList();
+        var words = stringsIn(tree).distinct().toList();
         var random = new Random(2);
         int accepted = 0;
         for (var word : words) {
-            for (int i = 0; i < DRAWS; i++) {
+            for (int i = 0; i < RANDOM_DRAW_FACTOR; i++) {
                 var awkward = randomText(random);
                 Scenario scenario;
                 try {
-                    scenario = parse(json(tree, it -> it.equals(word) ? awkward : it));
+                    scenario =
+                            parse(
+                                    toJsonReplacingStrings(
+                                            tree, it -> it.equals(word) ? awkward : it));
                 } catch (ScenarioException _) {
                     continue;
                 }
@@ -196,7 +200,7 @@ class RoundTripTest {
     @Test
     void catalogueScenariosSurviveARoundTripWithAndWithoutGeneratedFaults() {
         var all = Catalogue.load().all();
-        for (int i = 0; i < all.size(); i += STRIDE) {
+        for (int i = 0; i < all.size(); i += SAMPLING_STRIDE) {
             var source = all.get(i);
             var scenario = parser.parse(source, Map.of());
             roundTrip(scenario);
@@ -210,7 +214,7 @@ class RoundTripTest {
 
     @Test
     void theValueOfAParameterCannotBreakItsComment() {
-        var source = PROGRAMS.replace("[TEXT]", "[$p]") + "params: { p: VALUE }\n";
+        var source = PROGRAMS_TEMPLATE.replace("[TEXT]", "[$p]") + "params: { p: VALUE }\n";
         TEXT_FRAGMENTS.stream()
                 .filter(piece -> !piece.contains("$"))
                 .forEach(piece -> roundTrip(parse(source.replace("VALUE", quoted(piece)))));
@@ -219,9 +223,10 @@ class RoundTripTest {
     @Test
     void aDollarSignInTheNameOfADirectorySurvives() throws IOException {
         folder = Files.createDirectory(folder.resolve("a$b"));
-        var scenario = roundTrip(parse(PROGRAMS));
+        var scenario = roundTrip(parse(PROGRAMS_TEMPLATE));
 
-        assertThat(parse(ScenarioPathRewriter.toAbsolute(folder, PROGRAMS))).isEqualTo(scenario);
+        assertThat(parse(ScenarioPathRewriter.toAbsolute(folder, PROGRAMS_TEMPLATE)))
+                .isEqualTo(scenario);
     }
 
     private Scenario parse(String text) {
@@ -253,27 +258,31 @@ class RoundTripTest {
                 .collect(Collectors.joining("", "\"", "\""));
     }
 
-    private static Stream<String> words(Yaml node) {
+    private static Stream<String> stringsIn(Yaml node) {
         return switch (node) {
             case Yaml.Scalar scalar ->
                     scalar.type() == Yaml.Type.TEXT ? Stream.of(scalar.text()) : Stream.empty();
-            case Yaml.Sequence(_, var items) -> items.stream().flatMap(RoundTripTest::words);
-            case Yaml.Mapping(_, var entries) -> entries.stream().flatMap(e -> words(e.value()));
+            case Yaml.Sequence(_, var items) -> items.stream().flatMap(RoundTripTest::stringsIn);
+            case Yaml.Mapping(_, var entries) ->
+                    entries.stream().flatMap(e -> stringsIn(e.value()));
         };
     }
 
-    private static String json(Yaml node, UnaryOperator<String> change) {
+    private static String toJsonReplacingStrings(Yaml node, UnaryOperator<String> change) {
         return switch (node) {
             case Yaml.Scalar(_, var text, var type) ->
                     type == Yaml.Type.TEXT ? quoted(change.apply(text)) : text;
             case Yaml.Sequence(_, var items) ->
                     items.stream()
-                            .map(item -> json(item, change))
+                            .map(item -> toJsonReplacingStrings(item, change))
                             .collect(Collectors.joining(",\n", "[", "]"));
             case Yaml.Mapping(_, var entries) ->
                     entries.stream()
                             .map(e ->
-                                    "? " + json(e.key(), change) + " : " + json(e.value(), change))
+                                    "? "
+                                            + toJsonReplacingStrings(e.key(), change)
+                                            + " : "
+                                            + toJsonReplacingStrings(e.value(), change))
                             .collect(Collectors.joining(",\n", "{", "}"));
         };
     }

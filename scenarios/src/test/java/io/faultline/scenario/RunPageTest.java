@@ -31,10 +31,11 @@ class RunPageTest {
     private static final int WIDE_WIDTH = 1280;
 
     /// What is said at the top of the timeline of the stretch that it shows.
-    private static final String RANGE = "document.querySelector('#range').textContent";
+    private static final String VISIBLE_RANGE_QUERY =
+            "document.querySelector('#range').textContent";
 
     /// Zooms in by a key, and says how many milliseconds it took until that was drawn.
-    private static final String ZOOM =
+    private static final String TIMED_ZOOM_SCRIPT =
             """
             new Promise(done => {
               const stage = document.querySelector('#stage');
@@ -46,7 +47,7 @@ class RunPageTest {
 
     @TempDir static Path folder;
 
-    private static final Map<String, Path> PAGES = new HashMap<>();
+    private static final Map<String, Path> REPORTS_BY_SCENARIO = new HashMap<>();
     private static Browser browser;
 
     @BeforeAll
@@ -73,9 +74,9 @@ class RunPageTest {
     })
     void theReportRendersWithoutErrorsNetworkRequestsClippingOrLowContrast(
             String scenario, int width, boolean isDark) throws IOException {
-        try (var tab = browser.open(page(scenario), width, isDark)) {
-            assertThat(tab.errors()).isEmpty();
-            assertThat(tab.requests()).isEmpty();
+        try (var tab = browser.open(reportFor(scenario), width, isDark)) {
+            assertThat(tab.consoleErrors()).isEmpty();
+            assertThat(tab.requestedUrls()).isEmpty();
             assertThat(tab.clippedElements()).isEmpty();
             assertThat(tab.lowContrastTexts()).isEmpty();
             assertThat(isShown(tab, "#live")).isTrue();
@@ -84,8 +85,8 @@ class RunPageTest {
 
     @Test
     void thePageCanBeReadWithoutScripts() throws IOException {
-        try (var tab = browser.open(page("three-regions"), NARROW_WIDTH, false, false)) {
-            assertThat(tab.errors()).isEmpty();
+        try (var tab = browser.open(reportFor("three-regions"), NARROW_WIDTH, false, false)) {
+            assertThat(tab.consoleErrors()).isEmpty();
             assertThat(tab.clippedElements()).isEmpty();
             assertThat(isShown(tab, "#live")).isFalse();
             assertThat(isShown(tab, "#health-map")).isTrue();
@@ -95,48 +96,48 @@ class RunPageTest {
 
     @Test
     void aTimeRangeCanBeZoomedByDraggingPinchingAndKeys() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
-            assertThat(range(tab)).startsWith("the whole run");
+        try (var tab = browser.open(reportFor("three-regions"), WIDE_WIDTH, false)) {
+            assertThat(visibleTimeRange(tab)).startsWith("the whole run");
             tab.drag("#stage", 0.4, 0.6);
-            assertThat(range(tab)).contains(" to ");
+            assertThat(visibleTimeRange(tab)).contains(" to ");
             tab.press("0");
-            assertThat(range(tab)).startsWith("the whole run");
+            assertThat(visibleTimeRange(tab)).startsWith("the whole run");
             tab.press("+");
-            assertThat(range(tab)).contains(" to ");
+            assertThat(visibleTimeRange(tab)).contains(" to ");
             tab.press("0");
             tab.pinch("#stage", new double[] {0.45, 0.55}, new double[] {0.3, 0.7});
-            assertThat(range(tab)).contains(" to ");
-            assertThat(tab.errors()).isEmpty();
+            assertThat(visibleTimeRange(tab)).contains(" to ");
+            assertThat(tab.consoleErrors()).isEmpty();
         }
     }
 
     @Test
     void aFindingLeadsToItsEventsAndTheirCauses() throws IOException {
-        try (var tab = browser.open(page("failures/spinning-recovery"), WIDE_WIDTH, false)) {
+        try (var tab = browser.open(reportFor("failures/spinning-recovery"), WIDE_WIDTH, false)) {
             tab.click("[data-finding=\"1\"] a");
             assertThat(momentText(tab)).contains("#1 cascade", "Evidence");
             tab.click("#moment li:nth-child(2) a");
             assertThat(momentText(tab)).contains("Causes", "entry");
-            assertThat(tab.errors()).isEmpty();
+            assertThat(tab.consoleErrors()).isEmpty();
         }
     }
 
     @Test
     void theClusterViewAndTheTimelineCursorStayInSync() throws IOException {
-        try (var tab = browser.open(page("museum/redis-jepsen"), WIDE_WIDTH, false)) {
-            assertThat(text(tab, "#cluster .cut")).isEqualTo("connected");
+        try (var tab = browser.open(reportFor("museum/redis-jepsen"), WIDE_WIDTH, false)) {
+            assertThat(elementText(tab, "#cluster .cut")).isEqualTo("connected");
             tab.click("#cluster button[aria-label=\"Go to the next change\"]");
-            assertThat(text(tab, "#cluster .cut")).startsWith("split, A ✕ B");
-            assertThat(text(tab, "#cluster h4")).isEqualTo("At 10.000s");
-            assertThat(text(tab, "#stage .cursor")).isEqualTo("10.000s");
+            assertThat(elementText(tab, "#cluster .cut")).startsWith("split, A ✕ B");
+            assertThat(elementText(tab, "#cluster h4")).isEqualTo("At 10.000s");
+            assertThat(elementText(tab, "#stage .cursor")).isEqualTo("10.000s");
             tab.evaluate("document.querySelector('#cluster input').focus()");
             tab.press("Home");
-            assertThat(text(tab, "#cluster h4")).isEqualTo("At the start");
-            assertThat(tab.errors()).isEmpty();
+            assertThat(elementText(tab, "#cluster h4")).isEqualTo("At the start");
+            assertThat(tab.consoleErrors()).isEmpty();
         }
     }
 
-    private static String text(Tab tab, String selector) {
+    private static String elementText(Tab tab, String selector) {
         return tab.evaluate("document.querySelector(\"" + selector + "\").textContent")
                 .stringValue();
     }
@@ -144,20 +145,20 @@ class RunPageTest {
     /// As in a tab that a browser opens in the background.
     @Test
     void aHiddenPageIsDrawnWhenItIsShown() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
+        try (var tab = browser.open(reportFor("three-regions"), WIDE_WIDTH, false)) {
             tab.evaluate("document.body.hidden = true");
-            range(tab);
+            visibleTimeRange(tab);
             tab.evaluate("document.body.hidden = false");
-            range(tab);
-            assertThat(tab.errors()).isEmpty();
+            visibleTimeRange(tab);
+            assertThat(tab.consoleErrors()).isEmpty();
         }
     }
 
     /// A thousand partitions for an hour, some of which crash.
     @Test
-    void theLargePageStaysSmallAndQuick() throws IOException {
+    void theReportOfALargeRunStaysSmallAndFast() throws IOException {
         var page =
-                write(
+                runAndWriteReport(
                         "large",
                         """
                         apiVersion: faultline/v1
@@ -173,20 +174,20 @@ class RunPageTest {
                         """);
         assertThat(page.toFile()).size().isLessThan(5_000_000);
         try (var tab = browser.open(page, WIDE_WIDTH, false)) {
-            range(tab);
+            visibleTimeRange(tab);
             var zooms = new double[9];
             for (int i = 0; i < zooms.length; i++) {
-                zooms[i] = tab.evaluate(ZOOM).doubleValue();
+                zooms[i] = tab.evaluate(TIMED_ZOOM_SCRIPT).doubleValue();
             }
             Arrays.sort(zooms);
             assertThat(zooms[zooms.length / 2]).isLessThan(200);
-            assertThat(range(tab)).contains(" to ");
+            assertThat(visibleTimeRange(tab)).contains(" to ");
         }
     }
 
     @Test
     void arrowKeysStepBetweenEvents() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
+        try (var tab = browser.open(reportFor("three-regions"), WIDE_WIDTH, false)) {
             tab.evaluate("document.querySelector('#stage').focus()");
             tab.press("ArrowRight");
             var first = momentText(tab);
@@ -198,8 +199,8 @@ class RunPageTest {
     }
 
     @Test
-    void theWholeTraceIsSearchedAndKindsCanBeHidden() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
+    void searchCoversTheWholeTraceAndEventKindsCanBeHidden() throws IOException {
+        try (var tab = browser.open(reportFor("three-regions"), WIDE_WIDTH, false)) {
             tab.click("#filter");
             tab.press("P", "5", " ", "c", "r", "a", "s", "h", "e", "d");
             var hits = tab.evaluate("document.querySelector('#shown').textContent").stringValue();
@@ -209,7 +210,7 @@ class RunPageTest {
                             tab.evaluate("document.querySelectorAll('.lanes .f-down').length")
                                     .intValue())
                     .isZero();
-            assertThat(tab.errors()).isEmpty();
+            assertThat(tab.consoleErrors()).isEmpty();
         }
     }
 
@@ -232,11 +233,11 @@ class RunPageTest {
                 expect: { sometimes: [partition-failed] }
                 """
                         .formatted(evil);
-        var page = write("evil", text);
+        var page = runAndWriteReport("evil", text);
 
         try (var tab = browser.open(page, WIDE_WIDTH, false)) {
-            assertThat(tab.errors()).isEmpty();
-            assertThat(tab.requests()).isEmpty();
+            assertThat(tab.consoleErrors()).isEmpty();
+            assertThat(tab.requestedUrls()).isEmpty();
             assertThat(tab.evaluate("document.querySelector('.lanes').textContent").stringValue())
                     .contains(evil, "a\"b&c");
         }
@@ -248,11 +249,11 @@ class RunPageTest {
     }
 
     /// After the next frame, in which it is drawn.
-    private static String range(Tab tab) {
+    private static String visibleTimeRange(Tab tab) {
         return tab.evaluate(
                         "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(()"
                                 + " => done("
-                                + RANGE
+                                + VISIBLE_RANGE_QUERY
                                 + "))))")
                 .stringValue();
     }
@@ -264,14 +265,15 @@ class RunPageTest {
                 .stringValue();
     }
 
-    private static Path page(String scenario) throws IOException {
-        if (!PAGES.containsKey(scenario)) {
-            PAGES.put(scenario, write(scenario, Catalogue.load().find(scenario).text()));
+    private static Path reportFor(String scenario) throws IOException {
+        if (!REPORTS_BY_SCENARIO.containsKey(scenario)) {
+            REPORTS_BY_SCENARIO.put(
+                    scenario, runAndWriteReport(scenario, Catalogue.load().find(scenario).text()));
         }
-        return PAGES.get(scenario);
+        return REPORTS_BY_SCENARIO.get(scenario);
     }
 
-    private static Path write(String name, String text) throws IOException {
+    private static Path runAndWriteReport(String name, String text) throws IOException {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(new Source(name, text), Map.of());
         var result = Run.of(scenario, "./faultline run " + name, "test").result();
         var own = Files.createDirectories(folder.resolve(name));

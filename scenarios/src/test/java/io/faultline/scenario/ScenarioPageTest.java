@@ -9,16 +9,16 @@ import java.util.Map;
 /// Where everything is before a scenario runs.
 class ScenarioPageTest {
 
-    private static String page(String text) {
+    private static String renderPage(String text) {
         var source = new Source("test", text);
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
-        return new ScenarioPage(scenario, text, "./faultline run test").html();
+        return new ScenarioPage(scenario, text, "./faultline run test").renderHtml();
     }
 
     @Test
-    void eachBucketIsOnItsNodeInItsRegion() {
+    void eachBucketIsShownOnItsNodeInItsRegion() {
         var page =
-                page(
+                renderPage(
                         """
                         apiVersion: faultline/v2
                         name: test
@@ -34,9 +34,9 @@ class ScenarioPageTest {
     }
 
     @Test
-    void aSystemWithoutPartitionsHasNodesOnly() {
+    void aSystemWithoutShardsIsShownAsNodesOnly() {
         var page =
-                page(
+                renderPage(
                         """
                         apiVersion: faultline/v2
                         name: test

@@ -34,7 +34,9 @@ class ScenarioPathRewriterTest {
     @BeforeEach
     void project() throws IOException {
         var target = Path.of("target").toAbsolutePath(); // is in the working directory
-        project = write(Files.createTempDirectory(Files.createDirectories(target), "project"));
+        project =
+                writeSampleProject(
+                        Files.createTempDirectory(Files.createDirectories(target), "project"));
     }
 
     @AfterEach
@@ -46,7 +48,7 @@ class ScenarioPathRewriterTest {
         }
     }
 
-    private static Path write(Path project) throws IOException {
+    private static Path writeSampleProject(Path project) throws IOException {
         for (var folder : new String[] {"lib", "classes", "conf", "client"}) {
             Files.createDirectory(project.resolve(folder));
         }
@@ -73,7 +75,7 @@ class ScenarioPathRewriterTest {
                 .isEqualTo(ScenarioWriter.write(scenario));
 
         var place = Path.of("").toAbsolutePath().relativize(project);
-        var colleague = write(Files.createDirectories(other.resolve(place)));
+        var colleague = writeSampleProject(Files.createDirectories(other.resolve(place)));
         var there = Files.createDirectories(colleague.resolve("out/first"));
         assertThat(read(text, there)).isEqualTo(read(SCENARIO, colleague));
     }

@@ -23,7 +23,7 @@ final class ScriptedProgram {
                 case "listen" -> listen(Integer.parseInt(words[1]));
                 case "spawn" -> new ProcessBuilder(words[1]).start().waitFor();
                 case "deadlock" -> deadlock();
-                case "flood" -> flood(words[1]);
+                case "flood" -> printForever(words[1]);
                 case "print" -> System.out.println(words[1]);
                 case "Faultline's" -> actAsRedisSubstitute(step);
                 default -> System.out.println(step);
@@ -34,7 +34,7 @@ final class ScriptedProgram {
     /// Prints the banner or a refusal, and sends the report that the substitute sends with it.
     private static void actAsRedisSubstitute(String line) {
         System.out.println(line);
-        if (line.equals(Substitute.REDIS.banner())) {
+        if (line.equals(Substitute.REDIS.startupBanner())) {
             new SubstituteStarted(Substitute.REDIS.name()).send();
         } else {
             new RequestUnsupported(line).send();
@@ -49,7 +49,7 @@ final class ScriptedProgram {
         new ServerSocket(port).close();
     }
 
-    private static void flood(String line) throws InterruptedException {
+    private static void printForever(String line) throws InterruptedException {
         while (true) {
             System.out.println(line);
             Thread.sleep(1); // virtual time

@@ -26,7 +26,7 @@ public final class ServerScenarios {
 
     /// Another scenario that needs a real server.
     static Sketch of(String service, String file) {
-        assumeServer(ServiceKind.valueOf(service.toUpperCase(Locale.ROOT)));
+        assumeServerAvailable(ServiceKind.valueOf(service.toUpperCase(Locale.ROOT)));
         return Sketch.of(Source.of(DIRECTORY.resolve(file)));
     }
 
@@ -35,10 +35,10 @@ public final class ServerScenarios {
         var sketch = Sketch.of(Source.of(DIRECTORY.resolveSibling(file)));
         var programs = sketch.scenario().programs().orElseThrow();
         for (var name : programs.programs().keySet()) {
-            var service = programs.service(name).filter(ServiceKind::hasSubstitute);
+            var service = programs.serviceKind(name).filter(ServiceKind::hasSubstitute);
             if (service.isPresent()) {
                 if (use.equals("never")) {
-                    assumeServer(service.get());
+                    assumeServerAvailable(service.get());
                 }
                 sketch = sketch.with("programs." + name + ".server", "{ substitute: " + use + " }");
             }
@@ -47,7 +47,7 @@ public final class ServerScenarios {
     }
 
     /// Skips the test if the real server cannot run, unless the build requires it.
-    public static void assumeServer(ServiceKind kind) {
+    public static void assumeServerAvailable(ServiceKind kind) {
         try {
             var real =
                     RecordCopier.in(
@@ -69,12 +69,12 @@ public final class ServerScenarios {
     }
 
     /// Skips the test if native programs cannot run, unless the build requires them.
-    public static void assumeSupervisor() {
+    public static void assumeSupervisorAvailable() {
         Supervisor.unsupportedReason().ifPresent(InstalledPrograms::skip);
     }
 
     /// The lines that a host has printed.
-    static List<String> printed(Run run, String host) {
+    static List<String> printedLines(Run run, String host) {
         var lines = new ArrayList<String>();
         for (var entry : run.result().trace().only(Printed.class)) {
             if (entry.actor().equals(host)) {

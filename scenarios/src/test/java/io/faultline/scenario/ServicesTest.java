@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 class ServicesTest {
 
     private static final Path DIRECTORY = Path.of("src/test/resources/services");
-    private static final Path PAGE = Path.of("../docs/reference/substitutes.md");
+    private static final Path SUBSTITUTES_PAGE = Path.of("../docs/reference/substitutes.md");
 
     /// The beginning of the part of the page that is written by hand.
     private static final String UNGENERATED_SECTION_START = "\n## Disk faults\n";
@@ -30,15 +30,15 @@ class ServicesTest {
         return Sketch.of(Source.of(DIRECTORY.resolve(file)));
     }
 
-    private static List<String> printed(Run run) {
-        return ServerScenarios.printed(run, "client");
+    private static List<String> printedLines(Run run) {
+        return ServerScenarios.printedLines(run, "client");
     }
 
     @Test
     void theSubstitutesAnswerLikeTheRealServersExceptWhereADifferenceIsMarked() {
         var recorded = Golden.read(DIRECTORY.resolve("real-answers.txt")).lines().toList();
         var real = recorded.stream().filter(line -> !line.startsWith("#")).toList();
-        var own = printed(ServerScenarios.withSubstitute("comparison.yaml", "always").run());
+        var own = printedLines(ServerScenarios.withSubstitute("comparison.yaml", "always").run());
         assertThat(own.stream().map(line -> line.split("\t")[0]))
                 .containsExactlyElementsOf(real.stream().map(line -> line.split("\t")[0]).toList());
         assertThat(
@@ -49,17 +49,19 @@ class ServicesTest {
                                 .mapToObj(own::get))
                 .as("answers that differ without a mark, or agree despite one")
                 .isEmpty();
-        var before = Golden.read(PAGE);
+        var before = Golden.read(SUBSTITUTES_PAGE);
         var page =
-                page(recorded.getFirst().substring(2), real, own)
+                renderComparison(recorded.getFirst().substring(2), real, own)
                         + before.substring(before.indexOf(UNGENERATED_SECTION_START));
         if (Golden.isWriting()) {
-            Golden.write(PAGE, page);
+            Golden.write(SUBSTITUTES_PAGE, page);
         }
-        assertThat(page).as("%s; rewrite with -Dgolden=write", PAGE).isEqualTo(Golden.read(PAGE));
+        assertThat(page)
+                .as("%s; rewrite with -Dgolden=write", SUBSTITUTES_PAGE)
+                .isEqualTo(Golden.read(SUBSTITUTES_PAGE));
     }
 
-    private static String page(String servers, List<String> real, List<String> own) {
+    private static String renderComparison(String servers, List<String> real, List<String> own) {
         var rows = new StringBuilder();
         int same = 0;
         int requests = 0;
@@ -111,7 +113,7 @@ class ServicesTest {
                         .filter(line -> !line.startsWith("#"));
 
         assertThat(
-                        printed(
+                        printedLines(
                                 ServerScenarios.withSubstitute("comparison.yaml", "never")
                                         .run()
                                         .mustHold()))
@@ -130,7 +132,7 @@ class ServicesTest {
                         .fault("{ at: 4s, for: 6s, slow-disk: { nodes: [cache], factor: 1000 } }")
                         .fault("{ at: 4500ms, for: 8s, graceful-stop: { nodes: [cache] } }")
                         .run();
-        assertThat(printed(run))
+        assertThat(printedLines(run))
                 .containsExactly("SET a 1 -> +OK", "SET b 1 -> null", "EXISTS a -> :1");
     }
 

@@ -27,7 +27,7 @@ class ShellScriptsTest {
     }
 
     /// Commands of a scenario name the shell, so their scripts need no first line.
-    private static String findings(Path script) throws IOException {
+    private static String runShellCheck(Path script) throws IOException {
         var command = new ArrayList<>(List.of("shellcheck", "--format=gcc", script.toString()));
         if (!Files.readString(script).startsWith("#!")) {
             command.add("--shell=sh");
@@ -51,13 +51,13 @@ class ShellScriptsTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    void aScriptHasNoFinding(Path script) throws IOException {
-        assertThat(findings(script)).isEmpty();
+    void everyScriptPassesShellCheck(Path script) throws IOException {
+        assertThat(runShellCheck(script)).isEmpty();
     }
 
     @Test
-    void anUnquotedVariableIsAFinding(@TempDir Path directory) throws IOException {
-        assertThat(findings(Files.writeString(directory.resolve("mutant.sh"), "rm $1\n")))
+    void shellCheckReportsAnUnquotedVariable(@TempDir Path directory) throws IOException {
+        assertThat(runShellCheck(Files.writeString(directory.resolve("mutant.sh"), "rm $1\n")))
                 .contains("SC2086");
     }
 }

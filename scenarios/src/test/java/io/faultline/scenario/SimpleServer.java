@@ -32,17 +32,17 @@ final class SimpleServer {
         }
         Thread.sleep(500); // virtual time
         if (System.getProperty("peer") != null) {
-            connect(System.getProperty("peer"));
+            canConnect(System.getProperty("peer"));
         }
         while (System.getProperty("follows") != null) {
-            if (!connect(System.getProperty("follows"))) {
+            if (!canConnect(System.getProperty("follows"))) {
                 Runtime.getRuntime().halt(1);
             }
             Thread.sleep(500); // virtual time
         }
     }
 
-    private static boolean connect(String host) {
+    private static boolean canConnect(String host) {
         try (var _ = new Socket(host, PORT)) {
             return true;
         } catch (IOException _) {

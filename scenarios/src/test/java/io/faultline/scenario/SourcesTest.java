@@ -59,7 +59,7 @@ class SourcesTest {
                     public Void visitLiteral(LiteralTree literal, Void unused) {
                         if (literal.getValue() instanceof String text
                                 && LOCALE_DEPENDENT_FORMAT.matcher(text).find()
-                                && !isGivenALocale(getCurrentPath())) {
+                                && !hasLocaleArgument(getCurrentPath())) {
                             add(literal);
                         }
                         return null;
@@ -89,7 +89,7 @@ class SourcesTest {
         assertThat(followers).isEmpty();
     }
 
-    private static boolean isGivenALocale(TreePath path) {
+    private static boolean hasLocaleArgument(TreePath path) {
         for (var it = path; it != null; it = it.getParentPath()) {
             if (it.getLeaf() instanceof MethodInvocationTree call
                     && !call.getArguments().isEmpty()

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 class SqlClientTest {
     private static final String INSERT = "insert into orders values ('$id')";
     private static final String SELECT = "select ref from orders";
-    private static final String CRASH = "{ at: 2s, for: 1s, crash: { nodes: [db] } }";
+    private static final String CRASH_FAULT = "{ at: 2s, for: 1s, crash: { nodes: [db] } }";
 
     @TempDir Path directory;
 
@@ -65,7 +65,7 @@ class SqlClientTest {
     @CsvSource({"postgres, synchronous_commit: off", "mariadb, innodb_flush_log_at_trx_commit: 0"})
     void aCrashLosesRowsOnlyIfCommitsAreNotFlushed(String service, String unsafe)
             throws IOException {
-        run(service, "", INSERT, SELECT, CRASH).mustHold();
+        run(service, "", INSERT, SELECT, CRASH_FAULT).mustHold();
         var lossy =
                 run(
                         service,
@@ -75,7 +75,7 @@ class SqlClientTest {
                                         : ", innodb_flush_log_at_timeout: 100"),
                         INSERT,
                         SELECT,
-                        CRASH);
+                        CRASH_FAULT);
 
         assertThat(InlineRuns.judgement(lossy.result(), "exactly-once").answer())
                 .as(lossy::summary)
@@ -93,13 +93,16 @@ class SqlClientTest {
 
     @ParameterizedTest
     @CsvSource({"postgres", "mariadb"})
-    void aRejectedStatementHasNoEffectAndATimeoutIsUnknown(String service) throws IOException {
+    void aRejectedStatementHasNoEffectAndATimedOutOneHasAnUnknownOutcome(String service)
+            throws IOException {
         var run =
                 run(service, "", INSERT, SELECT, "{ at: 2s, for: 1s, pause: { nodes: [db] } }")
                         .mustHold();
 
         var writes =
-                run.result().clientHistory().calls().stream().filter(ClientCall::writes).toList();
+                run.result().clientHistory().calls().stream()
+                        .filter(ClientCall::requestsChange)
+                        .toList();
         assertThat(writes).anyMatch(it -> it.status() == Status.NO_RESPONSE);
         assertThat(writes)
                 .filteredOn(it -> it.toString().endsWith("-7"))

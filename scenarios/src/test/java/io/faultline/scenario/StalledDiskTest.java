@@ -11,7 +11,7 @@ import java.util.List;
 /// A leader whose disk stalls is replaced, and only because its heartbeats wait for the disk.
 class StalledDiskTest {
 
-    private static final String STALL =
+    private static final String DISK_STALL_SCENARIO =
             """
             apiVersion: faultline/v1
             name: stall
@@ -35,12 +35,16 @@ class StalledDiskTest {
     @Test
     void aMutantWhoseHeartbeatsIgnoreTheDiskStallViolatesTheCommitGapThreshold()
             throws ReflectiveOperationException {
-        assertThat(MutantTest.violated(STALL)).isEmpty();
+        assertThat(MutantTest.violated(DISK_STALL_SCENARIO)).isEmpty();
         var mutations =
                 List.of(
                         new Mutation("Node", "block", new Returns(0)),
                         new Mutation("Node", "unblock", new Returns(0)));
-        assertThat(MutantTest.violated(STALL, new MutatedModel(mutations.stream()), mutations))
+        assertThat(
+                        MutantTest.violated(
+                                DISK_STALL_SCENARIO,
+                                new MutatedModel(mutations.stream()),
+                                mutations))
                 .containsExactly("commit.gap max<5s");
     }
 }

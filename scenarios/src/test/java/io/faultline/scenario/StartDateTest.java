@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LaunchedPrograms.printed;
+import static io.faultline.scenario.LaunchedPrograms.printedLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -26,15 +26,16 @@ class StartDateTest {
     static class Dated {
 
         public static void main(String[] args) throws IOException, InterruptedException {
-            print(System.currentTimeMillis());
+            printAsInstant(System.currentTimeMillis());
             var written = Files.writeString(Path.of("written"), "").toFile();
             Thread.sleep(1500);
-            print(written.lastModified());
-            print(new File("given").lastModified());
-            print(written.setLastModified(1500) ? written.lastModified() / 1000 * 1000 : 0);
+            printAsInstant(written.lastModified());
+            printAsInstant(new File("given").lastModified());
+            printAsInstant(
+                    written.setLastModified(1500) ? written.lastModified() / 1000 * 1000 : 0);
         }
 
-        private static void print(long millis) {
+        private static void printAsInstant(long millis) {
             System.out.println(Instant.ofEpochMilli(millis));
         }
     }
@@ -61,7 +62,7 @@ class StartDateTest {
                         """
                                 .formatted(Dated.class.getName()));
         var start = "2070-02-03T04:00:00Z";
-        assertThat(printed(run, "app"))
+        assertThat(printedLines(run, "app"))
                 .containsExactly(start, start, start, "1970-01-01T00:00:01Z");
     }
 
@@ -71,17 +72,17 @@ class StartDateTest {
         assertThat(LaunchedPrograms.run(directory, program).summary())
                 .contains("programs.startDate: 2026-07-01");
         var later = LaunchedPrograms.run(directory, program + "  startDate: 2026-07-01");
-        assertThat(printed(later, "app")).isEmpty();
+        assertThat(printedLines(later, "app")).isEmpty();
         assertThat(later.summary()).doesNotContain("startDate");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"today", "2027-02-30", "2027-01-01T10:00:00", "1969-12-31"})
-    void anInvalidDateIsRefusedWhereItIsWritten(String date) {
+    void anInvalidDateIsRejectedAtItsSourcePosition(String date) {
         var programs =
                 "  startDate: %s\n  app: { main: %s }".formatted(date, Dated.class.getName());
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> LaunchedPrograms.read(directory, programs))
+                .isThrownBy(() -> LaunchedPrograms.writeAndParseScenario(directory, programs))
                 .withMessageContainingAll("launch.yaml:5:14", "the start date must be", date);
     }
 }

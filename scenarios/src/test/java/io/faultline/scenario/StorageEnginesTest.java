@@ -23,18 +23,18 @@ class StorageEnginesTest {
 
     /// What a store has reported in one run.
     private static final class Commits {
-        private final List<String> damage = new ArrayList<>();
-        private int acknowledged;
-        private int attempted;
+        private final List<String> damageReports = new ArrayList<>();
+        private int acknowledgedCommits;
+        private int attemptedCommits;
         private boolean isCommitting;
-        private int cutsDuringCommits;
-        private int recoveries;
+        private int powerFailuresDuringCommits;
+        private int recoveryCount;
 
         void onPrinted(String line) {
             var words = line.split(" ");
             switch (words[0]) {
-                case "committing" -> attempted = Integer.parseInt(words[1]);
-                case "committed" -> acknowledged = Integer.parseInt(words[1]);
+                case "committing" -> attemptedCommits = Integer.parseInt(words[1]);
+                case "committed" -> acknowledgedCommits = Integer.parseInt(words[1]);
                 case "found" -> onRecovery(Integer.parseInt(words[1]));
                 default -> {
                     return;
@@ -44,14 +44,15 @@ class StorageEnginesTest {
         }
 
         private void onRecovery(int count) {
-            recoveries++;
-            if (count < acknowledged || count > attempted) {
-                damage.add("found %s after %s commits".formatted(count, acknowledged));
+            recoveryCount++;
+            if (count < acknowledgedCommits || count > attemptedCommits) {
+                damageReports.add(
+                        "found %s after %s commits".formatted(count, acknowledgedCommits));
             }
         }
 
         void onCrash() {
-            cutsDuringCommits += isCommitting ? 1 : 0;
+            powerFailuresDuringCommits += isCommitting ? 1 : 0;
             isCommitting = false;
         }
     }
@@ -64,7 +65,7 @@ class StorageEnginesTest {
             switch (entry.what()) {
                 case Printed printed -> commits.onPrinted(printed.line());
                 case NodeCrashed _ -> commits.onCrash();
-                case UncaughtException failure -> commits.damage.add(failure.toString());
+                case UncaughtException failure -> commits.damageReports.add(failure.toString());
                 default -> {}
             }
         }
@@ -76,10 +77,10 @@ class StorageEnginesTest {
     void noAcknowledgedCommitIsLostIn300PowerFailures(String store) {
         var commits = run(store, Map.of());
 
-        assertThat(commits.damage).isEmpty();
-        assertThat(commits.cutsDuringCommits).isGreaterThanOrEqualTo(300);
-        assertThat(commits.recoveries).isGreaterThan(commits.cutsDuringCommits);
-        assertThat(commits.acknowledged).isGreaterThan(300);
+        assertThat(commits.damageReports).isEmpty();
+        assertThat(commits.powerFailuresDuringCommits).isGreaterThanOrEqualTo(300);
+        assertThat(commits.recoveryCount).isGreaterThan(commits.powerFailuresDuringCommits);
+        assertThat(commits.acknowledgedCommits).isGreaterThan(300);
     }
 
     @ParameterizedTest
@@ -88,7 +89,7 @@ class StorageEnginesTest {
     void withoutSyncingTheStoreIsDamaged(String store) {
         var commits = run(store, Map.of("sync", "false", "cuts", "5"));
 
-        assertThat(commits.acknowledged).isPositive();
-        assertThat(commits.damage).isNotEmpty();
+        assertThat(commits.acknowledgedCommits).isPositive();
+        assertThat(commits.damageReports).isNotEmpty();
     }
 }

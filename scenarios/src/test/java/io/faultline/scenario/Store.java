@@ -22,7 +22,7 @@ final class Store {
 
     static final int PORT = 7000;
 
-    private static final Path LOG = Path.of("log");
+    private static final Path WRITE_AHEAD_LOG = Path.of("log");
 
     enum Defect {
         NONE,
@@ -42,7 +42,7 @@ final class Store {
 
     private final Defect defect;
     private final List<String> items = new ArrayList<>();
-    private String cached;
+    private String staleCachedValue;
 
     private Store(Defect defect) {
         this.defect = defect;
@@ -51,7 +51,7 @@ final class Store {
     /// @param args the defect
     public static void main(String... args) throws IOException {
         var store = new Store(Defect.valueOf(args[0]));
-        store.recover();
+        store.recoverFromLog();
         try (var port = new ServerSocket(PORT)) {
             while (true) {
                 var client = port.accept();
@@ -60,14 +60,14 @@ final class Store {
         }
     }
 
-    private void recover() throws IOException {
-        if (!Files.exists(LOG)) {
+    private void recoverFromLog() throws IOException {
+        if (!Files.exists(WRITE_AHEAD_LOG)) {
             return;
         }
         // A crash may tear the last record, which was not acknowledged.
         var records =
                 new ArrayList<>(
-                        Files.readString(LOG)
+                        Files.readString(WRITE_AHEAD_LOG)
                                 .lines()
                                 .filter(it -> it.matches("[\\w -]+;"))
                                 .toList());
@@ -76,10 +76,10 @@ final class Store {
             last.ifPresent(records::add);
         } else if (defect == Defect.SKIPS_LAST) {
             last.ifPresent(it -> records.remove(records.lastIndexOf(it)));
-            Files.write(LOG, records, TRUNCATE_EXISTING, DSYNC);
+            Files.write(WRITE_AHEAD_LOG, records, TRUNCATE_EXISTING, DSYNC);
         }
         records.forEach(it -> apply(it.substring(0, it.length() - 1)));
-        cached = defect == Defect.STALE_CACHE ? last() : null;
+        staleCachedValue = defect == Defect.STALE_CACHE ? lastItem() : null;
     }
 
     private void serve(Socket client) {
@@ -88,7 +88,8 @@ final class Store {
                         new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8))) {
             var request = in.readLine();
             if (request != null) {
-                var response = request.equals("list") ? list() : execute(request.split(" "));
+                var response =
+                        request.equals("list") ? listItemsSlowly() : execute(request.split(" "));
                 client.getOutputStream().write((response + "\n").getBytes(UTF_8));
             }
         } catch (IOException | InterruptedException e) {
@@ -96,7 +97,7 @@ final class Store {
         }
     }
 
-    private String list() throws InterruptedException {
+    private String listItemsSlowly() throws InterruptedException {
         var early = snapshot();
         Thread.sleep(200);
         var listed = defect == Defect.TORN_LIST ? snapshot() : early;
@@ -112,15 +113,15 @@ final class Store {
         return new ArrayList<>(items);
     }
 
-    private String last() {
+    private String lastItem() {
         return items.isEmpty() ? "" : items.getLast();
     }
 
     private synchronized String execute(String... request) throws IOException {
         return switch (request[0]) {
-            case "read" -> cached == null ? last() : cached;
+            case "read" -> staleCachedValue == null ? lastItem() : staleCachedValue;
             case "take" -> items.isEmpty() ? "" : commit("remove", items.getFirst());
-            case "lock" -> items.isEmpty() ? commit("add", request[1]) : last();
+            case "lock" -> items.isEmpty() ? commit("add", request[1]) : lastItem();
             default -> commit(request[0], request[1]);
         };
     }
@@ -128,9 +129,9 @@ final class Store {
     private String commit(String change, String item) throws IOException {
         var line = "\n" + change + " " + item + ";\n";
         if (defect == Defect.NO_FSYNC) {
-            Files.writeString(LOG, line, CREATE, APPEND);
+            Files.writeString(WRITE_AHEAD_LOG, line, CREATE, APPEND);
         } else if (defect != Defect.FORGETS_TAKES || change.equals("add")) {
-            Files.writeString(LOG, line, CREATE, APPEND, DSYNC);
+            Files.writeString(WRITE_AHEAD_LOG, line, CREATE, APPEND, DSYNC);
         }
         apply(change + " " + item);
         return item;

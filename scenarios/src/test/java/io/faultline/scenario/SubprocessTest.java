@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LaunchedPrograms.printed;
+import static io.faultline.scenario.LaunchedPrograms.printedLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,7 +106,7 @@ class SubprocessTest {
 
     @Test
     void builtInCommandsDescribeTheSimulatedHost() {
-        assertThat(printed(run, "host"))
+        assertThat(printedLines(run, "host"))
                 .containsExactly(
                         "0 Linux|",
                         "0 host GNU/Linux|",
@@ -114,13 +114,13 @@ class SubprocessTest {
                         "0 1000|",
                         "0 user|",
                         "0 4096|");
-        assertThat(printed(run, "login")).containsExactly("user 1000 1000");
+        assertThat(printedLines(run, "login")).containsExactly("user 1000 1000");
     }
 
     @Test
     void anUnknownCommandOrOptionThrowsAndIsNamedInTheSummary() {
         var cause = ": Exec failed, error: 2 (No such file or directory)";
-        assertThat(printed(run, "missing"))
+        assertThat(printedLines(run, "missing"))
                 .containsExactly(
                         "Cannot run program \"git\"" + cause,
                         "Cannot run program \"uname\"" + cause);
@@ -129,7 +129,7 @@ class SubprocessTest {
 
     @Test
     void theLongestFixedCommandLineDecidesAndOverridesABuiltInCommand() {
-        assertThat(printed(run, "fixed"))
+        assertThat(printedLines(run, "fixed"))
                 .hasSize(4)
                 .containsSubsequence("0 abc123|", "1 rejected|", "0 riscv64|")
                 .anyMatch(line -> line.startsWith("Cannot run program \"gitk\""));
@@ -137,7 +137,7 @@ class SubprocessTest {
 
     @Test
     void fileCommandsWorkOnTheProgramsFiles() {
-        assertThat(printed(run, "files"))
+        assertThat(printedLines(run, "files"))
                 .containsExactly(
                         "0 ",
                         "0 ",
@@ -151,14 +151,14 @@ class SubprocessTest {
 
     @Test
     void theShellRunsListsOfSimpleCommandsButNoPipes() {
-        List<String> lines = printed(run, "shell");
+        List<String> lines = printedLines(run, "shell");
         assertThat(lines).hasSize(3).startsWith("0 user|user|", "0 no;|");
         assertThat(lines.getLast()).startsWith("Cannot run program \"sh\"");
     }
 
     @Test
     void outputGoesWhereItIsRedirected() {
-        assertThat(printed(run, "redirector"))
+        assertThat(printedLines(run, "redirector"))
                 .containsExactly(
                         "inherited",
                         "first",

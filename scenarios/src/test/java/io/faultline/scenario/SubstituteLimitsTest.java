@@ -25,7 +25,7 @@ class SubstituteLimitsTest {
 
     private static final Path SCENARIO = Path.of("src/test/resources/services/limits/limits.yaml");
 
-    private static final String TABLES =
+    private static final String CREATE_TABLES_SCRIPT =
             """
             A CREATE TABLE stock (id INT PRIMARY KEY, n INT); CREATE TABLE holds (item INT) -> ok, 0 changed
             A INSERT INTO stock VALUES (1, 10), (2, 20) -> ok, 2 changed
@@ -33,13 +33,13 @@ class SubstituteLimitsTest {
 
     @TempDir private Path files;
 
-    private static Sketch client(String main, String arguments) {
+    private static Sketch clientSketch(String main, String arguments) {
         return Sketch.of(Source.of(SCENARIO))
                 .with("programs.client.main", main)
                 .with("programs.client.arguments", arguments);
     }
 
-    private static List<String> printed(Run run) {
+    private static List<String> printedLines(Run run) {
         var lines = new ArrayList<String>();
         for (var entry : run.result().trace().only(Printed.class)) {
             if (entry.actor().equals("client")) {
@@ -52,11 +52,11 @@ class SubstituteLimitsTest {
     private Run replay(String script) throws IOException {
         Files.writeString(files.resolve("requests.txt"), script.replaceAll(" -> .*", ""));
         var run =
-                client("../Replay.java", "[requests.txt, 'db:5432', 'cache:6379']")
+                clientSketch("../Replay.java", "[requests.txt, 'db:5432', 'cache:6379']")
                         .with("programs.client.libraries", "['org.postgresql:postgresql:42.7.15']")
                         .with("programs.client.files", "'" + files + "'")
                         .run();
-        assertThat(printed(run)).containsExactlyElementsOf(script.lines().toList());
+        assertThat(printedLines(run)).containsExactlyElementsOf(script.lines().toList());
         return run;
     }
 
@@ -79,7 +79,9 @@ class SubstituteLimitsTest {
                 B SELECT id FROM stock ORDER BY n LIMIT 1 FOR UPDATE -> unsupported
                 B SELECT pg_advisory_xact_lock(5), (SELECT max(n) FROM stock) -> unsupported
                 """;
-        assertRefused(replay(TABLES + script), "a lock wait in a statement with a subquery");
+        assertRefused(
+                replay(CREATE_TABLES_SCRIPT + script),
+                "a lock wait in a statement with a subquery");
     }
 
     @Test
@@ -91,7 +93,7 @@ class SubstituteLimitsTest {
                 B SELECT n FROM stock ORDER BY id FOR UPDATE -> unsupported
                 B INSERT INTO stock VALUES (3, 0), (4, 0) -> unsupported
                 """;
-        assertRefused(replay(TABLES + script), "has already locked rows");
+        assertRefused(replay(CREATE_TABLES_SCRIPT + script), "has already locked rows");
     }
 
     @Test
@@ -108,7 +110,7 @@ class SubstituteLimitsTest {
                 A ... -> ok, 2 changed
                 A SELECT n FROM stock -> (20) (20)
                 """;
-        replay(TABLES + script).mustHold();
+        replay(CREATE_TABLES_SCRIPT + script).mustHold();
     }
 
     @Test
@@ -120,11 +122,11 @@ class SubstituteLimitsTest {
                 A BEGIN; SAVEPOINT before; SELECT pg_try_advisory_xact_lock(1) -> unsupported
                 B SELECT pg_try_advisory_lock(1) -> (t)
                 """;
-        assertRefused(replay(TABLES + script), "advisory locks");
+        assertRefused(replay(CREATE_TABLES_SCRIPT + script), "advisory locks");
     }
 
     @Test
-    void otherAdvisoryLocksAreTakenOnce() throws IOException {
+    void advisoryLocksThatCannotLeakAreAcquiredExactlyOnce() throws IOException {
         var script =
                 """
                 A SELECT pg_try_advisory_lock(id) FROM stock WHERE id = 1 -> (t)
@@ -132,7 +134,7 @@ class SubstituteLimitsTest {
                 A BEGIN; SELECT pg_advisory_xact_lock(2); SAVEPOINT s; ROLLBACK TO SAVEPOINT s -> ok, 0 changed
                 B SELECT pg_try_advisory_lock(1), pg_try_advisory_lock(2) -> (t, f)
                 """;
-        replay(TABLES + script).mustHold();
+        replay(CREATE_TABLES_SCRIPT + script).mustHold();
     }
 
     @Test
@@ -147,11 +149,11 @@ class SubstituteLimitsTest {
                 A UPDATE stock SET n = 0 WHERE id = 2 -> ok, 1 changed
                 A SELECT n FROM stock WHERE id = 1 FOR UPDATE -> error 40001
                 """;
-        replay(TABLES + script).mustHold();
+        replay(CREATE_TABLES_SCRIPT + script).mustHold();
     }
 
     @Test
-    void aDuplicateIsASerializationFailureOnlyAfterAReadThatMissedIt() throws IOException {
+    void aDuplicateKeyIsASerializationFailureOnlyAfterAReadThatMissedTheRow() throws IOException {
         var script =
                 """
                 A BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT max(id) FROM stock -> (2)
@@ -160,13 +162,13 @@ class SubstituteLimitsTest {
                 A ROLLBACK; BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT max(id) FROM stock -> (3)
                 A INSERT INTO stock VALUES (3, 0) -> error 23505
                 """;
-        replay(TABLES + script).mustHold();
+        replay(CREATE_TABLES_SCRIPT + script).mustHold();
     }
 
     @Test
-    void onlyADeclaredParameterTypeIsDescribed() {
-        assertRefused(client("DescribeStatement.java", "[]").run(), "types of parameters");
-        assertThat(printed(client("DescribeStatement.java", "['23']").run().mustHold()))
+    void describingAStatementIsRefusedUnlessItsParameterTypesAreDeclared() {
+        assertRefused(clientSketch("DescribeStatement.java", "[]").run(), "types of parameters");
+        assertThat(printedLines(clientSketch("DescribeStatement.java", "['23']").run().mustHold()))
                 .containsExactly("type 23");
     }
 
@@ -206,7 +208,7 @@ class SubstituteLimitsTest {
     }
 
     @Test
-    void watchNoticesARemovalOnlyIfItRemovesSomething() throws IOException {
+    void aRemovalAbortsAWatchingRedisTransactionOnlyIfItRemovesAMember() throws IOException {
         replay(
                         """
                         R ZADD due 1 a 2 b 3 c -> 3
@@ -246,7 +248,9 @@ class SubstituteLimitsTest {
     @ValueSource(strings = {"6.2.2", "7.9.0"})
     void lettuceFallsBackToResp2(String version) {
         var library = "['io.lettuce:lettuce-core:" + version + ".RELEASE']";
-        var run = client("LettuceGreeting.java", "[]").with("programs.client.libraries", library);
-        assertThat(printed(run.run().mustHold())).contains("connected");
+        var run =
+                clientSketch("LettuceGreeting.java", "[]")
+                        .with("programs.client.libraries", library);
+        assertThat(printedLines(run.run().mustHold())).contains("connected");
     }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 /// The supported Java API, which docs/internals/api.md describes, only grows.
 class SupportedApiTest {
 
-    private static final Path LISTING = Path.of("src/test/resources/api.txt");
-    private static final String STORE = Store.class.getName();
+    private static final Path API_LISTING_FILE = Path.of("src/test/resources/api.txt");
+    private static final String STORE_CLASS_NAME = Store.class.getName();
 
     /// Stands for a supported type.
     public interface Store {
@@ -30,19 +30,19 @@ class SupportedApiTest {
 
     @Test
     void everySupportedSignatureStillExistsAndEveryNewOneIsListed() {
-        var listing = new ApiListing(Golden.read(LISTING).lines().toList());
+        var listing = new ApiListing(Golden.read(API_LISTING_FILE).lines().toList());
         assertThat(listing.breakingChanges())
                 .as(
                         "the supported API must stay compatible; keep the old signature beside the"
                                 + " new one")
                 .isEmpty();
         if (Golden.isWriting()) {
-            Golden.write(LISTING, String.join("\n", listing.extendedListing()) + "\n");
+            Golden.write(API_LISTING_FILE, String.join("\n", listing.extendedListing()) + "\n");
         }
         var unlisted = listing.extendedListing();
-        Golden.read(LISTING).lines().forEach(unlisted::remove);
+        Golden.read(API_LISTING_FILE).lines().forEach(unlisted::remove);
         assertThat(unlisted)
-                .as("new signatures must be in %s; add them with -Dgolden=write", LISTING)
+                .as("new signatures must be in %s; add them with -Dgolden=write", API_LISTING_FILE)
                 .isEmpty();
     }
 
@@ -66,14 +66,18 @@ class SupportedApiTest {
                         .toList();
         assertThat(new ApiListing(new ApiListing(before).extendedListing()).breakingChanges())
                 .containsExactly(
-                        "removed or changed: " + STORE + "\tpublic default void flush(long)");
+                        "removed or changed: "
+                                + STORE_CLASS_NAME
+                                + "\tpublic default void flush(long)");
     }
 
     @Test
     void aNewAbstractMethodBreaksImplementations() {
         assertThat(new ApiListing(listingWithout("read")).breakingChanges())
                 .containsExactly(
-                        "new abstract method: " + STORE + "\tpublic abstract String read(int)");
+                        "new abstract method: "
+                                + STORE_CLASS_NAME
+                                + "\tpublic abstract String read(int)");
     }
 
     @Test
@@ -93,7 +97,7 @@ class SupportedApiTest {
     }
 
     private static List<String> storeListing() {
-        return new ArrayList<>(new ApiListing(List.of(STORE)).extendedListing());
+        return new ArrayList<>(new ApiListing(List.of(STORE_CLASS_NAME)).extendedListing());
     }
 
     private static List<String> listingWithout(String method) {

@@ -22,7 +22,7 @@ class SwarmRegressionTest {
     }
 
     @Test
-    void aShardThatFailsAgainDuringItsLastAttemptGetsANewCount() {
+    void aShardThatFailsAgainDuringItsLastAttemptRestartsItsAttemptCount() {
         assertThat(runAndCheck(227).all(Escalated.class))
                 .contains(new Escalated(new PartitionId(7), EscalationCause.RETRIES_EXHAUSTED));
     }

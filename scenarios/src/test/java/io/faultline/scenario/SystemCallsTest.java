@@ -81,7 +81,7 @@ class SystemCallsTest {
     }
 
     @Test
-    void aKillAfterADirectoryOperationPrecedesTheNextFileCall() {
+    void aKillTriggeredByARenameTakesEffectBeforeTheNextFileCall() {
         var run =
                 run(
                         Map.of(

@@ -18,17 +18,17 @@ class SystemsTest {
 
     private static final boolean RUNS_ALL = Boolean.getBoolean("validation");
 
-    private static List<String> names() {
+    private static List<String> scenarioNames() {
         return Catalogue.load().names().stream()
                 .filter(name -> name.startsWith("systems/"))
                 .toList();
     }
 
     static Stream<String> tried() {
-        return names().stream().limit(RUNS_ALL ? Long.MAX_VALUE : 1);
+        return scenarioNames().stream().limit(RUNS_ALL ? Long.MAX_VALUE : 1);
     }
 
-    private static int exitCode(String name, Map<String, String> changes) {
+    private static int runForExitCode(String name, Map<String, String> changes) {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY).parse(Catalogue.load().find(name), changes);
         return Run.of(scenario, "", "").result().verdict().exitCode();
@@ -37,8 +37,8 @@ class SystemsTest {
     @Test
     void everySystemScenarioIsListedInThePresetsGuideAndIsUnderThirtyLines() {
         var page = Golden.read(Path.of("../docs/guide/presets.md"));
-        assertThat(names()).hasSize(5);
-        for (var name : names()) {
+        assertThat(scenarioNames()).hasSize(5);
+        for (var name : scenarioNames()) {
             var text = Catalogue.load().find(name).text();
             assertThat(page).contains("| `" + name + "` |");
             assertThat(text).contains("  partitions: 30\n  nodes: 10\n  zones: 3\n");
@@ -49,7 +49,7 @@ class SystemsTest {
     @ParameterizedTest
     @MethodSource("tried")
     void everySystemScenarioMeetsItsExpectations(String name) {
-        assertThat(exitCode(name, Map.of())).isZero();
+        assertThat(runForExitCode(name, Map.of())).isZero();
     }
 
     /// Negative control: a system that waits for half a minute.
@@ -57,6 +57,6 @@ class SystemsTest {
     void kafkaWithLongerDetectorTimeoutsMissesItsThreshold() {
         var patient =
                 Map.of("protocol.detector.suspect", "30s", "protocol.detector.failure", "30s");
-        assertThat(exitCode("systems/kafka", patient)).isEqualTo(4);
+        assertThat(runForExitCode("systems/kafka", patient)).isEqualTo(4);
     }
 }

@@ -39,34 +39,38 @@ class ThreadFailuresTest {
         public static void main(String[] args) throws Exception {
             if (args.length > 1 && Files.notExists(Path.of("started"))) {
                 Files.createFile(Path.of("started"));
-                serve();
+                acceptOneConnection();
             }
             switch (args[0]) {
-                case "platform" -> new Thread(Service::fail, "worker").start();
-                case "virtual" -> Thread.ofVirtual().name("worker").start(Service::fail);
+                case "platform" -> new Thread(Service::throwWithCause, "worker").start();
+                case "virtual" -> Thread.ofVirtual().name("worker").start(Service::throwWithCause);
                 case "handled" ->
                         Thread.ofPlatform()
                                 .uncaughtExceptionHandler((_, _) -> {})
-                                .start(Service::fail);
-                case "pool" -> ForkJoinPool.commonPool().execute(Service::fail);
-                case "caught" -> Executors.newSingleThreadExecutor().submit(Service::fail);
-                case "swallowed" -> Executors.newSingleThreadExecutor().submit(() -> check(-1));
-                case "asserting" -> new Thread(() -> check(-1)).start();
-                case "sound" -> check(1);
-                case "probing" -> probe();
-                case "monitors" -> lockInOppositeOrder(monitor(), monitor());
-                case "locks" -> lockInOppositeOrder(lock(), lock());
-                case "mixed" -> lockInOppositeOrder(monitor(), lock());
-                case "timeouts" -> lockInOppositeOrder(lockWithTimeout(), lockWithTimeout());
-                case "ordered" -> contend(monitor(), lock());
+                                .start(Service::throwWithCause);
+                case "pool" -> ForkJoinPool.commonPool().execute(Service::throwWithCause);
+                case "caught" ->
+                        Executors.newSingleThreadExecutor().submit(Service::throwWithCause);
+                case "swallowed" ->
+                        Executors.newSingleThreadExecutor()
+                                .submit(() -> assertBalanceNotNegative(-1));
+                case "asserting" -> new Thread(() -> assertBalanceNotNegative(-1)).start();
+                case "sound" -> assertBalanceNotNegative(1);
+                case "probing" -> printIfAssertionsEnabled();
+                case "monitors" -> lockInOppositeOrder(newMonitorGuard(), newMonitorGuard());
+                case "locks" -> lockInOppositeOrder(newLockGuard(), newLockGuard());
+                case "mixed" -> lockInOppositeOrder(newMonitorGuard(), newLockGuard());
+                case "timeouts" -> lockInOppositeOrder(newTimedLockGuard(), newTimedLockGuard());
+                case "ordered" -> startContendingThreads(newMonitorGuard(), newLockGuard());
                 case "latch" -> new CountDownLatch(1).await();
-                case "virtual-server" -> Thread.startVirtualThread(Service::serve).join();
+                case "virtual-server" ->
+                        Thread.startVirtualThread(Service::acceptOneConnection).join();
                 default -> throw new IllegalArgumentException(args[0]);
             }
-            serve();
+            acceptOneConnection();
         }
 
-        private static void serve() {
+        private static void acceptOneConnection() {
             try (var port = new ServerSocket(80)) {
                 port.accept().close();
             } catch (IOException e) {
@@ -74,15 +78,15 @@ class ThreadFailuresTest {
             }
         }
 
-        private static void fail() {
+        private static void throwWithCause() {
             throw new IllegalStateException("overdrawn", new IOException("no funds"));
         }
 
-        private static void check(int balance) {
+        private static void assertBalanceNotNegative(int balance) {
             assert balance >= 0 : "balance " + balance;
         }
 
-        private static void probe() {
+        private static void printIfAssertionsEnabled() {
             try {
                 assert false;
             } catch (AssertionError _) {
@@ -90,7 +94,7 @@ class ThreadFailuresTest {
             }
         }
 
-        private static Consumer<Runnable> monitor() {
+        private static Consumer<Runnable> newMonitorGuard() {
             var monitor = new Object();
             return task -> {
                 synchronized (monitor) {
@@ -99,7 +103,7 @@ class ThreadFailuresTest {
             };
         }
 
-        private static Consumer<Runnable> lock() {
+        private static Consumer<Runnable> newLockGuard() {
             var lock = new ReentrantLock();
             return task -> {
                 lock.lock();
@@ -108,7 +112,7 @@ class ThreadFailuresTest {
             };
         }
 
-        private static Consumer<Runnable> lockWithTimeout() {
+        private static Consumer<Runnable> newTimedLockGuard() {
             var lock = new ReentrantLock();
             return task -> {
                 try {
@@ -134,7 +138,8 @@ class ThreadFailuresTest {
             Thread.ofVirtual().name("credit").start(nestedLocking(other, one));
         }
 
-        private static void contend(Consumer<Runnable> one, Consumer<Runnable> other) {
+        private static void startContendingThreads(
+                Consumer<Runnable> one, Consumer<Runnable> other) {
             for (int i = 0; i < 20; i++) {
                 new Thread(nestedLocking(one, other)).start();
             }
@@ -142,7 +147,7 @@ class ThreadFailuresTest {
     }
 
     /// One program for each behaviour, named after it.
-    private static Sketch services(String... behaviours) {
+    private static Sketch sketchWithBehaviours(String... behaviours) {
         var sketch = Scenario.v2("threads").chaos("2s").quiet("1s");
         for (var name : behaviours) {
             sketch =
@@ -153,15 +158,16 @@ class ThreadFailuresTest {
     }
 
     /// A program that misbehaves only after it has been restarted.
-    private static Sketch afterCrash(String behaviour) {
-        return services(behaviour)
+    private static Sketch sketchMisbehavingAfterCrash(String behaviour) {
+        return sketchWithBehaviours(behaviour)
                 .with("programs.enableAssertions", "true")
                 .with("programs." + behaviour + ".arguments", "[" + behaviour + ", after-crash]")
                 .chaos("45s")
                 .fault("{ at: 40s, for: 1s, crash: { nodes: [" + behaviour + "] } }");
     }
 
-    private static List<String> programsWith(Class<? extends Observation> kind, Run run) {
+    private static List<String> programsWithObservation(
+            Class<? extends Observation> kind, Run run) {
         return run.result().trace().stream()
                 .filter(entry -> kind.isInstance(entry.what()))
                 .map(entry -> entry.actor())
@@ -169,75 +175,84 @@ class ThreadFailuresTest {
                 .toList();
     }
 
-    private static int exitCode(Sketch sketch) {
+    private static int runForExitCode(Sketch sketch) {
         return sketch.run().result().verdict().exitCode();
     }
 
     @Test
     void everyUncaughtExceptionIsObservedOnceWhateverThreadOrHandlerItHas() {
-        var run = services("platform", "virtual", "handled", "pool", "caught").run();
-        assertThat(programsWith(UncaughtException.class, run))
+        var run = sketchWithBehaviours("platform", "virtual", "handled", "pool", "caught").run();
+        assertThat(programsWithObservation(UncaughtException.class, run))
                 .containsExactly("handled", "platform", "pool", "virtual");
     }
 
     @Test
     void theSummaryShowsAnUncaughtExceptionWithItsStackAndTheExpectationThatForbidsIt() {
-        assertThat(services("platform").run().summary())
+        assertThat(sketchWithBehaviours("platform").run().summary())
                 .startsWith("HELD  threads: 1 uncaught exception")
                 .contains("never: [uncaught-exception]")
                 .contains("uncaught-exception in platform, thread 'worker'")
                 .contains("java.lang.IllegalStateException: overdrawn")
-                .contains("ThreadFailuresTest$Service.fail(ThreadFailuresTest.java:")
+                .contains("ThreadFailuresTest$Service.throwWithCause(ThreadFailuresTest.java:")
                 .contains("Caused by: java.io.IOException: no funds");
     }
 
     @Test
     void aScenarioCanForbidUncaughtExceptions() {
-        assertThat(exitCode(afterCrash("platform").never("uncaught-exception")))
+        assertThat(
+                        runForExitCode(
+                                sketchMisbehavingAfterCrash("platform")
+                                        .never("uncaught-exception")))
                 .isEqualTo(SAFETY_EXIT_CODE);
-        assertThat(exitCode(afterCrash("platform").never("anything"))).isEqualTo(SAFETY_EXIT_CODE);
-        assertThat(exitCode(afterCrash("caught").never("uncaught-exception"))).isZero();
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("platform").never("anything")))
+                .isEqualTo(SAFETY_EXIT_CODE);
+        assertThat(
+                        runForExitCode(
+                                sketchMisbehavingAfterCrash("caught").never("uncaught-exception")))
+                .isZero();
     }
 
     @Test
     void aFailedAssertionIsObservedEvenIfAFutureSwallowsIt() {
         var run =
-                services("swallowed", "asserting", "sound", "probing")
+                sketchWithBehaviours("swallowed", "asserting", "sound", "probing")
                         .with("programs.enableAssertions", "true")
                         .observed("{ by: probing, printed: { line: enabled } }")
                         .tolerates("assertion-failed")
                         .run()
                         .mustHold();
-        assertThat(programsWith(AssertionFailed.class, run))
+        assertThat(programsWithObservation(AssertionFailed.class, run))
                 .containsExactly("asserting", "swallowed");
-        assertThat(programsWith(UncaughtException.class, run)).isEmpty();
+        assertThat(programsWithObservation(UncaughtException.class, run)).isEmpty();
     }
 
     @Test
     void aFailedAssertionIsAViolation() {
-        assertThat(exitCode(afterCrash("swallowed"))).isEqualTo(SAFETY_EXIT_CODE);
-        assertThat(exitCode(afterCrash("sound"))).isZero();
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("swallowed")))
+                .isEqualTo(SAFETY_EXIT_CODE);
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("sound"))).isZero();
     }
 
     @Test
     void eachProgramCanEnableAssertionsForItself() {
         var run =
-                services("swallowed", "asserting")
+                sketchWithBehaviours("swallowed", "asserting")
                         .with("programs.asserting.enableAssertions", "true")
                         .run();
-        assertThat(programsWith(AssertionFailed.class, run)).containsExactly("asserting");
+        assertThat(programsWithObservation(AssertionFailed.class, run))
+                .containsExactly("asserting");
     }
 
     @Test
     void forbiddingFailedAssertionsIsInconclusiveWhileTheyAreDisabled() {
-        assertThat(exitCode(services("asserting").never("assertion-failed")))
+        assertThat(runForExitCode(sketchWithBehaviours("asserting").never("assertion-failed")))
                 .isEqualTo(INCONCLUSIVE_EXIT_CODE);
     }
 
     @Test
     void aCycleOfMonitorsOrLocksIsObservedAndContentionIsNot() {
-        var run = services("monitors", "locks", "mixed", "timeouts", "ordered").run();
-        assertThat(programsWith(ThreadDeadlock.class, run))
+        var run = sketchWithBehaviours("monitors", "locks", "mixed", "timeouts", "ordered").run();
+        assertThat(programsWithObservation(ThreadDeadlock.class, run))
                 .containsExactly("locks", "mixed", "monitors");
         assertThat(run.summary())
                 .contains("thread 'debit' waits for a monitor held by 'credit'")
@@ -246,28 +261,33 @@ class ThreadFailuresTest {
 
     @Test
     void aLockCycleIsAViolation() {
-        assertThat(exitCode(afterCrash("monitors"))).isEqualTo(SAFETY_EXIT_CODE);
-        assertThat(exitCode(afterCrash("ordered"))).isZero();
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("monitors")))
+                .isEqualTo(SAFETY_EXIT_CODE);
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("ordered"))).isZero();
     }
 
     @Test
     void aCrashDoesNotHideALockCycle() {
-        var run = services("monitors").fault("{ at: 1s, crash: { nodes: [monitors] } }").run();
-        assertThat(programsWith(ThreadDeadlock.class, run)).containsExactly("monitors");
+        var run =
+                sketchWithBehaviours("monitors")
+                        .fault("{ at: 1s, crash: { nodes: [monitors] } }")
+                        .run();
+        assertThat(programsWithObservation(ThreadDeadlock.class, run)).containsExactly("monitors");
     }
 
     @Test
-    void aProgramWhoseThreadsCanNeverRunAgainIsNotUp() {
-        var run = services("latch", "virtual-server", "sound").run();
-        assertThat(programsWith(ProgramHung.class, run)).containsExactly("latch");
+    void aProgramWhoseThreadsCanNeverRunAgainCountsAsDown() {
+        var run = sketchWithBehaviours("latch", "virtual-server", "sound").run();
+        assertThat(programsWithObservation(ProgramHung.class, run)).containsExactly("latch");
         assertThat(run.result().verdict().exitCode()).isEqualTo(LIVENESS_EXIT_CODE);
         assertThat(run.summary()).contains("latch hangs: no thread can run again");
     }
 
     @Test
-    void aServerThatWaitsForConnectionsAfterACrashIsUp() {
-        assertThat(exitCode(afterCrash("virtual-server"))).isZero();
-        assertThat(exitCode(afterCrash("latch"))).isEqualTo(LIVENESS_EXIT_CODE);
+    void aServerThatWaitsForConnectionsAfterACrashCountsAsUp() {
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("virtual-server"))).isZero();
+        assertThat(runForExitCode(sketchMisbehavingAfterCrash("latch")))
+                .isEqualTo(LIVENESS_EXIT_CODE);
     }
 
     @Test

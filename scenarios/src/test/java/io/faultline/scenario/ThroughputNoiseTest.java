@@ -32,27 +32,27 @@ class ThroughputNoiseTest {
             observe: { messages: false }
             """;
 
-    private static final String BLIP = "{ at: 1s, for: 500ms, pause: { nodes: [n0] } }";
-    private static final int SEEDS = Boolean.getBoolean("validation") ? 1000 : 30;
+    private static final String SHORT_PAUSE = "{ at: 1s, for: 500ms, pause: { nodes: [n0] } }";
+    private static final int SEED_COUNT = Boolean.getBoolean("validation") ? 1000 : 30;
 
     @ParameterizedTest
     @CsvSource({"3, 40s, 10m", "20, 4s, 2m"})
     void randomNoiseAloneViolatesAtMostOneRunInFiveHundred(int rate, String warmup, String quiet) {
         var answers =
-                IntStream.rangeClosed(1, SEEDS)
-                        .mapToObj(seed -> run(SYSTEM, seed, rate, warmup, quiet, BLIP))
+                IntStream.rangeClosed(1, SEED_COUNT)
+                        .mapToObj(seed -> run(SYSTEM, seed, rate, warmup, quiet, SHORT_PAUSE))
                         .map(result -> result.verdict().answer())
                         .toList();
 
         assertThat(Collections.frequency(answers, Answer.VIOLATED))
-                .isLessThanOrEqualTo(SEEDS / 500);
-        assertThat(Collections.frequency(answers, Answer.HELD)).isGreaterThan(SEEDS * 9 / 10);
+                .isLessThanOrEqualTo(SEED_COUNT / 500);
+        assertThat(Collections.frequency(answers, Answer.HELD)).isGreaterThan(SEED_COUNT * 9 / 10);
     }
 
     /// The slow node does 8 operations a second.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void throughputThatStaysLowIsNotRestored(int seed) {
+    void throughputThatStaysLowDoesNotCountAsRestored(int seed) {
         var slow = "{ at: 1s, slow-node: { nodes: [n0], factor: 12.5 } }";
 
         assertThat(judgement(run(SYSTEM, seed, 20, "30s", "2m", slow), "eventually").answer())

@@ -36,15 +36,15 @@ import java.util.stream.Stream;
 /// there were.
 class TranscriptTest {
 
-    private static final Pattern STEP =
+    private static final Pattern FILE_OR_COMMAND_BLOCK =
             Pattern.compile(
                     "(?ms)^`([a-z0-9-]+\\.(?:yaml|csv))`:\\n\\n```(?:yaml|csv)\\n(.*?)^```$"
                             + "|^```console\\n\\$ \\./faultline ([^\\n#]+?)(?: +# exit code"
                             + " (\\d+))?\\n(.*?)^```$");
 
-    private static final Pattern SCENARIO =
+    private static final Pattern SCENARIO_BLOCK =
             Pattern.compile("(?s)```yaml\n(apiVersion: faultline/v2\n.*?)```");
-    private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
+    private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
     /// A command in a block of its own, up to its comment.
     private static final Pattern PLAIN_COMMAND = Pattern.compile("(?m)^\\./faultline ([^#\\n]+)");
@@ -52,8 +52,8 @@ class TranscriptTest {
     /// Every block counts, lest the end of one is taken for the beginning of another.
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
 
-    private static final Pattern SEEDS = Pattern.compile("(?<=--seeds 1\\.\\.)\\d+");
-    private static final Pattern REPEAT = Pattern.compile("(?<=--repeat )\\d+");
+    private static final Pattern SEED_COUNT_ARGUMENT = Pattern.compile("(?<=--seeds 1\\.\\.)\\d+");
+    private static final Pattern REPEAT_COUNT_ARGUMENT = Pattern.compile("(?<=--repeat )\\d+");
     private static final Path ROOT = Path.of("..");
     private static final Set<String> TRANSCRIPTS =
             Set.of(
@@ -72,14 +72,14 @@ class TranscriptTest {
     /// One JVM for all pages, since a warm one is faster.
     @BeforeAll
     static void runTranscripts() throws Exception {
-        run(
+        runPages(
                 TRANSCRIPTS.stream()
                         .sorted()
                         .map(name -> TRANSCRIPT_PREFIX + ROOT.resolve(name).toAbsolutePath())
                         .toList());
     }
 
-    private static void run(List<String> pages) throws Exception {
+    private static void runPages(List<String> pages) throws Exception {
         var work = Files.createDirectories(folder.resolve("work"));
         var command =
                 new ArrayList<>(
@@ -130,7 +130,7 @@ class TranscriptTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void theCommandsOfEveryOtherPageWorkOneAfterTheOther() throws Exception {
+    void theCommandsOfPagesWithoutTranscriptsWorkInSequence() throws Exception {
         var pages =
                 DocumentationTest.pages().stream()
                         .filter(page ->
@@ -139,7 +139,7 @@ class TranscriptTest {
                         .map(page -> page.toAbsolutePath().toString())
                         .toList();
         assertThat(pages).hasSizeGreaterThan(5);
-        run(pages);
+        runPages(pages);
     }
 
     private static List<String> plainCommands(String page) {
@@ -148,15 +148,17 @@ class TranscriptTest {
                 .results()
                 .filter(block -> block.group(1).isEmpty())
                 .flatMap(block -> PLAIN_COMMAND.matcher(block.group(2)).results())
-                .map(command -> SEEDS.matcher(command.group(1).strip()).replaceAll("2"))
-                .map(command -> REPEAT.matcher(command).replaceAll("1"))
+                .map(command ->
+                        SEED_COUNT_ARGUMENT.matcher(command.group(1).strip()).replaceAll("2"))
+                .map(command -> REPEAT_COUNT_ARGUMENT.matcher(command).replaceAll("1"))
                 .map(command -> command.startsWith("estimate") ? command + " --runs 20" : command)
                 .toList();
     }
 
     /// As a shell reads them; single quotes are all that pages need.
-    static String[] words(String command) {
-        return WORD.matcher(command)
+    static String[] splitShellWords(String command) {
+        return SHELL_WORD
+                .matcher(command)
                 .results()
                 .map(word -> word.group().replace("'", ""))
                 .toArray(String[]::new);
@@ -185,7 +187,7 @@ class TranscriptTest {
                 // The plain commands of a page may need the files of its transcript.
                 var transcript =
                         TRANSCRIPTS.stream().anyMatch(it -> file.endsWith("../" + it))
-                                ? Transcript.of(page)
+                                ? Transcript.withActualOutput(page)
                                 : page;
                 if (name.startsWith(TRANSCRIPT_PREFIX)) {
                     Golden.write(ROOT.resolve(file.getFileName()), transcript);
@@ -214,13 +216,13 @@ class TranscriptTest {
         private static final int MIN_ERROR_EXIT_CODE = 64;
 
         static void run(String page) throws IOException {
-            var scenario = SCENARIO.matcher(page);
+            var scenario = SCENARIO_BLOCK.matcher(page);
             if (scenario.find()) {
                 Files.writeString(Path.of("YOUR-FILE.yaml"), scenario.group(1));
             }
             var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
             for (var command : plainCommands(page)) {
-                var words = words(command);
+                var words = splitShellWords(command);
                 if (words[0].equals("open")) { // no browser here; but there must be a page
                     if (!Files.exists(Path.of(words.length == 1 ? "out" : words[1]))) {
                         throw new IllegalStateException(command + ": there is no such page");
@@ -235,24 +237,24 @@ class TranscriptTest {
     /// A page with what its commands print.
     private static final class Transcript {
 
-        static String of(String page) {
-            return STEP.matcher(page).replaceAll(Transcript::step);
+        static String withActualOutput(String page) {
+            return FILE_OR_COMMAND_BLOCK.matcher(page).replaceAll(Transcript::runStep);
         }
 
-        private static String step(MatchResult step) {
+        private static String runStep(MatchResult step) {
             if (step.group(1) != null) {
                 Golden.write(Path.of(step.group(1)), step.group(2));
                 return Matcher.quoteReplacement(step.group());
             }
             var printed = new StringWriter();
             var out = new PrintWriter(printed);
-            int code = Main.run(out, out, withoutProgress(words(step.group(3))));
+            int code = Main.run(out, out, withoutProgress(splitShellWords(step.group(3))));
             return Matcher.quoteReplacement(
                     "```console\n$ ./faultline "
                             + step.group(3)
                             + (code == 0 ? "" : "  # exit code " + code)
                             + "\n"
-                            + shortened(printed.toString(), step.group(5))
+                            + shortenLikeShown(printed.toString(), step.group(5))
                             + "```");
         }
 
@@ -266,7 +268,7 @@ class TranscriptTest {
         }
 
         /// As many lines from the start and from the end as the page has.
-        private static String shortened(String printed, String shown) {
+        private static String shortenLikeShown(String printed, String shown) {
             var lines = printed.lines().map(String::stripTrailing).toList();
             var before = shown.lines().toList();
             int gap = before.indexOf("…");

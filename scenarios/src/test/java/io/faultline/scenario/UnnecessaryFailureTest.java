@@ -41,8 +41,8 @@ class UnnecessaryFailureTest {
     void aShardThatReturnsByItselfBeforeRecoveryEndsIsAnUnnecessaryFailure(String stall) {
         var result = run(SYSTEM.formatted(stall) + EXPLICIT_EXPECTATION);
 
-        assertThat(count(result, "unnecessary.failures")).isOne();
-        assertThat(count(result, "false.failures")).isZero();
+        assertThat(metricCount(result, "unnecessary.failures")).isOne();
+        assertThat(metricCount(result, "false.failures")).isZero();
         assertThat(result.verdict().exitCode()).isEqualTo(1);
         assertThat(result.verdict().judgements())
                 .anySatisfy(judgement -> {
@@ -63,7 +63,7 @@ class UnnecessaryFailureTest {
     void aShardThatReturnsInTimeOrNeedsRecoveryIsNotAnUnnecessaryFailure(String fault) {
         var result = run(SYSTEM.formatted(fault) + EXPLICIT_EXPECTATION);
 
-        assertThat(count(result, "unnecessary.failures")).isZero();
+        assertThat(metricCount(result, "unnecessary.failures")).isZero();
         assertThat(result.verdict().exitCode()).isZero();
     }
 
@@ -79,8 +79,8 @@ class UnnecessaryFailureTest {
                                                 "protocol:\n  recovery: { maxConcurrent: 1 }")
                                 + EXPLICIT_EXPECTATION);
 
-        assertThat(count(result, "failures")).isEqualTo(2);
-        assertThat(count(result, "unnecessary.failures")).isZero();
+        assertThat(metricCount(result, "failures")).isEqualTo(2);
+        assertThat(metricCount(result, "unnecessary.failures")).isZero();
         assertThat(result.verdict().exitCode()).isZero();
     }
 
@@ -88,7 +88,7 @@ class UnnecessaryFailureTest {
     void anUnnecessaryFailureIsAViolationOnlyIfTheScenarioRequiresTheGuarantee() {
         var result = run(SYSTEM.formatted(PAUSE));
 
-        assertThat(count(result, "unnecessary.failures")).isOne();
+        assertThat(metricCount(result, "unnecessary.failures")).isOne();
         assertThat(result.verdict().exitCode()).isZero();
         assertThat(
                         run(SYSTEM.formatted(PAUSE)
@@ -97,7 +97,7 @@ class UnnecessaryFailureTest {
                 .satisfies(verdict -> assertThat(verdict.exitCode()).isZero());
     }
 
-    private static long count(Result result, String metric) {
+    private static long metricCount(Result result, String metric) {
         return ((Tally) result.measurements().get(metric)).count();
     }
 

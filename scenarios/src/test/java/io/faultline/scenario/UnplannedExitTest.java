@@ -68,7 +68,7 @@ class UnplannedExitTest {
 
     @Test
     void aSignalThatEndsAChildProcessIsUnplanned() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
 
         var result =
                 InlineRuns.run(
@@ -86,7 +86,7 @@ class UnplannedExitTest {
     @ParameterizedTest
     @CsvSource({"2, 1", "0, 0"})
     void aWorkerThatItsParentRestartsIsUnplannedButAProbeIsNot(int lifetime, int exitCode) {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
 
         var result =

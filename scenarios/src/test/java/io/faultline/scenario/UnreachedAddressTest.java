@@ -74,7 +74,7 @@ class UnreachedAddressTest {
     }
 
     @Test
-    void neverAnythingIsViolatedByAnUnreachedAddressButNotByAReachedOne() {
+    void forbiddingAllFindingsFailsOnAnUnreachedAddressButNotOnAReachedOne() {
         assertThat(run("'db:1'", "expect: { never: [anything] }").summary())
                 .startsWith("VIOLATED (SAFETY)  inline: never unreached-address");
         assertThat(run("'db:5432'", "expect: { never: [anything] }").summary())
@@ -99,7 +99,7 @@ class UnreachedAddressTest {
 
     @Test
     void failedDnsLookupsAndUdpDatagramsOfACommandCountAsUnreached() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
 
         var result =
                 InlineRuns.run(

@@ -28,35 +28,36 @@ class UntestedRunTest {
         }
     }
 
-    private static Sketch server() {
+    private static Sketch serverScenario() {
         return Scenario.v2("untested")
                 .with("programs.server.main", (Object) Logger.class.getName())
                 .chaos("5s")
                 .observed("{ count: 0, printed: { line: /lost/ } }");
     }
 
-    private static Sketch withChecker(String starts) {
-        return server().with("phases.warmup", "2s")
+    private static Sketch scenarioWithChecker(String starts) {
+        return serverScenario()
+                .with("phases.warmup", "2s")
                 .with("programs.checker", "{ like: server, starts: " + starts + " }");
     }
 
     @Test
     void aProgramThatIsDueAfterTheEndMakesTheRunInconclusive() {
-        assertThat(withChecker("6s").run().summary())
+        assertThat(scenarioWithChecker("6s").run().summary())
                 .startsWith("INCONCLUSIVE")
                 .contains(
                         "it would start at 8.000s ('starts' counts from the end of the warm-up),"
                                 + " but the run ends at 7.000s");
-        assertThat(withChecker("5s").run().held()).isFalse();
-        assertThat(withChecker("3s").run().held()).isTrue();
+        assertThat(scenarioWithChecker("5s").run().held()).isFalse();
+        assertThat(scenarioWithChecker("3s").run().held()).isTrue();
     }
 
     @Test
     void lintNamesAProgramThatIsDueAfterTheEnd() {
-        assertThat(LintRule.checkAll(parse(withChecker("6s"))))
+        assertThat(LintRule.checkAll(parse(scenarioWithChecker("6s"))))
                 .extracting(Contradiction::consequence)
                 .containsExactly("checker never starts");
-        assertThat(LintRule.checkAll(parse(withChecker("3s")))).isEmpty();
+        assertThat(LintRule.checkAll(parse(scenarioWithChecker("3s")))).isEmpty();
     }
 
     private static ParsedScenario parse(Sketch sketch) {
@@ -66,14 +67,15 @@ class UntestedRunTest {
 
     @Test
     void aProgramWhoseHostStaysDownMakesTheRunInconclusive() {
-        var run = withChecker("3s").fault("{ at: 1s, crash: { nodes: [checker] } }").run();
+        var run = scenarioWithChecker("3s").fault("{ at: 1s, crash: { nodes: [checker] } }").run();
         assertThat(run.summary()).startsWith("INCONCLUSIVE").contains("its host was down");
     }
 
     @Test
     void anExpectationThatAFailedStartExplainsIsNoViolation() {
         var run =
-                server().with("programs.server.arguments", "[fail]")
+                serverScenario()
+                        .with("programs.server.arguments", "[fail]")
                         .observed("{ printed: { line: /stored/ } }")
                         .run();
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);
@@ -82,7 +84,8 @@ class UntestedRunTest {
     @Test
     void aForbiddenLineIsAViolationDespiteAFailedStart() {
         var run =
-                server().with("programs.server.arguments", "[fail]")
+                serverScenario()
+                        .with("programs.server.arguments", "[fail]")
                         .observed("{ count: 0, printed: { line: /no config/ } }")
                         .run();
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
@@ -90,13 +93,14 @@ class UntestedRunTest {
 
     @Test
     void escapeSequencesOfAProgramDoNotReachTheSummary() {
-        assertThat(server().with("programs.server.arguments", "[fail]").run().summary())
+        assertThat(serverScenario().with("programs.server.arguments", "[fail]").run().summary())
                 .contains("no config\\u001b]0;title\\u0007")
                 .doesNotContain("\u001b", "\u0007");
     }
 
     private static Run runWithKillAfterLine(String line, String more) {
-        return server().fault(
+        return serverScenario()
+                .fault(
                         "{ after: { printed: { line: /%s/ }%s, for: 1s, kill: { nodes: [server] } }"
                                 .formatted(line, more))
                 .run();
@@ -113,7 +117,7 @@ class UntestedRunTest {
     }
 
     @Test
-    void aFaultThatNeverFiresSaysWhy() {
+    void aFaultThatNeverFiresIsReportedWithTheReason() {
         assertThat(runWithKillAfterLine("shipped", " }").summary())
                 .contains(
                         "fault 0 (kill) never fired: printed {line: /shipped/} was never observed");
@@ -125,9 +129,10 @@ class UntestedRunTest {
     }
 
     @Test
-    void aFaultThatFindsNoTargetSaysSo() {
+    void aFaultThatFindsNoTargetIsReported() {
         var run =
-                server().with("roles.leader", "{ listensOn: 80 }")
+                serverScenario()
+                        .with("roles.leader", "{ listensOn: 80 }")
                         .fault("{ at: 1s, crash: { nodes: { role: leader } } }")
                         .run();
         assertThat(run.summary()).contains("fault 0 (crash) fired at 1.000s, but found no target");

@@ -20,7 +20,7 @@ class UserIndependenceTest {
 
     @BeforeAll
     static void needsTheSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
     private Path write(String file, String text, String permissions) throws IOException {
@@ -30,16 +30,16 @@ class UserIndependenceTest {
                 PosixFilePermissions.fromString(permissions));
     }
 
-    private List<String> printed(String directory, String command) throws IOException {
+    private List<String> outputOfCommand(String directory, String command) throws IOException {
         var scenario =
                 InlineRuns.scenario(
                         "programs: { app: { command: %s, directory: %s } }\nphases: { chaos: 5s }",
                         command, Files.createDirectories(place.resolve(directory)));
-        return ServerScenarios.printed(Run.of(scenario, "", ""), "app");
+        return ServerScenarios.printedLines(Run.of(scenario, "", ""), "app");
     }
 
-    private List<String> shell(String directory, String script) throws IOException {
-        return printed(directory, "[bash, -c, '%s']".formatted(script.replace("$", "$$")));
+    private List<String> outputOfScript(String directory, String script) throws IOException {
+        return outputOfCommand(directory, "[bash, -c, '%s']".formatted(script.replace("$", "$$")));
     }
 
     @Test
@@ -51,7 +51,9 @@ class UserIndependenceTest {
                 write("closed/node_modules/a", "", "rw-------"), FileTime.fromMillis(0));
         var script = "stat -c %a.%Y data node_modules/a; cat data; stat -c %a.%Y data";
 
-        assertThat(shell("open", script)).hasSize(3).isEqualTo(shell("closed", script));
+        assertThat(outputOfScript("open", script))
+                .hasSize(3)
+                .isEqualTo(outputOfScript("closed", script));
     }
 
     @Test
@@ -62,19 +64,20 @@ class UserIndependenceTest {
                 "#!/bin/sh\necho $0; realpath " + home + "/bin/tool",
                 "rwx------");
 
-        assertThat(printed("project", "[" + home + "/bin/tool]"))
+        assertThat(outputOfCommand("project", "[" + home + "/bin/tool]"))
                 .containsExactly("/runtimes/1/bin/tool", "/runtimes/1/bin/tool");
     }
 
     @Test
     void theSizeOfTheLoadersCacheIsRounded() throws IOException {
-        assertThat(shell("project", "stat -c %s /etc/ld.so.cache")).containsExactly("1048576");
+        assertThat(outputOfScript("project", "stat -c %s /etc/ld.so.cache"))
+                .containsExactly("1048576");
     }
 
     @Test
     void evenRootCannotTraverseADirectoryWithoutSearchPermission() throws IOException {
         assertThat(
-                        shell(
+                        outputOfScript(
                                 "project",
                                 "mkdir d; echo found >d/f; cat d/f; chmod 600 d; cat d/f; chmod 700"
                                         + " d"))
@@ -85,13 +88,14 @@ class UserIndependenceTest {
     void moreSystemCallsDoNotChangeTheRandomBytes() throws IOException {
         var draw = "exec od -An -N8 -tx8 /dev/urandom";
 
-        assertThat(shell("project", draw))
+        assertThat(outputOfScript("project", draw))
                 .hasSize(1)
-                .isEqualTo(shell("project", "for i in {1..100}; do : >file; done; " + draw));
+                .isEqualTo(
+                        outputOfScript("project", "for i in {1..100}; do : >file; done; " + draw));
     }
 
     @Test
-    void pythonFindsBytecodeWhetherOrNotItHasRunOutside() throws IOException {
+    void pythonFindsBytecodeWhetherOrNotItHasRunOutsideTheSimulation() throws IOException {
         InstalledPrograms.assumeInstalled("python3");
         var module = write("project/node_modules/dep.py", "X = 1\n", "rw-r--r--");
         write(
@@ -104,23 +108,23 @@ class UserIndependenceTest {
                 print(dep.X, os.listdir("node_modules"))
                 """,
                 "rw-r--r--");
-        var before = printed("project", "[python3, app.py]");
+        var before = outputOfCommand("project", "[python3, app.py]");
         RealLinux.execute("python3", "-m", "py_compile", module.toString());
 
         assertThat(module.resolveSibling("__pycache__")).isNotEmptyDirectory();
-        assertThat(printed("project", "[python3, app.py]"))
+        assertThat(outputOfCommand("project", "[python3, app.py]"))
                 .isEqualTo(before)
                 .containsExactly("1 ['dep.py']");
     }
 
     @Test
-    void pythonRunsTheSourceThatTheHostHasNow() throws IOException {
+    void pythonRunsAnEditedSourceInsteadOfStaleBytecode() throws IOException {
         InstalledPrograms.assumeInstalled("python3");
         write("project/own.py", "print('first')\n", "rw-r--r--");
         write("project/broken.py", "def\n", "rw-r--r--");
 
         assertThat(
-                        shell(
+                        outputOfScript(
                                 "project",
                                 "python3 -m own; ls; sed -i s/first/other/ own.py; python3 -m own;"
                                         + " python3 -m broken"))

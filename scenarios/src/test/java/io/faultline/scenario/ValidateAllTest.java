@@ -17,7 +17,7 @@ import java.util.List;
 @EnabledOnOs(OS.LINUX)
 class ValidateAllTest {
 
-    private static final String COMMIT =
+    private static final String GIT_COMMIT_COMMAND =
             "git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -q"
                     + " --allow-empty -m test";
 
@@ -38,11 +38,15 @@ class ValidateAllTest {
                     repository.resolve(script),
                     "#!/bin/sh\necho $0 $* >>target/calls\n[ ! -e \"target/fail-$1\" ]\n");
         }
-        assertThat(shell("chmod +x mvnw .ci/* && git init -q && git add . && " + COMMIT).code())
+        assertThat(
+                        runShell(
+                                        "chmod +x mvnw .ci/* && git init -q && git add . && "
+                                                + GIT_COMMIT_COMMAND)
+                                .code())
                 .isZero();
     }
 
-    private Outcome shell(String command) throws Exception {
+    private Outcome runShell(String command) throws Exception {
         var builder = new ProcessBuilder("sh", "-c", command).directory(repository.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         var process = builder.redirectErrorStream(true).start();
@@ -50,19 +54,19 @@ class ValidateAllTest {
         return new Outcome(process.waitFor(), output);
     }
 
-    private List<String> calls() throws Exception {
+    private List<String> recordedCalls() throws Exception {
         return Files.readAllLines(repository.resolve("target/calls"));
     }
 
     @Test
     void aFailedStepDoesNotStopTheOthersAndIsTheOnlyOneThatIsRepeated() throws Exception {
-        var first = shell("touch target/fail-soak; .ci/validate-all");
+        var first = runShell("touch target/fail-soak; .ci/validate-all");
         assertThat(first.code()).isEqualTo(1);
         assertThat(first.output())
                 .containsPattern("`soak` \\| \\w{12} \\| failed \\| \\d+\\.\\d")
                 .containsPattern("`javadoc` \\| \\w{12} \\| passed");
-        assertThat(shell("rm target/fail-soak; .ci/validate-all").code()).isZero();
-        assertThat(calls())
+        assertThat(runShell("rm target/fail-soak; .ci/validate-all").code()).isZero();
+        assertThat(recordedCalls())
                 .containsExactly(
                         ".ci/run",
                         ".ci/validate soak --keep-going",
@@ -73,16 +77,16 @@ class ValidateAllTest {
 
     @Test
     void resultsOfAnotherCommitDoNotCount() throws Exception {
-        assertThat(shell(".ci/validate-all").code()).isZero();
-        var table = shell(COMMIT + "; .ci/validate-all --table");
+        assertThat(runShell(".ci/validate-all").code()).isZero();
+        var table = runShell(GIT_COMMIT_COMMAND + "; .ci/validate-all --table");
         assertThat(table.code()).isEqualTo(1);
         assertThat(table.output()).contains("not run").doesNotContain("passed");
     }
 
     @Test
     void uncommittedChangesAndUnknownStepsAreRefused() throws Exception {
-        assertThat(shell(".ci/validate-all sock").code()).isEqualTo(64);
-        assertThat(shell("touch new-file; .ci/validate-all").code()).isEqualTo(65);
+        assertThat(runShell(".ci/validate-all sock").code()).isEqualTo(64);
+        assertThat(runShell("touch new-file; .ci/validate-all").code()).isEqualTo(65);
         assertThat(repository.resolve("target/calls")).doesNotExist();
     }
 }

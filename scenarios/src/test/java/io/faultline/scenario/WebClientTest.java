@@ -21,8 +21,8 @@ import java.util.List;
 
 /// Declared clients follow redirects, speak HTTPS and read JSON Lines.
 class WebClientTest {
-    private static final String HEALTHY = "none";
-    private static final String LOSSY = "201 /orders/0";
+    private static final String HEALTHY_SHOP_ARGUMENTS = "none";
+    private static final String LOSSY_SHOP_ARGUMENTS = "201 /orders/0";
 
     private static Scenario scenario(String arguments, String http, String write, String list) {
         return InlineRuns.scenario(
@@ -48,11 +48,11 @@ class WebClientTest {
 
     private static List<ClientCall> failedWrites(Run run) {
         return run.result().clientHistory().calls().stream()
-                .filter(it -> it.writes() && it.status() != Status.OK)
+                .filter(it -> it.requestsChange() && it.status() != Status.OK)
                 .toList();
     }
 
-    private static void assertLoss(Run run) {
+    private static void assertOneLostWrite(Run run) {
         assertThat(InlineRuns.judgement(run.result(), "exactly-once").finding())
                 .as(run::summary)
                 .contains("is missing 1 write");
@@ -60,8 +60,12 @@ class WebClientTest {
 
     @Test
     void aRedirectToTheNewItemAcknowledgesAWriteInAListOfJsonLines() {
-        assertThat(failedWrites(run(HEALTHY, "", "/form/303", "/moved/301").mustHold())).isEmpty();
-        assertLoss(run("303 /orders/0", "", "/form/303", "/moved/301"));
+        assertThat(
+                        failedWrites(
+                                run(HEALTHY_SHOP_ARGUMENTS, "", "/form/303", "/moved/301")
+                                        .mustHold()))
+                .isEmpty();
+        assertOneLostWrite(run("303 /orders/0", "", "/form/303", "/moved/301"));
     }
 
     @ParameterizedTest
@@ -69,8 +73,8 @@ class WebClientTest {
     @Tag("slow")
     @Tag("programs")
     void writesAndListsFollowTheirRedirects(String write, String list) {
-        assertThat(failedWrites(run(HEALTHY, "", write, list).mustHold())).isEmpty();
-        assertLoss(run(LOSSY, "", write, list));
+        assertThat(failedWrites(run(HEALTHY_SHOP_ARGUMENTS, "", write, list).mustHold())).isEmpty();
+        assertOneLostWrite(run(LOSSY_SHOP_ARGUMENTS, "", write, list));
     }
 
     @ParameterizedTest
@@ -110,7 +114,7 @@ class WebClientTest {
     @Tag("programs")
     void aClientThatMakesNoProgressIsInconclusiveWithTheReason(
             String http, String write, String list, String reason) {
-        var run = run(HEALTHY, http, write, list);
+        var run = run(HEALTHY_SHOP_ARGUMENTS, http, write, list);
 
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(run.summary()).contains(reason);
@@ -121,18 +125,19 @@ class WebClientTest {
     @Tag("programs")
     void aSelfSignedServiceIsCheckedOverHttpsAndRepeatsExactly(@TempDir Path directory)
             throws IOException, InterruptedException {
-        var keys = ", '" + selfSigned(directory.resolve("keys.p12")) + "'";
-        var healthy = scenario(HEALTHY + keys, "tls: true", "/moved/307", "/orders");
+        var keys = ", '" + createSelfSignedKeyStore(directory.resolve("keys.p12")) + "'";
+        var healthy = scenario(HEALTHY_SHOP_ARGUMENTS + keys, "tls: true", "/moved/307", "/orders");
 
         assertThat(Run.of(healthy, "", "").mustHold().remains().eventHash())
                 .isEqualTo(
                         Run.of(healthy, new Run.Options("", "").inFreshJvm())
                                 .remains()
                                 .eventHash());
-        assertLoss(run(LOSSY + keys, "tls: true", "/orders", "/orders"));
+        assertOneLostWrite(run(LOSSY_SHOP_ARGUMENTS + keys, "tls: true", "/orders", "/orders"));
     }
 
-    private static String selfSigned(Path store) throws IOException, InterruptedException {
+    private static String createSelfSignedKeyStore(Path store)
+            throws IOException, InterruptedException {
         var command =
                 new ArrayList<>(
                         List.of(

@@ -29,14 +29,14 @@ final class WebShop {
     static final String PASSWORD = "secret";
 
     private final List<String> orders = new ArrayList<>();
-    private final List<String> tenth;
+    private final List<String> tenthWriteResponse;
     private boolean isLoggedOut;
-    private int writes;
+    private int writeCount;
 
     private record Response(int status, String location, String body) {}
 
-    private WebShop(String tenth) {
-        this.tenth = List.of(tenth.split(" "));
+    private WebShop(String tenthWriteResponse) {
+        this.tenthWriteResponse = List.of(tenthWriteResponse.split(" "));
     }
 
     public static void main(String... arguments) throws IOException, GeneralSecurityException {
@@ -81,8 +81,8 @@ final class WebShop {
                     new Response(Integer.parseInt(path[2]), "/orders", "");
             case "GET loop" -> new Response(302, "/loop", "");
             case "GET away" -> new Response(302, "http://other/orders", "");
-            case "POST form" -> store(body, Integer.parseInt(path[2]));
-            case "POST orders" -> store(body, 201);
+            case "POST form" -> storeOrder(body, Integer.parseInt(path[2]));
+            case "POST orders" -> storeOrder(body, 201);
             case "GET orders" ->
                     new Response(
                             200,
@@ -98,10 +98,13 @@ final class WebShop {
         };
     }
 
-    private Response store(String order, int status) {
-        if (++writes == 10 && tenth.size() == 2 || isLoggedOut) {
-            isLoggedOut = tenth.getLast().equals("/login");
-            return new Response(Integer.parseInt(tenth.getFirst()), tenth.getLast(), "");
+    private Response storeOrder(String order, int status) {
+        if (++writeCount == 10 && tenthWriteResponse.size() == 2 || isLoggedOut) {
+            isLoggedOut = tenthWriteResponse.getLast().equals("/login");
+            return new Response(
+                    Integer.parseInt(tenthWriteResponse.getFirst()),
+                    tenthWriteResponse.getLast(),
+                    "");
         }
         orders.add(order);
         return new Response(status, "/orders/" + orders.size(), "");

@@ -13,17 +13,17 @@ import java.util.List;
 @Tag("slow")
 @Tag("servers")
 class WriteTrailTest {
-    private static final String INSERT =
+    private static final String INSERT_STATEMENT_PREFIX =
             "insert into orders (ref) values ($1) returning number with (buyer-";
 
-    private static Sketch orders() {
+    private static Sketch ordersScenario() {
         return ServerScenarios.of("postgres", "orders.yaml");
     }
 
     @Test
     @Tag("quick")
     void aDuplicateAfterARetryNamesBothRequestsAndBothCommits() {
-        var run = orders().run();
+        var run = ordersScenario().run();
 
         assertThat(run.summary().lines().findFirst())
                 .get()
@@ -35,22 +35,23 @@ class WriteTrailTest {
         for (var text :
                 List.of(
                         run.summary(),
-                        ProgramExplanation.of(run.result()).orElseThrow().text("", 20))) {
+                        ProgramExplanation.of(run.result()).orElseThrow().toText("", 20))) {
             assertThat(text)
                     .containsSubsequence(
                             "is sent to shop1",
                             "POST shop1:8080/orders timed out",
                             "is sent to shop2",
-                            "from shop2: " + INSERT,
+                            "from shop2: " + INSERT_STATEMENT_PREFIX,
                             "from shop2: committed",
                             "POST shop2:8080/orders got status 201")
-                    .containsSubsequence("from shop1: " + INSERT, "from shop1: committed");
+                    .containsSubsequence(
+                            "from shop1: " + INSERT_STATEMENT_PREFIX, "from shop1: committed");
         }
     }
 
     @Test
-    void anIdempotentEndpointHoldsAndShowsNoRequests() {
-        var run = orders().with("programs.shop.arguments", "[idempotent]").run().mustHold();
+    void aRunWithAnIdempotentEndpointPassesAndItsSummaryListsNoRequests() {
+        var run = ordersScenario().with("programs.shop.arguments", "[idempotent]").run().mustHold();
 
         assertThat(run.summary()).doesNotContain("Requests");
     }
@@ -58,7 +59,8 @@ class WriteTrailTest {
     @Test
     void aWriteThatACrashHasLostShowsItsCommitByItsAssignedId() {
         var run =
-                orders().with(
+                ordersScenario()
+                        .with(
                                 "programs.db.properties",
                                 "{ synchronous_commit: off, wal_writer_delay: 10s }")
                         .with(
@@ -79,7 +81,8 @@ class WriteTrailTest {
     @Test
     void theConnectionsOfOneProgramAreToldApart() {
         var run =
-                orders().with("clients.buyer.http.hosts", "[shop1]")
+                ordersScenario()
+                        .with("clients.buyer.http.hosts", "[shop1]")
                         .with("faults", "[{ at: 1s, for: 1300ms, pause: { nodes: [shop1] } }]")
                         .run();
 

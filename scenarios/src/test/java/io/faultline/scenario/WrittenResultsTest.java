@@ -28,7 +28,7 @@ import java.util.zip.GZIPInputStream;
 
 /// Everything that `run` prints and writes stays the same, for every scenario of the catalogue and
 /// of the releases. `written.txt` has a line for each of them, with the beginning of a hash for
-/// each of [#columns].
+/// each of [#hashColumnNames].
 ///
 /// The default build checks every fortieth scenario, validation all of them, and `-Dwritten=N`
 /// every Nth. After a correction or a change of wording, `-Dgolden=write` rewrites the hashes.
@@ -36,7 +36,7 @@ import java.util.zip.GZIPInputStream;
 class WrittenResultsTest {
 
     private static final Path HASHES_FILE = Path.of("src/test/resources/written.txt");
-    private static final Path RELEASED = Path.of("src/test/resources/released");
+    private static final Path RELEASED_RESULTS = Path.of("src/test/resources/released");
     private static final int SAMPLING_STRIDE =
             Integer.getInteger(
                     "written", Boolean.getBoolean("validation") || Golden.isWriting() ? 1 : 40);
@@ -45,7 +45,7 @@ class WrittenResultsTest {
 
     @Test
     void theOutputOfEachScenarioMatchesItsGoldenHashes() throws IOException {
-        var sources = new ArrayList<>(sources().entrySet());
+        var sources = new ArrayList<>(scenarioSourcesByName().entrySet());
         var some =
                 sources.stream().filter(it -> sources.indexOf(it) % SAMPLING_STRIDE == 0).toList();
         var now = new TreeMap<String, String>();
@@ -61,7 +61,7 @@ class WrittenResultsTest {
         }
         if (Golden.isWriting()) {
             kept.putAll(now);
-            kept.keySet().retainAll(sources().keySet());
+            kept.keySet().retainAll(scenarioSourcesByName().keySet());
             Golden.write(HASHES_FILE, String.join("\n", kept.values()) + "\n");
         }
 
@@ -74,7 +74,7 @@ class WrittenResultsTest {
                 .isEmpty();
     }
 
-    private static List<String> columns() {
+    private static List<String> hashColumnNames() {
         return Stream.concat(
                         Stream.of("scenario.resolved.yaml", "summary"),
                         Report.all().stream().map(it -> it.getClass().getSimpleName()))
@@ -88,25 +88,25 @@ class WrittenResultsTest {
         var changed = new ArrayList<String>();
         for (int i = 1; i < today.length; i++) {
             if (i >= then.length || !then[i].equals(today[i])) {
-                changed.add(columns().get(i - 1));
+                changed.add(hashColumnNames().get(i - 1));
             }
         }
         return changed.isEmpty() ? "" : today[0] + ": " + String.join(", ", changed);
     }
 
     /// By the names of their releases, or `now`, and their own.
-    private static Map<String, Source> sources() throws IOException {
+    private static Map<String, Source> scenarioSourcesByName() throws IOException {
         var sources = new TreeMap<String, Source>();
         Catalogue.load().all().forEach(source -> sources.put("now:" + source.name(), source));
-        for (var line : Files.readAllLines(RELEASED.resolve("answers.txt"))) {
+        for (var line : Files.readAllLines(RELEASED_RESULTS.resolve("answers.txt"))) {
             var name = line.substring(0, line.indexOf(' '));
             var file = name.replace(":", "/scenarios/") + ".yaml";
-            sources.put(name, Source.of(RELEASED.resolve(file)));
+            sources.put(name, Source.of(RELEASED_RESULTS.resolve(file)));
         }
         return sources;
     }
 
-    /// Hashes of all that is written of a run, in the order of [#columns].
+    /// Hashes of all that is written of a run, in the order of [#hashColumnNames].
     private String outputHashes(String name, Source source) {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of()).drawn();
         var result = Run.of(scenario, "replay", "test").result();

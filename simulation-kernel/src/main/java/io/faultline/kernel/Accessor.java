@@ -95,7 +95,9 @@ public final class Accessor {
         if (code != null) {
             return code.apply(record);
         }
-        return isNumber && numberGetter != null ? boxed(number(record)) : readReflectively(record);
+        return isNumber && numberGetter != null
+                ? boxAsComponentType(number(record))
+                : readReflectively(record);
     }
 
     /// Reads the component without boxing; only for a component that [is a number][#isNumber].
@@ -106,7 +108,7 @@ public final class Accessor {
                 : code.applyAsLong(record);
     }
 
-    private Object boxed(long number) {
+    private Object boxAsComponentType(long number) {
         return method.getReturnType() == int.class ? (Object) (int) number : (Object) number;
     }
 

@@ -15,7 +15,7 @@ public record Annotation<T>(Trace.Entry entry, T value) {
     }
 
     /// Attaches the value to the entry with the same index, and replaces any earlier value.
-    public void addTo(Trace trace) {
+    public void attachTo(Trace trace) {
         trace.annotations.put(entry.index(), value);
     }
 }

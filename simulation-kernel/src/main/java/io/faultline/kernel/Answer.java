@@ -10,22 +10,22 @@ public final class Answer {
 
     private static final ThreadLocal<Answer> PER_THREAD = ThreadLocal.withInitial(Answer::new);
 
-    private int depth;
+    private int nestingDepth;
 
     private Answer() {}
 
     /// Enters such a method; calls may nest.
     public static void begin() {
-        PER_THREAD.get().depth++;
+        PER_THREAD.get().nestingDepth++;
     }
 
     /// Leaves the innermost such method.
     public static void end() {
-        PER_THREAD.get().depth--;
+        PER_THREAD.get().nestingDepth--;
     }
 
     /// Whether the calling thread is inside such a method.
     public static boolean isBeingGiven() {
-        return PER_THREAD.get().depth > 0;
+        return PER_THREAD.get().nestingDepth > 0;
     }
 }

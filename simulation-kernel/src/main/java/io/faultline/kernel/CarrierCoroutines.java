@@ -89,7 +89,7 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
         }
         var last = WatchdogWait.await(lastDriver, watchdogInterval, whenSlow);
         if (last != residentThread) {
-            awaitEnd(last);
+            awaitTermination(last);
         }
         return WatchdogWait.await(result, watchdogInterval, whenSlow);
     }
@@ -142,7 +142,7 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
             isResidentIdle = false;
             LockSupport.unpark(former);
             if (former != Thread.currentThread()) {
-                awaitEnd(former);
+                awaitTermination(former);
             }
         }
     }
@@ -150,7 +150,7 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
     /// Waits for a thread that has nothing left to do, because its stack and its thread-local
     /// variables refer to the run. `join` would wait on a monitor, and a JVM for programs does not
     /// wake the virtual threads of a caller from that.
-    private static void awaitEnd(Thread thread) {
+    private static void awaitTermination(Thread thread) {
         while (thread.isAlive()) {
             Thread.yield();
         }

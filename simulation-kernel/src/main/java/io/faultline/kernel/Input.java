@@ -62,19 +62,19 @@ public final class Input<T> {
             if (outcome.ending() != Ending.EXHAUSTED && outcome.ending() != Ending.END_TIME) {
                 return outcome;
             }
-            receive(simulation, each.value());
+            recordAndDeliver(simulation, each.value());
         }
         return simulation.runUntil(end);
     }
 
     /// Delivers all queued values to the simulation.
-    void deliver(Simulation simulation) {
+    void deliverQueued(Simulation simulation) {
         for (var value = pendingValues.poll(); value != null; value = pendingValues.poll()) {
-            receive(simulation, value);
+            recordAndDeliver(simulation, value);
         }
     }
 
-    private void receive(Simulation simulation, T value) {
+    private void recordAndDeliver(Simulation simulation, T value) {
         received.add(new Received<>(simulation.now(), value));
         simulation.receive(() -> receiver.accept(value));
     }

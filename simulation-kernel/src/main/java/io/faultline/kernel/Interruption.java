@@ -15,11 +15,11 @@ public final class Interruption extends RuntimeException {
     private final transient Object reason;
 
     /// The interrupted event, which is the only one to receive this exception.
-    final transient PostedEvent event;
+    final transient PostedEvent interruptedEvent;
 
-    Interruption(PostedEvent event, String by, Object reason) {
-        super(Simulation.describe(event) + " was interrupted by " + by + ": " + reason);
-        this.event = event;
+    Interruption(PostedEvent interruptedEvent, String by, Object reason) {
+        super(Simulation.describe(interruptedEvent) + " was interrupted by " + by + ": " + reason);
+        this.interruptedEvent = interruptedEvent;
         this.reason = reason;
     }
 

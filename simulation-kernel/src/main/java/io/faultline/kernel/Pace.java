@@ -52,7 +52,7 @@ public record Pace(double factor, LongSupplier clock, LongConsumer sleep) {
             if (over) {
                 return outcome;
             }
-            input.deliver(simulation);
+            input.deliverQueued(simulation);
         }
     }
 }

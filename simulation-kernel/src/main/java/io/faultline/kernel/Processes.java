@@ -295,7 +295,7 @@ final class Processes {
         /// Takes out the interruption that is due in an event; null if there is none. Those of
         /// events that were over before they waited again are forgotten.
         Interruption pendingInterruption(PostedEvent event) {
-            interruptions.removeIf(interruption -> interruption.event != event);
+            interruptions.removeIf(interruption -> interruption.interruptedEvent != event);
             return interruptions.poll();
         }
 

@@ -39,7 +39,7 @@ final class SpillFile {
                 name.deleteOnExit(); // Windows does not delete an open file.
             }
         } catch (IOException e) {
-            throw failure(e);
+            throw ioError(e);
         }
     }
 
@@ -52,7 +52,7 @@ final class SpillFile {
             file.seek(length);
             file.write(bytes, 0, count);
         } catch (IOException e) {
-            throw failure(e);
+            throw ioError(e);
         }
         length += count;
         BYTES_SINCE_GC.addAndGet(count);
@@ -64,12 +64,12 @@ final class SpillFile {
             file.seek(offset);
             file.readFully(bytes);
         } catch (IOException e) {
-            throw failure(e);
+            throw ioError(e);
         }
         return bytes;
     }
 
-    private static UncheckedIOException failure(IOException cause) {
+    private static UncheckedIOException ioError(IOException cause) {
         var reason =
                 "%s; program output is buffered there, so free some space or choose another directory with FAULTLINE_JAVA_OPTS=-Djava.io.tmpdir=DIR"
                         .formatted(cause.getMessage());

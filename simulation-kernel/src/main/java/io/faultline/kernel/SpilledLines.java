@@ -41,7 +41,7 @@ final class SpilledLines {
 
     // For every 64 trace entries: a bitmap of the spilled ones, and the number spilled before.
     private long[] spilledBitmap = new long[1];
-    private int[] ranks = new int[1];
+    private int[] ranksByBitmapWord = new int[1];
     private int bitmapWordCount;
     private int lineCount;
 
@@ -66,7 +66,7 @@ final class SpilledLines {
     int countBefore(int index) {
         int word = index / Long.SIZE;
         return word < bitmapWordCount
-                ? ranks[word] + Long.bitCount(spilledBitmap[word] & (1L << index) - 1)
+                ? ranksByBitmapWord[word] + Long.bitCount(spilledBitmap[word] & (1L << index) - 1)
                 : lineCount;
     }
 
@@ -109,10 +109,10 @@ final class SpilledLines {
         int word = index / Long.SIZE;
         if (word >= spilledBitmap.length) {
             spilledBitmap = Arrays.copyOf(spilledBitmap, 2 * word);
-            ranks = Arrays.copyOf(ranks, 2 * word);
+            ranksByBitmapWord = Arrays.copyOf(ranksByBitmapWord, 2 * word);
         }
         for (; bitmapWordCount <= word; bitmapWordCount++) {
-            ranks[bitmapWordCount] = lineCount;
+            ranksByBitmapWord[bitmapWordCount] = lineCount;
         }
         spilledBitmap[word] |= 1L << index;
         lineCount++;

@@ -15,7 +15,7 @@ final class ThreadCoroutines implements Coroutines {
     /// The JVM retains directly started virtual threads until they end, but an executor's threads
     /// only as long as the executor. So the blocked threads of a discarded run are garbage
     /// collected.
-    private final Executor threads =
+    private final Executor virtualThreadExecutor =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().factory());
 
     private final Duration watchdogInterval;
@@ -27,12 +27,12 @@ final class ThreadCoroutines implements Coroutines {
 
     @Override
     public Coroutine create(Runnable code) {
-        return new ThreadCoroutine(code, threads);
+        return new ThreadCoroutine(code, virtualThreadExecutor);
     }
 
     @Override
     public <T> T runEventLoop(Supplier<T> driver, Runnable whenSlow) {
-        var result = CompletableFuture.supplyAsync(driver, threads);
+        var result = CompletableFuture.supplyAsync(driver, virtualThreadExecutor);
         return WatchdogWait.await(result, watchdogInterval, whenSlow);
     }
 }

@@ -31,7 +31,7 @@ final class WatchdogWait {
                 }
             }
         } catch (ExecutionException e) {
-            throw unchecked(e.getCause());
+            throw toUnchecked(e.getCause());
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -39,7 +39,7 @@ final class WatchdogWait {
         }
     }
 
-    private static RuntimeException unchecked(Throwable thrown) {
+    private static RuntimeException toUnchecked(Throwable thrown) {
         return switch (thrown) {
             case RuntimeException e -> e;
             case Error e -> throw e;

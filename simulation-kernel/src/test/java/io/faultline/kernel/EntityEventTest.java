@@ -16,17 +16,19 @@ class EntityEventTest {
     private static final int EVENT_COUNT = 100;
 
     private final Simulation simulation = new Simulation(1);
-    private final List<Integer> heard = new ArrayList<>();
+    private final List<Integer> receivedNumbers = new ArrayList<>();
 
     @Test
     void eventsOfOneInstantRunInOrderWhetherTheyHaveAnEntityOrNot() {
         simulation.within(() -> {
             for (int i = 0; i < EVENT_COUNT; i++) {
                 int number = i;
-                var bell = new Bell(heard);
+                var bell = new Bell(receivedNumbers);
                 switch (number % 3) {
                     case 0 -> Kronos.after(1, () -> bell.ring(number));
-                    case 1 -> Kronos.after(1, () -> simulation.post(() -> heard.add(number)));
+                    case 1 ->
+                            Kronos.after(
+                                    1, () -> simulation.post(() -> receivedNumbers.add(number)));
                     default -> Kronos.timer(1, () -> bell.ring(number)).cancel();
                 }
             }
@@ -34,14 +36,14 @@ class EntityEventTest {
 
         simulation.run();
 
-        assertThat(heard)
+        assertThat(receivedNumbers)
                 .isEqualTo(
                         IntStream.range(0, EVENT_COUNT).filter(i -> i % 3 != 2).boxed().toList());
     }
 
     @Test
     void aWovenEventBelongsToItsReceiver() {
-        var bell = new Bell(heard);
+        var bell = new Bell(receivedNumbers);
         var entities = new ArrayList<Object>();
         simulation.within(() -> bell.ring(1));
         simulation.hold(entity -> !entities.add(entity));
@@ -53,14 +55,14 @@ class EntityEventTest {
 
     @Entity
     static final class Bell {
-        private final List<Integer> heard;
+        private final List<Integer> receivedNumbers;
 
-        Bell(List<Integer> heard) {
-            this.heard = heard;
+        Bell(List<Integer> receivedNumbers) {
+            this.receivedNumbers = receivedNumbers;
         }
 
         public void ring(int number) {
-            heard.add(number);
+            receivedNumbers.add(number);
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /// What becomes of values that other threads send into a run.
 class InputTest {
 
-    private static final long MS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     record Sold(int loaves) implements Observation {}
 
@@ -25,7 +25,7 @@ class InputTest {
 
         public void bake() {
             loaves++;
-            Kronos.sleep(10 * MS);
+            Kronos.sleep(10 * NANOS_PER_MILLI);
             this.bake();
         }
 
@@ -39,9 +39,9 @@ class InputTest {
     }
 
     private final Simulation simulation = new Simulation(1);
-    private final Input<Integer> orders = input(simulation);
+    private final Input<Integer> orders = startBakeryWithInput(simulation);
 
-    private static Input<Integer> input(Simulation simulation) {
+    private static Input<Integer> startBakeryWithInput(Simulation simulation) {
         var bakery = new Bakery();
         simulation.within(bakery::bake);
         return new Input<>(bakery::order);
@@ -50,7 +50,7 @@ class InputTest {
     /// A pace by a clock that stands still while nobody sleeps.
     ///
     /// @param sent what another thread sends when the clock passes a time in nanoseconds
-    private Pace pace(Map<Long, Integer> sent) {
+    private Pace fakeClockPace(Map<Long, Integer> sent) {
         var left = new TreeMap<>(sent);
         var clock = new long[1];
         return new Pace(
@@ -74,12 +74,20 @@ class InputTest {
     }
 
     private static SimTime ms(long time) {
-        return new SimTime(time * MS);
+        return new SimTime(time * NANOS_PER_MILLI);
     }
 
     @Test
     void aPacedRunReceivesInputBetweenTimeSlices() {
-        pace(Map.of(12 * MS, 1, 13 * MS, 2, 41 * MS, 9)).runUntil(simulation, ms(100), orders);
+        fakeClockPace(
+                        Map.of(
+                                12 * NANOS_PER_MILLI,
+                                1,
+                                13 * NANOS_PER_MILLI,
+                                2,
+                                41 * NANOS_PER_MILLI,
+                                9))
+                .runUntil(simulation, ms(100), orders);
         assertThat(orders.received())
                 .containsExactly(
                         new Input.Received<>(ms(15), 1),
@@ -94,7 +102,7 @@ class InputTest {
 
     @Test
     void inputSentAtTheEndOfARunIsReceivedWhenTheRunContinues() {
-        var pace = pace(Map.of(20 * MS, 1));
+        var pace = fakeClockPace(Map.of(20 * NANOS_PER_MILLI, 1));
         pace.runUntil(simulation, ms(20), orders);
         assertThat(orders.received()).isEmpty();
         pace.runUntil(simulation, ms(50), orders);
@@ -104,11 +112,18 @@ class InputTest {
     @Test
     void replayingTheRecordedInputReproducesTheRun() {
         var live =
-                pace(Map.of(12 * MS, 1, 13 * MS, 2, 41 * MS, 9))
+                fakeClockPace(
+                                Map.of(
+                                        12 * NANOS_PER_MILLI,
+                                        1,
+                                        13 * NANOS_PER_MILLI,
+                                        2,
+                                        41 * NANOS_PER_MILLI,
+                                        9))
                         .runUntil(simulation, ms(100), orders);
 
         var again = new Simulation(1);
-        var input = input(again);
+        var input = startBakeryWithInput(again);
         var repeated = input.repeat(again, orders.received(), ms(100));
 
         assertThat(repeated).isEqualTo(live);
@@ -117,13 +132,13 @@ class InputTest {
         assertThat(input.received()).isEqualTo(orders.received());
 
         var without = new Simulation(1);
-        input(without).repeat(without, List.of(), ms(100));
+        startBakeryWithInput(without).repeat(without, List.of(), ms(100));
         assertThat(without.fingerprint()).isNotEqualTo(simulation.fingerprint());
     }
 
     @Test
     void aFailedRunReportsThatItsReplayNeedsTheRecordedInput() {
-        var pace = pace(Map.of(12 * MS, 1, 41 * MS, -9));
+        var pace = fakeClockPace(Map.of(12 * NANOS_PER_MILLI, 1, 41 * NANOS_PER_MILLI, -9));
         assertThatThrownBy(() -> pace.runUntil(simulation, ms(100), orders))
                 .hasMessageEndingWith(
                         "replay with: the same model and seed 1, using Input.repeat with the 2"

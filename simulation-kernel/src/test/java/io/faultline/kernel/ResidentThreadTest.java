@@ -56,7 +56,7 @@ class ResidentThreadTest {
         resident.run(() -> taskThreads.add(Thread.currentThread()));
     }
 
-    private void pin(long from, long until) {
+    private void schedulePinnedEvent(long from, long until) {
         var wait = new AtomicReference<Suspension>();
         scheduleAt(
                 from,
@@ -86,7 +86,7 @@ class ResidentThreadTest {
     @Test
     void aPinnedResidentThreadStillRunsTasksAndResumesEventsAfterwards() {
         scheduleAt(1, this::useResidentThread);
-        pin(2, 20);
+        schedulePinnedEvent(2, 20);
         scheduleAt(3, this::useResidentThread);
         scheduleAt(25, this::useResidentThread);
 

@@ -23,7 +23,7 @@ class SpilledLinesTest {
     private final Trace trace = new Trace();
     private final List<Trace.Entry> writtenEntries = new ArrayList<>();
 
-    private void add(Observation what) {
+    private void addEntry(Observation what) {
         int i = writtenEntries.size();
         writtenEntries.add(
                 new Trace.Entry(i, new SimTime(3L * i), "host " + i % 3, what, i / 2 - 1));
@@ -31,22 +31,22 @@ class SpilledLinesTest {
     }
 
     /// Has stretches without lines, lines longer than a page, and enough other entries for blocks.
-    private void write() {
+    private void writeSampleTrace() {
         var random = new Random(1);
         for (int i = 0; i < 160_000; i++) {
             if (i / 1000 % 10 == 9 || random.nextBoolean()) {
-                add(new Counted(i));
+                addEntry(new Counted(i));
             } else if (random.nextInt(5_000) == 0) {
-                add(new Said("long ".repeat(10_000), false));
+                addEntry(new Said("long ".repeat(10_000), false));
             } else {
-                add(new Said(i % 7 == 0 ? "" : "größe \uD83D\uDE00 \0 " + i, i % 5 == 0));
+                addEntry(new Said(i % 7 == 0 ? "" : "größe \uD83D\uDE00 \0 " + i, i % 5 == 0));
             }
         }
     }
 
     @Test
     void everyReadMethodReturnsTheWrittenLines() {
-        write();
+        writeSampleTrace();
 
         assertThat(trace.entries()).isEqualTo(writtenEntries);
         assertThat(trace.entries().reversed()).isEqualTo(writtenEntries.reversed());
@@ -67,7 +67,7 @@ class SpilledLinesTest {
     @Test
     void onlyTheFirstLinesStayInMemoryAndTheOthersCanBeReadAtOnce() {
         for (int i = 0; i < 5_000; i++) {
-            add(new Said("x".repeat(1_000) + i, false));
+            addEntry(new Said("x".repeat(1_000) + i, false));
             assertThat(trace.get(i)).isEqualTo(writtenEntries.get(i));
         }
 

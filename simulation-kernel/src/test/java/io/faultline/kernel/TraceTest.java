@@ -25,7 +25,7 @@ class TraceTest {
 
     private final Trace trace = new Trace();
 
-    private List<Trace.Entry> write(int different) {
+    private List<Trace.Entry> writeSampleEntries(int different) {
         var written = new ArrayList<Trace.Entry>();
         for (int i = 0; i < ENTRY_COUNT; i++) {
             var entry =
@@ -43,7 +43,7 @@ class TraceTest {
 
     @Test
     void everyReadMethodReturnsTheWrittenEntries() {
-        var written = write(ENTRY_COUNT);
+        var written = writeSampleEntries(ENTRY_COUNT);
 
         assertThat(trace.size()).isEqualTo(ENTRY_COUNT);
         assertThat(trace).containsExactlyElementsOf(written);
@@ -58,13 +58,13 @@ class TraceTest {
         var reader = trace.iterator();
         assertThat(reader.hasNext()).isFalse();
         assertThatThrownBy(reader::next).isInstanceOf(NoSuchElementException.class);
-        var written = write(ENTRY_COUNT);
+        var written = writeSampleEntries(ENTRY_COUNT);
         assertThat(reader).toIterable().containsExactlyElementsOf(written);
     }
 
     @Test
     void filteringByTypeReturnsEveryEntryOfThoseTypes() {
-        write(ENTRY_COUNT);
+        writeSampleEntries(ENTRY_COUNT);
         assertThat(trace.only(Marked.class)).isEmpty();
         for (int i = 0; i < 300; i++) {
             var what =
@@ -92,13 +92,13 @@ class TraceTest {
 
     @Test
     void excludingATypeReturnsAllOtherEntries() {
-        add(0, new Named("first"));
-        add(0, new Numbered(1));
+        addEntry(0, new Named("first"));
+        addEntry(0, new Numbered(1));
         assertThat(trace.except(Numbered.class)).extracting(Trace.Entry::index).containsExactly(0);
 
-        add(0, new Timed(2));
-        add(1, new Numbered(3));
-        add(1, new Named("last"));
+        addEntry(0, new Timed(2));
+        addEntry(1, new Numbered(3));
+        addEntry(1, new Named("last"));
         assertThat(trace.except(Numbered.class))
                 .extracting(Trace.Entry::index)
                 .containsExactly(0, 2, 4);
@@ -113,17 +113,17 @@ class TraceTest {
 
     @Test
     void lastAtTimeOfReturnsTheLastEntryWithTheSameTime() {
-        add(0, new Numbered(0));
-        add(7, new Numbered(1));
-        add(7, new Numbered(2));
-        add(8, new Numbered(3));
+        addEntry(0, new Numbered(0));
+        addEntry(7, new Numbered(1));
+        addEntry(7, new Numbered(2));
+        addEntry(8, new Numbered(3));
 
         assertThat(trace.lastAtTimeOf(trace.get(0)).index()).isZero();
         assertThat(trace.lastAtTimeOf(trace.get(1)).index()).isEqualTo(2);
         assertThat(trace.lastAtTimeOf(trace.get(3)).index()).isEqualTo(3);
     }
 
-    private void add(long time, Observation what) {
+    private void addEntry(long time, Observation what) {
         trace.append(
                 new Trace.Entry(trace.size(), new SimTime(time), "actor", what, Trace.NO_CAUSE));
     }
@@ -134,7 +134,7 @@ class TraceTest {
 
     @Test
     void equalObservationsShareOneInstance() {
-        write(5);
+        writeSampleEntries(5);
         assertThat(trace.get(ENTRY_COUNT - 1).what()).isSameAs(trace.get(ENTRY_COUNT - 6).what());
         assertThat(trace.get(ENTRY_COUNT - 2).what())
                 .isNotEqualTo(trace.get(ENTRY_COUNT - 1).what());

@@ -19,7 +19,7 @@ public final class Carriers extends ForkJoinPool {
 
     public Carriers() {
         super(1);
-        start(
+        startDaemonThread(
                 "alarms",
                 () -> {
                     while (true) {
@@ -32,7 +32,7 @@ public final class Carriers extends ForkJoinPool {
         void run() throws InterruptedException;
     }
 
-    private static void start(String name, Body body) {
+    private static void startDaemonThread(String name, Body body) {
         var thread =
                 new Thread(
                         null,
@@ -51,7 +51,7 @@ public final class Carriers extends ForkJoinPool {
     }
 
     /// Keeps the JVM from exiting until a thread has terminated.
-    public static void keepAlive(Thread thread) {
+    public static void keepJvmAliveFor(Thread thread) {
         var keeper =
                 new Thread(
                         null,
@@ -72,7 +72,7 @@ public final class Carriers extends ForkJoinPool {
     @Override
     public void execute(Runnable task) {
         if (!taskHandoff.offer(task)) {
-            start(
+            startDaemonThread(
                     "carrier",
                     () -> {
                         for (var next = task;

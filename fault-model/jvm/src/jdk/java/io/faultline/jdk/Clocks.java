@@ -43,13 +43,13 @@ public final class Clocks {
                 : jvm.epochNanos() - second * NANOS_PER_SECOND;
     }
 
-    @InPlaceOf(value = System.class, member = "nanoTime", in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = System.class, member = "nanoTime", in = InPlaceOf.PROGRAMS_ONLY)
     public static long readNanoTime() {
         chargeClockRead();
         return nanoTime();
     }
 
-    @InPlaceOf(value = System.class, member = "currentTimeMillis", in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = System.class, member = "currentTimeMillis", in = InPlaceOf.PROGRAMS_ONLY)
     public static long readMillis() {
         chargeClockRead();
         return currentTimeMillis();

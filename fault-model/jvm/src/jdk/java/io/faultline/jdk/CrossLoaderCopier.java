@@ -27,27 +27,27 @@ final class CrossLoaderCopier {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    private final ClassLoader loader;
-    private final Map<Object, Object> copies = new IdentityHashMap<>();
+    private final ClassLoader targetLoader;
+    private final Map<Object, Object> copiesByOriginal = new IdentityHashMap<>();
 
-    CrossLoaderCopier(ClassLoader loader) {
-        this.loader = loader;
+    CrossLoaderCopier(ClassLoader targetLoader) {
+        this.targetLoader = targetLoader;
     }
 
-    Object of(Object what) {
+    Object copyOf(Object what) {
         if (what == null) {
             return null;
         }
-        var known = copies.get(what);
+        var known = copiesByOriginal.get(what);
         if (known != null) {
             return known;
         }
-        var copy = copy(what);
-        copies.put(what, copy);
+        var copy = createCopy(what);
+        copiesByOriginal.put(what, copy);
         return copy;
     }
 
-    private Object copy(Object what) {
+    private Object createCopy(Object what) {
         var type = what.getClass();
         if (what instanceof Class<?> named) {
             return targetClass(named);
@@ -77,7 +77,7 @@ final class CrossLoaderCopier {
             return type;
         }
         try {
-            return Class.forName(type.getName(), false, loader);
+            return Class.forName(type.getName(), false, targetLoader);
         } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException(
                     type.getName() + " is not known to the other side", e);
@@ -98,9 +98,9 @@ final class CrossLoaderCopier {
         var copy =
                 (Object[])
                         Array.newInstance(targetClass(all.getClass().componentType()), all.length);
-        copies.put(all, copy);
+        copiesByOriginal.put(all, copy);
         for (int i = 0; i < all.length; i++) {
-            copy[i] = of(all[i]);
+            copy[i] = copyOf(all[i]);
         }
         return copy;
     }
@@ -108,7 +108,7 @@ final class CrossLoaderCopier {
     /// Copies a JDK container if it holds an object that must be copied.
     private Object copyJdkContainer(Object what) {
         return switch (what) {
-            case Optional<?> some when some.isPresent() -> Optional.of(of(some.get()));
+            case Optional<?> some when some.isPresent() -> Optional.of(copyOf(some.get()));
             case Map<?, ?> map -> copyMap(map);
             case Collection<?> all when all instanceof List || all instanceof Set ->
                     copyCollection(all);
@@ -121,8 +121,8 @@ final class CrossLoaderCopier {
                 map instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
         boolean isSame = true;
         for (var entry : map.entrySet()) {
-            var key = of(entry.getKey());
-            var value = of(entry.getValue());
+            var key = copyOf(entry.getKey());
+            var value = copyOf(entry.getValue());
             isSame &= key == entry.getKey() && value == entry.getValue();
             copy.put(key, value);
         }
@@ -136,7 +136,7 @@ final class CrossLoaderCopier {
                         : all instanceof SortedSet ? new TreeSet<>() : new LinkedHashSet<>();
         boolean isSame = true;
         for (var element : all) {
-            var other = of(element);
+            var other = copyOf(element);
             isSame &= other == element;
             copy.add(other);
         }
@@ -146,7 +146,7 @@ final class CrossLoaderCopier {
     private Object copyByFields(Object what, Class<?> type, Class<?> other) {
         try {
             var copy = UNSAFE.allocateInstance(other);
-            copies.put(what, copy);
+            copiesByOriginal.put(what, copy);
             var to = other;
             for (var from = type; from != Object.class; from = from.getSuperclass()) {
                 for (var field : from.getDeclaredFields()) {
@@ -169,7 +169,7 @@ final class CrossLoaderCopier {
 
     private void copyField(Class<?> type, Object what, long at, Object copy, long to) {
         if (!type.isPrimitive()) {
-            UNSAFE.putReference(copy, to, of(UNSAFE.getReference(what, at)));
+            UNSAFE.putReference(copy, to, copyOf(UNSAFE.getReference(what, at)));
         } else if (type == long.class || type == double.class) {
             UNSAFE.putLong(copy, to, UNSAFE.getLong(what, at));
         } else if (type == int.class || type == float.class) {
@@ -190,10 +190,11 @@ final class CrossLoaderCopier {
         var said = (SerializedLambda) JdkReflection.callOn(what, "writeReplace");
         var given = new Object[said.getCapturedArgCount()];
         for (int i = 0; i < given.length; i++) {
-            given[i] = of(said.getCapturedArg(i));
+            given[i] = copyOf(said.getCapturedArg(i));
         }
         try {
-            var type = Class.forName(said.getCapturingClass().replace('/', '.'), false, loader);
+            var type =
+                    Class.forName(said.getCapturingClass().replace('/', '.'), false, targetLoader);
             var same =
                     new SerializedLambda(
                             type,

@@ -17,15 +17,15 @@ final class DebuggerHashCodes {
     private DebuggerHashCodes() {}
 
     /// Keeps all the codes that the JVM has assigned so far.
-    static void keepAll() {
+    static void keepAssignedCodesVisible() {
         int last = Math.min(System.identityHashCode(new Object()), VISIBLE_CODES.length - 1);
         for (int code = 1; code <= last; code++) {
-            keep(code);
+            keepVisible(code);
         }
     }
 
     /// Keeps a code that was not assigned for the debugger.
-    static void keep(int stored) {
+    static void keepVisible(int stored) {
         if (isHidden(stored)) {
             VISIBLE_CODES[stored] = stored;
         }
@@ -37,7 +37,7 @@ final class DebuggerHashCodes {
     }
 
     /// Sets the code that Java code sees instead of a hidden one.
-    static void replace(int stored, int visible) {
+    static void setVisibleCode(int stored, int visible) {
         VISIBLE_CODES[stored] = visible;
     }
 

@@ -46,15 +46,15 @@ public final class HashCodes {
         if (layoutCheckResult == 0) {
             layoutCheckResult = isHeaderLayoutKnown() ? 1 : -1;
         }
-        if (layoutCheckResult > 0 && store(constant, mixBits(name)) && Debugging.IS_ON) {
-            DebuggerHashCodes.keep(mixBits(name));
+        if (layoutCheckResult > 0 && writeToHeader(constant, mixBits(name)) && Debugging.IS_ON) {
+            DebuggerHashCodes.keepVisible(mixBits(name));
         }
     }
 
     /// Writes a code into the header of an object.
     ///
     /// @return false if the object has a code already, or its header is in a monitor
-    private static boolean store(Object object, long code) {
+    private static boolean writeToHeader(Object object, long code) {
         var unsafe = Unsafe.getUnsafe();
         while (true) {
             long header = unsafe.getLongVolatile(object, 0L);
@@ -115,7 +115,8 @@ public final class HashCodes {
     @Hidden
     @InPlaceOf(value = Object.class, except = "java.lang.System")
     public static int hashCode(Object object) {
-        return Initialising.hasPrograms() && ProgramClasses.inheritsHashCode(object.getClass())
+        return Initialising.hasAnyProgramStarted()
+                        && ProgramClasses.inheritsHashCode(object.getClass())
                 ? of(object)
                 : object.hashCode();
     }
@@ -136,12 +137,12 @@ public final class HashCodes {
             var jvm = ProgramThreads.jvm();
             var type = object.getClass();
             if (isSharedLambda(type)) {
-                DebuggerHashCodes.replace(stored, mixBits(stableClassName(type).hashCode()));
+                DebuggerHashCodes.setVisibleCode(stored, mixBits(stableClassName(type).hashCode()));
             } else if (jvm != null) {
-                DebuggerHashCodes.replace(stored, jvm.hashCodes().next(type));
+                DebuggerHashCodes.setVisibleCode(stored, jvm.hashCodes().next(type));
             }
         }
-        DebuggerHashCodes.keep(stored);
+        DebuggerHashCodes.keepVisible(stored);
         return DebuggerHashCodes.visibleCode(stored);
     }
 
@@ -163,7 +164,7 @@ public final class HashCodes {
         }
         int code =
                 isShared ? mixBits(stableClassName(type).hashCode()) : jvm.hashCodes().next(type);
-        return store(object, code) ? code : System.identityHashCode(object);
+        return writeToHeader(object, code) ? code : System.identityHashCode(object);
     }
 
     /// An object that was waited on, contended, or locked by a thread that paused has its header in
@@ -183,7 +184,7 @@ public final class HashCodes {
                             null, monitor, header, header | code << HASH_SHIFT)) {
                 header = unsafe.getLongVolatile(null, monitor);
             }
-            store(object, code);
+            writeToHeader(object, code);
         }
         return System.identityHashCode(object);
     }
@@ -215,7 +216,9 @@ public final class HashCodes {
         }
         return object instanceof Class<?> || object instanceof Module
                 ? object.hashCode()
-                : Initialising.hasPrograms() ? of(object) : System.identityHashCode(object);
+                : Initialising.hasAnyProgramStarted()
+                        ? of(object)
+                        : System.identityHashCode(object);
     }
 
     @AddedTo(Class.class)
@@ -238,7 +241,7 @@ public final class HashCodes {
     /// Generates one program's hash codes. It uses no lambdas, since linking one needs hash codes.
     static final class Generator {
         private final int seed;
-        private final Map<String, Integer> counts = new HashMap<>();
+        private final Map<String, Integer> countsByClassName = new HashMap<>();
 
         Generator(long seed) {
             this.seed = (int) seed;
@@ -246,8 +249,8 @@ public final class HashCodes {
 
         int next(Class<?> type) {
             var name = stableClassName(type);
-            int count = counts.getOrDefault(name, 0);
-            counts.put(name, count + 1);
+            int count = countsByClassName.getOrDefault(name, 0);
+            countsByClassName.put(name, count + 1);
             return mixBits(seed ^ name.hashCode() + count * GOLDEN_RATIO);
         }
     }

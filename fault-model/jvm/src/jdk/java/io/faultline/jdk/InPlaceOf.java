@@ -21,7 +21,7 @@ import java.lang.annotation.Target;
 public @interface InPlaceOf {
 
     /// The value of [#in] that limits the replacement to calls in application code.
-    String PROGRAMS = "programs";
+    String PROGRAMS_ONLY = "programs";
 
     /// The class that declares the replaced method or field.
     Class<?> value() default void.class;

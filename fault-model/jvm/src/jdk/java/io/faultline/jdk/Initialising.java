@@ -8,29 +8,29 @@ package io.faultline.jdk;
 public final class Initialising {
 
     /// Guards the hooks, which the JDK also calls while it boots and few classes are usable.
-    private static boolean hasPrograms;
+    private static boolean hasAnyProgramStarted;
 
     private Initialising() {}
 
     /// Whether a simulated program has ever started in this JVM.
-    static boolean hasPrograms() {
-        return hasPrograms;
+    static boolean hasAnyProgramStarted() {
+        return hasAnyProgramStarted;
     }
 
     static void markProgramStarted() {
-        hasPrograms = true;
+        hasAnyProgramStarted = true;
     }
 
     /// Called on entry to a static initialiser.
     public static void begin() {
-        if (hasPrograms) {
+        if (hasAnyProgramStarted) {
             ProgramThreads.enterInitialiser();
         }
     }
 
     /// Called on exit from a static initialiser.
     public static void end() {
-        if (hasPrograms) {
+        if (hasAnyProgramStarted) {
             ProgramThreads.exitInitialiser();
         }
     }

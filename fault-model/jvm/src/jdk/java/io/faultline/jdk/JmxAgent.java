@@ -37,12 +37,12 @@ public final class JmxAgent {
                 JdkReflection.call(bootstrap, "startRemoteConnectorServer", port, settings);
             }
         } catch (AssertionError wrapper) {
-            throw failure(wrapper.getCause());
+            throw startupFailure(wrapper.getCause());
         }
     }
 
     /// The agent's own errors have a resource key instead of a message.
-    private static IllegalStateException failure(Throwable cause) {
+    private static IllegalStateException startupFailure(Throwable cause) {
         var why = cause.toString();
         if (cause.getClass().getSimpleName().equals("AgentConfigurationError")) {
             var agent = JdkReflection.type("jdk.internal.agent.Agent");

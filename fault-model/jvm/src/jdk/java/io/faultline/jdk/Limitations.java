@@ -15,7 +15,7 @@ public final class Limitations {
 
     /// How long after a refusal a failure that does not name it counts as its consequence, in
     /// nanoseconds.
-    private static final long EXIT_WINDOW = 5_000_000_000L;
+    private static final long FAILURE_ATTRIBUTION_NANOS = 5_000_000_000L;
 
     /// Bounds the search through causes and suppressed exceptions, and the refusals that are kept.
     private static final int MAX_TRACKED = 64;
@@ -42,7 +42,7 @@ public final class Limitations {
         private final String reason;
         private final Throwable thrown;
         private final long time;
-        private boolean isNeeded;
+        private boolean isReported;
         private boolean isFatal;
 
         Refused(Kind kind, String reason, Throwable thrown, long time) {
@@ -63,7 +63,7 @@ public final class Limitations {
     /// Records a refusal in the calling process, and returns the exception for it.
     ///
     /// @param reason what was refused and the remedy, as a predicate of the host's name
-    public static <T extends Throwable> T refuse(Kind kind, String reason, T thrown) {
+    public static <T extends Throwable> T recordRefusal(Kind kind, String reason, T thrown) {
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {
             var refusals = jvm.limitations().refusals;
@@ -77,7 +77,7 @@ public final class Limitations {
 
     /// Reports the refusal, if any, that caused an uncaught exception.
     public void onUncaughtException(Throwable thrown) {
-        var cause = causeOf(thrown);
+        var cause = refusalBehind(thrown);
         report(cause == null ? recentRefusal(Kind.TOOL) : cause, true);
     }
 
@@ -85,7 +85,7 @@ public final class Limitations {
     @Hidden
     public static void initialiserFailed(Throwable thrown) {
         var jvm = ProgramThreads.jvm();
-        var cause = jvm == null ? null : jvm.limitations().causeOf(thrown);
+        var cause = jvm == null ? null : jvm.limitations().refusalBehind(thrown);
         if (cause != null && cause.kind == Kind.LIBRARY) {
             jvm.limitations().report(cause, false);
         }
@@ -104,7 +104,9 @@ public final class Limitations {
 
     private Refused recentRefusal(Kind kind) {
         var last = lastRefusal(kind);
-        return last != null && jvm.nanoTime() - last.time <= EXIT_WINDOW ? last : null;
+        return last != null && jvm.nanoTime() - last.time <= FAILURE_ATTRIBUTION_NANOS
+                ? last
+                : null;
     }
 
     private Refused lastRefusal(Kind kind) {
@@ -117,7 +119,7 @@ public final class Limitations {
     }
 
     /// Returns the refusal among an exception, its causes and what they suppress; null if none.
-    private Refused causeOf(Throwable thrown) {
+    private Refused refusalBehind(Throwable thrown) {
         if (refusals.isEmpty()) {
             return null;
         }
@@ -152,10 +154,10 @@ public final class Limitations {
     }
 
     private void report(Refused refused, boolean isFatal) {
-        if (refused == null || (isFatal ? refused.isFatal : refused.isNeeded)) {
+        if (refused == null || (isFatal ? refused.isFatal : refused.isReported)) {
             return;
         }
-        refused.isNeeded = true;
+        refused.isReported = true;
         refused.isFatal = isFatal;
         jvm.outside(() -> {
             jvm.platform().onRefusedFeatureNeeded(refused.reason, isFatal);

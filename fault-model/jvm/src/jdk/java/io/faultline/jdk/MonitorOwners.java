@@ -10,8 +10,8 @@ public final class MonitorOwners {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
     private static final int TAG_MASK = 3;
-    private static final int UNLOCKED = 1;
-    private static final int INFLATED = 2;
+    private static final int UNLOCKED_BITS = 1;
+    private static final int INFLATED_BITS = 2;
 
     /// `ObjectMonitor::NO_OWNER`, `ANONYMOUS_OWNER` and `DEFLATER_MARKER`. Other values are thread
     /// ids.
@@ -45,7 +45,7 @@ public final class MonitorOwners {
             }
             long header = UNSAFE.getLongVolatile(probe, 0L);
             for (long at = Long.BYTES;
-                    (header & TAG_MASK) == INFLATED && at <= MAX_OWNER_OFFSET;
+                    (header & TAG_MASK) == INFLATED_BITS && at <= MAX_OWNER_OFFSET;
                     at += Long.BYTES) {
                 if (UNSAFE.getLong((header & ~TAG_MASK) + at) == id) {
                     return at;
@@ -75,8 +75,8 @@ public final class MonitorOwners {
     public static long owner(Object monitor) {
         while (true) {
             long header = UNSAFE.getLongVolatile(monitor, 0L);
-            if ((header & TAG_MASK) != INFLATED) {
-                return (header & TAG_MASK) == UNLOCKED ? NO_OWNER : ANONYMOUS_OWNER;
+            if ((header & TAG_MASK) != INFLATED_BITS) {
+                return (header & TAG_MASK) == UNLOCKED_BITS ? NO_OWNER : ANONYMOUS_OWNER;
             }
             long owner = UNSAFE.getLongVolatile(null, (header & ~TAG_MASK) + OWNER_OFFSET);
             // The JVM may have deflated and freed the monitor meanwhile.

@@ -56,7 +56,7 @@ public final class Output {
         return jvm == null ? System.in : jvm.in;
     }
 
-    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static void setIn(InputStream stream) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {
@@ -66,7 +66,7 @@ public final class Output {
         }
     }
 
-    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static void setOut(PrintStream stream) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {
@@ -76,7 +76,7 @@ public final class Output {
         }
     }
 
-    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = System.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static void setErr(PrintStream stream) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {

@@ -15,13 +15,14 @@ public final class Own {
     /// such fields before it can use reflection.
     private static final class Makers {
 
-        private static final SortedMap<String, Method> BY_FIELD = findFactories();
+        private static final SortedMap<String, Method> FACTORIES_BY_FIELD = findFactories();
 
         /// Sorted by field name.
-        private static final Method[] FACTORIES = BY_FIELD.values().toArray(Method[]::new);
+        private static final Method[] FACTORIES =
+                FACTORIES_BY_FIELD.values().toArray(Method[]::new);
 
         /// Stands for a null value, since an empty slot means that the field is not initialised.
-        private static final Object NULL = new Object();
+        private static final Object NULL_SENTINEL = new Object();
 
         private static SortedMap<String, Method> findFactories() {
             var makers = new TreeMap<String, Method>();
@@ -43,14 +44,14 @@ public final class Own {
     }
 
     /// Returns the fields that a process initialises with the JDK's own code.
-    static ProcessStatics statics(SimulatedJvm jvm) {
+    static ProcessStatics processStaticsOf(SimulatedJvm jvm) {
         var fields = jvm.staticFieldCopies();
         return (ProcessStatics) fields[fields.length - 1];
     }
 
     /// Returns the slot index of a field, given its full name.
-    static int indexOf(String field) {
-        return Makers.BY_FIELD.headMap(field).size();
+    static int slotOf(String field) {
+        return Makers.FACTORIES_BY_FIELD.headMap(field).size();
     }
 
     /// Returns the calling program's value of a field, or the JVM's value outside a program.
@@ -63,10 +64,10 @@ public final class Own {
         if (values[field] == null) {
             var made = createInitialValue(ofJvm, Makers.FACTORIES[field]);
             if (values[field] == null) { // The factory may have set the field.
-                values[field] = made == null ? Makers.NULL : made;
+                values[field] = made == null ? Makers.NULL_SENTINEL : made;
             }
         }
-        return values[field] == Makers.NULL ? null : values[field];
+        return values[field] == Makers.NULL_SENTINEL ? null : values[field];
     }
 
     private static Object createInitialValue(Object ofJvm, Method maker) {
@@ -87,7 +88,7 @@ public final class Own {
         if (jvm == null) {
             return false;
         }
-        jvm.staticFieldCopies()[field] = value == null ? Makers.NULL : value;
+        jvm.staticFieldCopies()[field] = value == null ? Makers.NULL_SENTINEL : value;
         return true;
     }
 }

@@ -35,7 +35,7 @@ public final class OwnFields {
 
     @OwnField("java.lang.System.props")
     static Properties properties(Object ofJvm) {
-        return ProgramThreads.jvm().properties((Properties) ofJvm);
+        return ProgramThreads.jvm().initialProperties((Properties) ofJvm);
     }
 
     @OwnField("java.lang.ProcessEnvironment.theUnmodifiableEnvironment")
@@ -69,7 +69,7 @@ public final class OwnFields {
     /// The JDK sets the logger of security events through a `VarHandle`.
     @InPlaceOf(value = VarHandle.class, in = "jdk.internal.event.EventHelper", forPrograms = true)
     public static boolean compareAndSet(VarHandle field, Object expected, Object logger) {
-        return Own.put(logger, Own.indexOf(SECURITY_LOGGER));
+        return Own.put(logger, Own.slotOf(SECURITY_LOGGER));
     }
 
     /// Fields that can be reassigned but hold immutable values, so the JVM's value is a safe start.

@@ -14,9 +14,9 @@ import java.util.UnsynchronizedObjects;
 public final class PreemptionPoints {
 
     /// The object inside which the running thread is about to be preempted, or null.
-    private static Object target;
+    private static Object deferredPreemptionTarget;
 
-    /// The number of points in [#target] to pass first.
+    /// The number of points in [#deferredPreemptionTarget] to pass first.
     private static int remainingPoints;
 
     private PreemptionPoints() {}
@@ -30,18 +30,18 @@ public final class PreemptionPoints {
 
     /// Precedes a call whose receiver is known.
     public static void beforeCall(Object receiver, int site) {
-        var scheduler = scheduler();
+        var scheduler = activeScheduler();
         if (scheduler == null) {
             return;
         }
         afterCall(); // The collection has called back, or has thrown an exception.
         if (scheduler.isPreemptionDue(site)) {
-            var inner = UnsynchronizedObjects.stateOf(receiver);
-            int depth = inner == null ? -1 : scheduler.depthInCall();
+            var inner = UnsynchronizedObjects.backingObjectOf(receiver);
+            int depth = inner == null ? -1 : scheduler.drawDeferralDepth();
             if (depth < 0) {
                 scheduler.preempt();
             } else {
-                target = inner;
+                deferredPreemptionTarget = inner;
                 remainingPoints = depth;
             }
         }
@@ -50,10 +50,10 @@ public final class PreemptionPoints {
     /// Follows such a call, and performs a preemption that is still deferred.
     @SuppressWarnings("PMD.NonThreadSafeSingleton") // One thread runs at a time.
     public static void afterCall() {
-        if (target != null) {
-            var scheduler = scheduler();
+        if (deferredPreemptionTarget != null) {
+            var scheduler = activeScheduler();
             if (scheduler != null) {
-                target = null;
+                deferredPreemptionTarget = null;
                 scheduler.preempt();
             }
         }
@@ -63,7 +63,7 @@ public final class PreemptionPoints {
     /// be inlined.
     @SuppressWarnings("PMD.CompareObjectsWithEquals")
     public static void inside(Object object) {
-        if (object == target) {
+        if (object == deferredPreemptionTarget) {
             onPointInTarget();
         }
     }
@@ -75,13 +75,13 @@ public final class PreemptionPoints {
     }
 
     /// Drops a deferred preemption, because its thread has stopped running.
-    static void reset() {
-        target = null;
+    static void dropDeferredPreemption() {
+        deferredPreemptionTarget = null;
     }
 
     /// Returns null where the JVM, and not the program, decides what is executed: in a JDK
     /// initialiser and while a class is loaded.
-    static PreemptiveScheduler scheduler() {
+    static PreemptiveScheduler activeScheduler() {
         var jvm = ProgramThreads.jvm();
         return jvm == null || TimeSlice.isSuspended() ? null : jvm.scheduler();
     }

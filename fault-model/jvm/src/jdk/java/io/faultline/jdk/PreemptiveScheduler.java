@@ -15,7 +15,7 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
     private static final int SPURIOUS_WAKE_UP_ONE_IN = 4;
 
     /// A deferred preemption passes fewer than `1 << DEPTH_BITS` points inside a call.
-    private static final int DEPTH_BITS = 5;
+    private static final int DEFERRAL_DEPTH_BITS = 5;
 
     /// A pinned thread skips one more point after this many failed preemptions.
     private static final int FAILURES_PER_SKIP = 8;
@@ -36,7 +36,7 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
     /// Lets the seed choose the scheduler of a new process.
     ///
     /// @return null without `preemptEvery`; no random number is consumed then
-    static PreemptiveScheduler choose(SimulatedJvm jvm) {
+    static PreemptiveScheduler chooseBySeed(SimulatedJvm jvm) {
         int distance = jvm.platform().pointsUntilPreemption();
         if (distance < 0) {
             return null;
@@ -88,13 +88,13 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
 
     /// How many points inside a collection to pass before preempting; -1 to preempt before the
     /// call. Small numbers are likelier, since most methods are short.
-    final int depthInCall() {
-        int bits = random.nextInt(2, DEPTH_BITS + 1);
+    final int drawDeferralDepth() {
+        int bits = random.nextInt(2, DEFERRAL_DEPTH_BITS + 1);
         return random.nextInt(1 + (1 << bits)) - 1;
     }
 
     /// Records a spurious wake-up of the running thread, once for each line of the program.
-    final void reportWakeUp() {
+    final void reportSpuriousWakeUp() {
         var location = StuckThreads.topApplicationFrame(Thread.currentThread());
         if (reportedLocations.add(location)) {
             var thread = Thread.currentThread().getName();

@@ -28,7 +28,7 @@ final class PriorityScheduler extends PreemptiveScheduler {
     private static final long CONTEXT_SWITCH_NANOS = 1_000;
 
     /// Change points are up to `1 << RATE_BITS` times rarer than `preemptEvery` specifies.
-    private static final int RATE_BITS = 7;
+    private static final int CHANGE_POINT_RARITY_BITS = 7;
 
     /// Initial priorities are between 0 and this.
     private static final long MAX_INITIAL_PRIORITY = 1L << 62;
@@ -42,7 +42,7 @@ final class PriorityScheduler extends PreemptiveScheduler {
         long arrivalOrder;
 
         long runnableSince;
-        long lastBlocked;
+        long lastBlockedAt;
 
         Task(Runnable step, long priority) {
             this.step = step;
@@ -53,10 +53,10 @@ final class PriorityScheduler extends PreemptiveScheduler {
     private final Map<Runnable, Task> tasks = new IdentityHashMap<>();
 
     /// The runnable threads. One event that calls [#runNext] is pending for each.
-    private final NavigableSet<Task> byArrival =
+    private final NavigableSet<Task> runnableByArrival =
             new TreeSet<>(Comparator.comparingLong(task -> task.arrivalOrder));
 
-    private final NavigableSet<Task> byPriority =
+    private final NavigableSet<Task> runnableByPriority =
             new TreeSet<>(
                     Comparator.<Task>comparingLong(task -> task.priority)
                             .thenComparingLong(task -> task.arrivalOrder));
@@ -64,7 +64,7 @@ final class PriorityScheduler extends PreemptiveScheduler {
     /// The probability that an instruction is a change point.
     private final double changePointProbability;
 
-    private final long salt;
+    private final long changePointSalt;
 
     /// Whether a thread that wakes one of higher priority gives way to it, as in the paper.
     /// Otherwise it continues, so that it can start a whole group of threads first.
@@ -75,16 +75,17 @@ final class PriorityScheduler extends PreemptiveScheduler {
     private long highestPriority = MAX_INITIAL_PRIORITY;
 
     // The state of the running thread.
-    private long priority;
+    private long runningPriority;
     private boolean hasChangePoints;
-    private boolean isOutranked;
-    private boolean keepsPriority;
+    private boolean isRunningThreadOutranked;
+    private boolean keepsPriorityWhenPreempted;
 
     /// @param distance a sample of the number of points between two random preemptions
     PriorityScheduler(SimulatedJvm jvm, SplittableRandom random, int distance) {
         super(jvm, random);
-        this.changePointProbability = 1 / ((distance + 1.0) * (2 << random.nextInt(RATE_BITS)));
-        this.salt = random.nextLong();
+        this.changePointProbability =
+                1 / ((distance + 1.0) * (2 << random.nextInt(CHANGE_POINT_RARITY_BITS)));
+        this.changePointSalt = random.nextLong();
         this.preemptsOnWakeUp = random.nextBoolean();
     }
 
@@ -93,8 +94,8 @@ final class PriorityScheduler extends PreemptiveScheduler {
         var task =
                 tasks.computeIfAbsent(
                         step, _ -> new Task(step, random.nextLong(MAX_INITIAL_PRIORITY)));
-        task.lastBlocked = jvm.platform().nanoTime();
-        isOutranked |= preemptsOnWakeUp && task.priority > priority;
+        task.lastBlockedAt = jvm.platform().nanoTime();
+        isRunningThreadOutranked |= preemptsOnWakeUp && task.priority > runningPriority;
         enqueue(task);
         jvm.platform().scheduleRunnable(jvm.wrapStep(this::runNext, 0));
     }
@@ -102,7 +103,7 @@ final class PriorityScheduler extends PreemptiveScheduler {
     @Override
     void onPaused(Runnable step, long nanos) {
         var task = tasks.get(step);
-        if (!keepsPriority) {
+        if (!keepsPriorityWhenPreempted) {
             task.priority = --lowestPriority;
         }
         Runnable resume =
@@ -125,24 +126,24 @@ final class PriorityScheduler extends PreemptiveScheduler {
     private void enqueue(Task task) {
         task.arrivalOrder = arrivalCount++;
         task.runnableSince = jvm.platform().nanoTime();
-        byArrival.add(task);
-        byPriority.add(task);
+        runnableByArrival.add(task);
+        runnableByPriority.add(task);
     }
 
     private void runNext() {
         long now = jvm.platform().nanoTime();
-        boolean isStarving = now - byArrival.first().runnableSince > MAX_STARVATION_NANOS;
-        var task = isStarving ? byArrival.first() : byPriority.last();
-        byArrival.remove(task);
-        byPriority.remove(task);
+        boolean isStarving = now - runnableByArrival.first().runnableSince > MAX_STARVATION_NANOS;
+        var task = isStarving ? runnableByArrival.first() : runnableByPriority.last();
+        runnableByArrival.remove(task);
+        runnableByPriority.remove(task);
         if (isStarving) {
             task.priority = ++highestPriority;
         }
-        priority = task.priority;
-        hasChangePoints = now - task.lastBlocked < MAX_STARVATION_NANOS;
-        isOutranked = false;
-        keepsPriority = false;
-        TimeSlice.begin(task.lastBlocked);
+        runningPriority = task.priority;
+        hasChangePoints = now - task.lastBlockedAt < MAX_STARVATION_NANOS;
+        isRunningThreadOutranked = false;
+        keepsPriorityWhenPreempted = false;
+        TimeSlice.begin(task.lastBlockedAt);
         task.step.run();
     }
 
@@ -150,15 +151,15 @@ final class PriorityScheduler extends PreemptiveScheduler {
     boolean preemptsAt(int site) {
         boolean changes =
                 hasChangePoints
-                        && uniform(salt + site) < changePointProbability
+                        && hashToUnitInterval(changePointSalt + site) < changePointProbability
                         && isAnotherRunnable();
-        keepsPriority = isOutranked && !changes;
-        isOutranked = false;
-        return changes || keepsPriority;
+        keepsPriorityWhenPreempted = isRunningThreadOutranked && !changes;
+        isRunningThreadOutranked = false;
+        return changes || keepsPriorityWhenPreempted;
     }
 
     /// Maps a number to a value in [0, 1), with the mixing function of SplitMix64.
-    private static double uniform(long number) {
+    private static double hashToUnitInterval(long number) {
         long bits = (number ^ number >>> 30) * 0xBF58_476D_1CE4_E5B9L;
         bits = (bits ^ bits >>> 27) * 0x94D0_49BB_1331_11EBL;
         return ((bits ^ bits >>> 31) >>> 11) * 0x1.0p-53;
@@ -166,7 +167,7 @@ final class PriorityScheduler extends PreemptiveScheduler {
 
     /// A thread whose monitor was released becomes runnable only after the current step.
     private boolean isAnotherRunnable() {
-        return !byArrival.isEmpty() || jvm.monitorWaiters().hasUnblockableThread();
+        return !runnableByArrival.isEmpty() || jvm.monitorWaiters().hasUnblockableThread();
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class ProcessStatics {
 
     private static ProcessStatics current() {
         var jvm = ProgramThreads.jvm();
-        return jvm == null ? null : Own.statics(jvm);
+        return jvm == null ? null : Own.processStaticsOf(jvm);
     }
 
     private Object read(int slot) {
@@ -55,10 +55,12 @@ public final class ProcessStatics {
     /// Returns whether the caller must run a class's initialiser, and then call [#end] or [#fail].
     public static boolean begin(int slot) {
         var statics = current();
-        return statics != null && !(statics.read(slot) instanceof Boolean) && statics.claim(slot);
+        return statics != null
+                && !(statics.read(slot) instanceof Boolean)
+                && statics.claimInitialiser(slot);
     }
 
-    private boolean claim(int slot) {
+    private boolean claimInitialiser(int slot) {
         if (read(slot) == null) {
             var lock = new ReentrantLock();
             lock.lock();
@@ -78,17 +80,17 @@ public final class ProcessStatics {
     }
 
     public static void end(int slot) {
-        current().finish(slot, Boolean.TRUE);
+        current().finishInitialiser(slot, Boolean.TRUE);
     }
 
     /// Records that an initialiser threw, and returns what its caller must throw.
     public static Throwable fail(Throwable thrown, int slot) {
         var error = thrown instanceof Error ? thrown : new ExceptionInInitializerError(thrown);
-        current().finish(slot, error);
+        current().finishInitialiser(slot, error);
         return error;
     }
 
-    private void finish(int slot, Object outcome) {
+    private void finishInitialiser(int slot, Object outcome) {
         var lock = (ReentrantLock) read(slot);
         write(slot, outcome);
         lock.unlock();

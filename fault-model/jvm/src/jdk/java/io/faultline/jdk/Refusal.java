@@ -14,7 +14,7 @@ public final class Refusal {
     public static void unlessOutside(String method) {
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {
-            refuse(
+            abortRun(
                     jvm,
                     describeOperation(method)
                             + ", which is not supported in virtual time; "
@@ -26,10 +26,10 @@ public final class Refusal {
     ///
     /// @param why the reason and the remedy
     public static void refuseNativeCall(String function, String why) {
-        refuse(ProgramThreads.jvm(), "runs native code that calls " + function + ": " + why);
+        abortRun(ProgramThreads.jvm(), "runs native code that calls " + function + ": " + why);
     }
 
-    private static void refuse(SimulatedJvm jvm, String what) {
+    private static void abortRun(SimulatedJvm jvm, String what) {
         var place =
                 StackWalker.getInstance()
                         .walk(frames ->

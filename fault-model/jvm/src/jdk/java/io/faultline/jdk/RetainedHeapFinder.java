@@ -16,7 +16,8 @@ final class RetainedHeapFinder {
     /// Stops as soon as no other program can hold more, since each collection takes seconds.
     ///
     /// @param suspect the name of the host to measure first
-    static Optional<GuestJvm.Retained> largest(List<SimulatedJvm> programs, String suspect) {
+    static Optional<GuestJvm.Retained> findLargestRetainer(
+            List<SimulatedJvm> programs, String suspect) {
         var largest = new GuestJvm.Retained("", 0);
         long used = collectGarbage();
         var order =
@@ -26,7 +27,8 @@ final class RetainedHeapFinder {
             if (largest.bytes() >= used) {
                 break;
             }
-            AbandonedThreads.destroy(program.waitGraph().threads(), program.loader());
+            AbandonedThreads.clearThreadsAndStatics(
+                    program.waitGraph().threads(), program.loader());
             Arrays.fill(program.staticFieldCopies(), null);
             long freed = used - collectGarbage();
             used -= freed;

@@ -58,13 +58,13 @@ public final class SharedMonitors {
         }
         var substitute = monitorsByValue.get(operand);
         if (substitute == null) {
-            substitute = new Substitute(canonical(operand), new Object());
+            substitute = new Substitute(internedInstance(operand), new Object());
             monitorsByValue.put(operand, substitute);
         }
         return substitute.shared == operand ? substitute.monitor : operand;
     }
 
-    private static Object canonical(Object value) {
+    private static Object internedInstance(Object value) {
         if (value instanceof String text) {
             return text.intern();
         }
@@ -78,20 +78,20 @@ public final class SharedMonitors {
     }
 
     @Hidden
-    @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS_ONLY)
     @SuppressWarnings("PMD.UseNotifyAllInsteadOfNotify") // It is the program's choice.
     public static void notify(Object operand) {
         entered(operand).notify();
     }
 
     @Hidden
-    @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static void notifyAll(Object operand) {
         entered(operand).notifyAll();
     }
 
     @Hidden
-    @InPlaceOf(value = Thread.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Thread.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static boolean holdsLock(Object operand) {
         return Thread.holdsLock(entered(operand));
     }

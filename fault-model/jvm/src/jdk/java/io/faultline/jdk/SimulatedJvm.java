@@ -44,7 +44,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private static final Map<Thread, Staying> PINNED_WAITS = new ConcurrentHashMap<>();
 
     /// The processes of the current run, except terminated ones whose memory has been released.
-    private static final List<SimulatedJvm> ALL = new ArrayList<>();
+    private static final List<SimulatedJvm> ALL_PROCESSES = new ArrayList<>();
 
     /// The name of the host on which a thread ran last.
     private static String lastActiveHost;
@@ -109,17 +109,17 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private int threads;
     private int threadNameCount;
     private int nonDaemonThreads;
-    private int startedThreads;
-    private int peakThreads;
+    private int startedThreadCount;
+    private int peakThreadCount;
     private int exitStatus;
     private boolean isExiting;
     private boolean hasTerminated;
-    private boolean isReleasing;
+    private boolean isReleasingMemory;
 
     /// How long the yielding thread pauses, in nanoseconds; 0 if no thread is yielding.
     private long pendingPauseNanos;
 
-    private boolean isForced;
+    private boolean isPreemptionForced;
 
     static {
         if (!HashCodes.isHeaderLayoutKnown() || !MonitorOwners.isOwnerOffsetKnown()) {
@@ -129,13 +129,14 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
         HashCodes.fix(Runtime.getRuntime(), 3);
         if (Debugging.IS_ON) {
-            DebuggerHashCodes.keepAll();
+            DebuggerHashCodes.keepAssignedCodesVisible();
         }
         Initialising.markProgramStarted();
         GuestJvmHooks.jvm = ProgramThreads::jvm;
         GuestJvmHooks.end = SimulatedJvm::endAll;
         GuestJvmHooks.threadStacks = SimulatedJvm::threadStacks;
-        GuestJvmHooks.findLargestRetainer = () -> RetainedHeapFinder.largest(ALL, lastActiveHost);
+        GuestJvmHooks.findLargestRetainer =
+                () -> RetainedHeapFinder.findLargestRetainer(ALL_PROCESSES, lastActiveHost);
     }
 
     private SimulatedJvm(Platform platform, ClassLoader loader) {
@@ -156,14 +157,14 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         this.pid = 1000 + (platform.randomLong() >>> 1) % 30_000;
         this.hashCodes = new HashCodes.Generator(platform.randomLong());
         HashCodes.fix(group, 2);
-        this.scheduler = PreemptiveScheduler.choose(this);
+        this.scheduler = PreemptiveScheduler.chooseBySeed(this);
     }
 
     /// Called by [GuestJvm#start].
     public static GuestJvm start(Platform platform, ClassLoader loader, Runnable main) {
         var jvm = new SimulatedJvm(platform, loader);
         release();
-        ALL.add(jvm);
+        ALL_PROCESSES.add(jvm);
         var thread = new ProgramThread(jvm, JmxAgent.before(main, platform), "main");
         thread.setContextClassLoader(loader);
         thread.start();
@@ -172,20 +173,20 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     /// Called by [GuestJvm#endAll].
     private static void endAll() {
-        ALL.forEach(jvm -> jvm.hasTerminated = true);
+        ALL_PROCESSES.forEach(jvm -> jvm.hasTerminated = true);
         release();
-        ALL.forEach(jvm -> AbandonedThreads.empty(jvm.threads()));
-        ALL.clear();
+        ALL_PROCESSES.forEach(jvm -> AbandonedThreads.empty(jvm.threads()));
+        ALL_PROCESSES.clear();
         PINNED_WAITS.clear();
-        ClassInitialisers.reset();
+        ClassInitialisers.forgetKilledWaiters();
         ProgramThreads.clearRunningThread();
-        PreemptionPoints.reset();
+        PreemptionPoints.dropDeferredPreemption();
         ProgramManagement.clearFlightRecorderBean();
     }
 
     /// Called by [GuestJvm#threadStacks].
     private static List<ThreadStack> threadStacks() {
-        return ALL.stream()
+        return ALL_PROCESSES.stream()
                 .filter(jvm -> !jvm.hasTerminated)
                 .flatMap(jvm -> ThreadStacks.of(jvm.host, jvm.waitGraph.threads()).stream())
                 .toList();
@@ -193,15 +194,15 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     /// Frees the memory of terminated programs.
     private static void release() {
-        ALL.removeIf(jvm -> jvm.hasTerminated && jvm.releaseThreads());
+        ALL_PROCESSES.removeIf(jvm -> jvm.hasTerminated && jvm.releaseThreads());
         BeanListeners.release();
         NativeProcess.release();
     }
 
     private boolean releaseThreads() {
-        isReleasing = true;
+        isReleasingMemory = true;
         boolean isAll = AbandonedThreads.release(threads());
-        isReleasing = false;
+        isReleasingMemory = false;
         return isAll;
     }
 
@@ -217,7 +218,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     @Override
     public Object copy(Object what, ClassLoader loader) {
-        return new CrossLoaderCopier(loader).of(what);
+        return new CrossLoaderCopier(loader).copyOf(what);
     }
 
     public String host() {
@@ -267,7 +268,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Returns the initial system properties.
     ///
     /// @param ofJvm the properties of the real JVM
-    Properties properties(Properties ofJvm) {
+    Properties initialProperties(Properties ofJvm) {
         var all = new Properties();
         ofJvm.stringPropertyNames().stream()
                 .filter(name -> INHERITED_PROPERTIES.matcher(name).matches())
@@ -345,7 +346,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     ///
     /// @param time in seconds since 1970
     public boolean isRealTimestamp(long time) {
-        return time - ProgramProcess.startDateOffset() >= REAL_START_SECONDS;
+        return time - ProgramProcess.startDateOffsetSeconds() >= REAL_START_SECONDS;
     }
 
     /// The uptime of the process by its host's clock, in nanoseconds.
@@ -385,8 +386,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// Whether a path is the output file of the Antithesis SDK.
-    public boolean isSdkOutput(String path) {
-        return path.equals(environment().getOrDefault(Platform.SDK_VARIABLE, Platform.SDK_DEVICE));
+    public boolean isAntithesisOutput(String path) {
+        return path.equals(
+                environment()
+                        .getOrDefault(
+                                Platform.ANTITHESIS_OUTPUT_VARIABLE,
+                                Platform.ANTITHESIS_OUTPUT_DEVICE));
     }
 
     /// Writes to the output of the Antithesis SDK.
@@ -411,7 +416,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// @return whether the thread paused
     @SuppressWarnings("PMD.UnusedAssignment") // The JDK calls `execute` in between.
     boolean pauseCurrentThread(long nanos, boolean isAskedFor) {
-        isForced = !isAskedFor;
+        isPreemptionForced = !isAskedFor;
         pendingPauseNanos = nanos;
         Thread.yield();
         boolean hasPaused = pendingPauseNanos == 0;
@@ -433,7 +438,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     /// Whether the running thread is being preempted, as opposed to yielding voluntarily.
     public boolean isPreempting() {
-        return isForced && pendingPauseNanos > 0;
+        return isPreemptionForced && pendingPauseNanos > 0;
     }
 
     HashCodes.Generator hashCodes() {
@@ -449,7 +454,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     @Override
     public void execute(Runnable step) {
-        if (isReleasing) {
+        if (isReleasingMemory) {
             step.run();
             return;
         }
@@ -486,20 +491,20 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// The simulation event that runs one thread until it next blocks or yields.
     private final class Stretch implements Platform.Step {
         private final Runnable step;
-        private final long since;
+        private final long lastBlockedAt;
 
-        /// @param since when the thread last blocked
-        Stretch(Runnable step, long since) {
+        /// @param lastBlockedAt when the thread last blocked
+        Stretch(Runnable step, long lastBlockedAt) {
             this.step = step;
-            this.since = since;
+            this.lastBlockedAt = lastBlockedAt;
         }
 
         @Override
         public void run() {
             if (!hasTerminated && !GuestJvmHooks.isFrozen) {
                 lastActiveHost = host;
-                TimeSlice.begin(since);
-                PreemptionPoints.reset();
+                TimeSlice.begin(lastBlockedAt);
+                PreemptionPoints.dropDeferredPreemption();
                 if (scheduler != null) {
                     scheduler.onContextSwitch();
                 }
@@ -528,9 +533,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
             }
             monitorWaiters
                     .unblockWaiters(); // This step reaches its own handOver only after the wait.
-            ClassInitialisers.countSuspended(1);
+            ClassInitialisers.adjustPinnedWaiterCount(1);
             staying.pinnedWait.await();
-            ClassInitialisers.countSuspended(-1);
+            ClassInitialisers.adjustPinnedWaiterCount(-1);
             if (hasTerminated) {
                 platform.beginPinnedWait()
                         .await(); // The process has ended meanwhile; nothing ends this wait.
@@ -608,20 +613,20 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     public void onThreadStarted(Thread thread) {
         liveThreads.put(thread.threadId(), thread);
         nonDaemonThreads += thread.isDaemon() ? 0 : 1;
-        startedThreads++;
-        peakThreads = Math.max(peakThreads, liveThreads.size());
+        startedThreadCount++;
+        peakThreadCount = Math.max(peakThreadCount, liveThreads.size());
     }
 
-    public int startedThreads() {
-        return startedThreads;
+    public int startedThreadCount() {
+        return startedThreadCount;
     }
 
-    public int peakThreads() {
-        return peakThreads;
+    public int peakThreadCount() {
+        return peakThreadCount;
     }
 
     public void resetPeakThreads() {
-        peakThreads = liveThreads.size();
+        peakThreadCount = liveThreads.size();
     }
 
     /// Unregisters a terminated thread, and exits after the last non-daemon thread.
@@ -641,7 +646,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     public void exit(int status) {
         if (!isExiting) {
             isExiting = true;
-            ProgramRuntime.runHooks();
+            ProgramRuntime.runShutdownHooks();
             end(status);
         }
     }
@@ -676,7 +681,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     @Override
-    public void terminate() {
+    public void sendSigterm() {
         new ProgramThread(this, () -> exit(SIGTERM_EXIT_CODE), "SIGTERM handler").start();
     }
 
@@ -685,11 +690,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         hasTerminated = true;
         descriptors.closeAll();
         ClassPaths.close(loader);
-        waitGraph.threads().forEach(ProgramThreadNames::label);
+        waitGraph.threads().forEach(ProgramThreadNames::labelForDebugger);
     }
 
     @Override
-    public boolean resetLoader() {
+    public boolean endAndResetLoader() {
         hasTerminated = true;
         releaseThreads();
         return ReusedLoader.reset(loader, waitGraph.threads());

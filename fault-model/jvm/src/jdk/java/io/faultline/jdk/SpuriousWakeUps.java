@@ -17,13 +17,13 @@ public final class SpuriousWakeUps {
     private SpuriousWakeUps() {}
 
     private static boolean shouldWakeSpuriously() {
-        var scheduler = PreemptionPoints.scheduler();
+        var scheduler = PreemptionPoints.activeScheduler();
         if (scheduler == null
                 || Thread.currentThread().isInterrupted()
                 || !scheduler.shouldWakeSpuriously()) {
             return false;
         }
-        scheduler.reportWakeUp();
+        scheduler.reportSpuriousWakeUp();
         return true;
     }
 

@@ -6,9 +6,9 @@ public final class SystemCompiler {
 
     private SystemCompiler() {}
 
-    @InPlaceOf(type = "javax.tools.ToolProvider", in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(type = "javax.tools.ToolProvider", in = InPlaceOf.PROGRAMS_ONLY)
     public static Object getSystemJavaCompiler() {
-        Limitations.refuse(
+        Limitations.recordRefusal(
                 Limitations.Kind.TOOL,
                 "needs the JDK's compiler, which its simulated host does not have; compile that"
                         + " code ahead of time, or use a compiler library such as ECJ or Janino",

@@ -86,7 +86,7 @@ public final class TimeSlice {
                 isAskedFor);
     }
 
-    @InPlaceOf(value = Thread.class, in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Thread.class, in = InPlaceOf.PROGRAMS_ONLY)
     public static void onSpinWait() {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {
@@ -96,7 +96,7 @@ public final class TimeSlice {
         }
     }
 
-    @InPlaceOf(value = Thread.class, member = "yield", in = InPlaceOf.PROGRAMS)
+    @InPlaceOf(value = Thread.class, member = "yield", in = InPlaceOf.PROGRAMS_ONLY)
     public static void giveWay() {
         var jvm = ProgramThreads.jvm();
         if (jvm == null) {

@@ -16,7 +16,7 @@ public final class GuardedMembers {
     /// Returns what [#call] takes, for a static method without parameters or result.
     ///
     /// @param resolved the JVM's handle of the method, from a stack frame
-    public static Object staticMethod(Class<?> type, Object resolved) {
+    public static Object resolveStaticMethod(Class<?> type, Object resolved) {
         var member = new MemberName();
         member.clazz = type;
         member.flags =
@@ -36,22 +36,22 @@ public final class GuardedMembers {
 
     @InPlaceOf(MemberName.class)
     public static int getModifiers(MemberName member) {
-        return member.getModifiers() | (wasFinal(member) ? Modifier.FINAL : 0);
+        return member.getModifiers() | (wasOriginallyFinal(member) ? Modifier.FINAL : 0);
     }
 
     @InPlaceOf(MemberName.class)
     public static boolean isFinal(MemberName member) {
-        return member.isFinal() || wasFinal(member);
+        return member.isFinal() || wasOriginallyFinal(member);
     }
 
     @InPlaceOf(MemberName.class)
     public static boolean isTrustedFinalField(MemberName member) {
-        return member.isTrustedFinalField() || wasFinal(member);
+        return member.isTrustedFinalField() || wasOriginallyFinal(member);
     }
 
-    private static boolean wasFinal(MemberName member) {
+    private static boolean wasOriginallyFinal(MemberName member) {
         return member.isField()
                 && member.isStatic()
-                && ClassGuards.wasFinal(member.getDeclaringClass(), member.getName());
+                && ClassGuards.wasOriginallyFinal(member.getDeclaringClass(), member.getName());
     }
 }

@@ -29,7 +29,7 @@ public final class ProgramLambdas {
         int kind = factory.implKind;
         boolean constructs = kind == MethodHandleInfo.REF_newInvokeSpecial;
         var member = factory.implementation.internalMemberName();
-        if (Redirections.of(member, kind) instanceof Replacement replacement) {
+        if (Redirections.targetOf(member, kind) instanceof Replacement replacement) {
             if (constructs) {
                 factory.implMethodClassDesc = ClassDesc.of(replacement.owner());
             } else {

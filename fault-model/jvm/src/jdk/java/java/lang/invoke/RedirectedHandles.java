@@ -62,7 +62,7 @@ public final class RedirectedHandles {
             Lookup lookup, byte get, byte put, Class<?> named, MemberName getter, MemberName setter)
             throws IllegalAccessException {
         var original = lookup.getFieldVarHandleCommon(get, put, named, getter, setter);
-        if (!(Redirections.of(getter, get) instanceof Replacement)) {
+        if (!(Redirections.targetOf(getter, get) instanceof Replacement)) {
             return original;
         }
         var type = original.varType();
@@ -73,7 +73,7 @@ public final class RedirectedHandles {
 
     private static MethodHandle redirect(MethodHandle original, int kind) {
         var member = original.internalMemberName();
-        var target = member == null ? null : Redirections.of(member, kind);
+        var target = member == null ? null : Redirections.targetOf(member, kind);
         if (target == null) {
             return original;
         }

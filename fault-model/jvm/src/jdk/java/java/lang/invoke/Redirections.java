@@ -12,7 +12,8 @@ final class Redirections {
 
     /// By the name of the declaring class, then by name and descriptor. A per-process field has no
     /// descriptor.
-    private static final Map<String, Map<String, Target>> TARGETS = new HashMap<>();
+    private static final Map<String, Map<String, Target>> TARGETS_BY_CLASS_AND_MEMBER =
+            new HashMap<>();
 
     sealed interface Target {}
 
@@ -41,30 +42,35 @@ final class Redirections {
             String name,
             String descriptor,
             boolean forPrograms) {
-        membersOf(type).put(member, new Replacement(owner, name, descriptor, forPrograms));
+        targetsByMember(type).put(member, new Replacement(owner, name, descriptor, forPrograms));
     }
 
     static void addPerProcess(String type, String field, String store, int index) {
-        membersOf(type).put(field, new Slot(store, index));
+        targetsByMember(type).put(field, new Slot(store, index));
     }
 
-    private static Map<String, Target> membersOf(String type) {
-        TARGETS.putIfAbsent(type, new HashMap<>());
-        return TARGETS.get(type);
+    private static Map<String, Target> targetsByMember(String type) {
+        TARGETS_BY_CLASS_AND_MEMBER.putIfAbsent(type, new HashMap<>());
+        return TARGETS_BY_CLASS_AND_MEMBER.get(type);
     }
 
     /// Returns null if a member is not redirected.
     ///
     /// @param kind how the member is referred to (JVMS 5.4.3.5)
-    static Target of(MemberName member, int kind) {
+    static Target targetOf(MemberName member, int kind) {
         var type = member.getDeclaringClass();
         if (isHashCode(member) && (type == Object.class || type.isInterface())) {
             return kind == MethodHandleInfo.REF_invokeSpecial
-                    ? TARGETS.get("java.lang.System").get("identityHashCode(Ljava/lang/Object;)I")
-                    : TARGETS.get("java.lang.Object").get("hashCode()I");
+                    ? TARGETS_BY_CLASS_AND_MEMBER
+                            .get("java.lang.System")
+                            .get("identityHashCode(Ljava/lang/Object;)I")
+                    : TARGETS_BY_CLASS_AND_MEMBER.get("java.lang.Object").get("hashCode()I");
         }
         // Asking a hidden class for its name would give it a number.
-        var members = type.isHidden() || !isJdkClass(type) ? null : TARGETS.get(type.getName());
+        var members =
+                type.isHidden() || !isJdkClass(type)
+                        ? null
+                        : TARGETS_BY_CLASS_AND_MEMBER.get(type.getName());
         if (members == null) {
             return null;
         }

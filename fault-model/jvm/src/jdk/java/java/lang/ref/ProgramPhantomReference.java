@@ -4,7 +4,7 @@ import io.faultline.jdk.InPlaceOf;
 
 /// The replacement for `PhantomReference` in simulated programs. Its referent stays alive until a
 /// [deterministic collection][WeaklyReachable], whenever the real garbage collector runs.
-@InPlaceOf(value = PhantomReference.class, in = InPlaceOf.PROGRAMS)
+@InPlaceOf(value = PhantomReference.class, in = InPlaceOf.PROGRAMS_ONLY)
 @InPlaceOf(value = PhantomReference.class, in = "jdk.internal.ref.PhantomCleanable")
 @InPlaceOf(value = PhantomReference.class, in = "sun.rmi.transport.")
 public class ProgramPhantomReference<T> extends PhantomReference<T> {

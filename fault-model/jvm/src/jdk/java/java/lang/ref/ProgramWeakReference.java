@@ -4,7 +4,7 @@ import io.faultline.jdk.InPlaceOf;
 
 /// The replacement for `WeakReference` in simulated programs. Its referent stays alive until a
 /// [deterministic collection][WeaklyReachable], whenever the real garbage collector runs.
-@InPlaceOf(value = WeakReference.class, in = InPlaceOf.PROGRAMS)
+@InPlaceOf(value = WeakReference.class, in = InPlaceOf.PROGRAMS_ONLY)
 @InPlaceOf(value = WeakReference.class, in = "java.util.WeakHashMap")
 @InPlaceOf(value = WeakReference.class, in = "java.util.logging.")
 @InPlaceOf(value = WeakReference.class, in = "jdk.internal.net.http.")

@@ -45,7 +45,7 @@ public final class WeaklyReachable {
         /// Holds the referent again, or enqueues the reference if it was cleared.
         ///
         /// @return whether the referent survived
-        boolean restore() {
+        boolean restoreOrEnqueue() {
             var reference = get();
             if (reference == null) {
                 return false;
@@ -67,12 +67,12 @@ public final class WeaklyReachable {
             var own = jvm.weaklyReachable();
             own.trackedReferences.add(new Kept((Reference<Object>) reference, object));
             if (own.trackedReferences.size() > own.collectionThreshold) {
-                own.collect();
+                own.collectWeakReferents();
             }
         }
     }
 
-    private void collect() {
+    private void collectWeakReferents() {
         var before = trackedReferences;
         trackedReferences = new ArrayList<>();
         before.forEach(Kept::release);
@@ -82,7 +82,7 @@ public final class WeaklyReachable {
             return null;
         });
         for (var kept : before) {
-            if (kept.restore()) {
+            if (kept.restoreOrEnqueue()) {
                 trackedReferences.add(kept);
             }
         }
@@ -106,7 +106,7 @@ public final class WeaklyReachable {
         if (jvm == null) {
             runtime.gc();
         } else {
-            jvm.weaklyReachable().collect();
+            jvm.weaklyReachable().collectWeakReferents();
         }
     }
 }

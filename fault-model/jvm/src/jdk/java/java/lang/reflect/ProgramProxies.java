@@ -19,14 +19,14 @@ public final class ProgramProxies {
 
     private ProgramProxies() {}
 
-    private static boolean isShared(ClassLoader loader) {
+    private static boolean isBootOrPlatformLoader(ClassLoader loader) {
         return loader == null || loader == ClassLoader.getPlatformClassLoader();
     }
 
     /// The module of shared proxies is `jdk.proxy0`; the JDK counts from 1.
     @InPlaceOf(Proxy.ProxyBuilder.class)
     public static Module getDynamicModule(ClassLoader loader) {
-        if (!isShared(loader)) {
+        if (!isBootOrPlatformLoader(loader)) {
             return Proxy.ProxyBuilder.getDynamicModule(loader);
         }
         ProgramThreads.enterInitialiser();
@@ -43,7 +43,7 @@ public final class ProgramProxies {
     @InPlaceOf(Proxy.ProxyBuilder.class)
     public static Class<?> defineProxyClass(
             Proxy.ProxyBuilder.ProxyClassContext context, List<Class<?>> interfaces) {
-        if (!isShared(context.module().getClassLoader())) {
+        if (!isBootOrPlatformLoader(context.module().getClassLoader())) {
             return Proxy.ProxyBuilder.defineProxyClass(context, interfaces);
         }
         ProgramThreads.enterInitialiser();

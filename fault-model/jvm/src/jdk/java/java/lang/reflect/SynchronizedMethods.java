@@ -7,7 +7,7 @@ public final class SynchronizedMethods {
 
     private SynchronizedMethods() {}
 
-    public static void restore(Method... methods) {
+    public static void restoreModifiers(Method... methods) {
         for (var method : methods) {
             if (method.annotationDefault != null && !Modifier.isAbstract(method.modifiers)) {
                 method.annotationDefault = null;

@@ -22,7 +22,7 @@ public final class ProgramSymbols {
     @AddedTo(SystemLookup.class)
     public static Optional<MemorySegment> find(SystemLookup lookup, String name) {
         return ProgramThreads.isHere()
-                ? Downcall.find(name)
+                ? Downcall.findFunctionAddress(name)
                 : SystemLookup.SYSTEM_LOOKUP.find(name);
     }
 
@@ -31,7 +31,7 @@ public final class ProgramSymbols {
         var address = find(lookup, name);
         if (address.isEmpty()) {
             var why = ProgramThreads.isHere() ? ": " + Libc.missing(name) : "";
-            throw Limitations.refuse(
+            throw Limitations.recordRefusal(
                     Limitations.Kind.CALL,
                     "calls native code, but " + Libc.missing(name),
                     new NoSuchElementException("Symbol not found: " + name + why));
@@ -45,7 +45,7 @@ public final class ProgramSymbols {
             Object library, BiFunction<?, ?, ?> loading, Arena arena) {
         if (!Libc.isLibcName(library.toString())) {
             var reason = Libc.unsupportedLibraryMessage(library.toString());
-            throw Limitations.refuse(
+            throw Limitations.recordRefusal(
                     Limitations.Kind.CALL, reason, new IllegalArgumentException(reason));
         }
         return SystemLookup.getInstance();

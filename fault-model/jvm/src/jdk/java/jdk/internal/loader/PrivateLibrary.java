@@ -15,11 +15,12 @@ import java.util.function.ToLongFunction;
 /// The JVM unloads it when its class loader is collected.
 public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
 
-    private final ToLongFunction<String> replacements;
+    private final ToLongFunction<String> replacementAddresses;
 
-    private PrivateLibrary(Class<?> caller, String copy, ToLongFunction<String> replacements) {
+    private PrivateLibrary(
+            Class<?> caller, String copy, ToLongFunction<String> replacementAddresses) {
         super(caller, copy, false);
-        this.replacements = replacements;
+        this.replacementAddresses = replacementAddresses;
     }
 
     private static NativeLibraries librariesOf(Class<?> caller) {
@@ -40,8 +41,8 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
     public static void load(
             Class<?> caller, String file, String copy, ToLongFunction<String> replacements) {
         if (ProgramThreads.jvm().loader() instanceof InstrumentingLoader own
-                && own.reuse() != null) {
-            own.reuse().onNativeLibraryLoad();
+                && own.reuseCallbacks() != null) {
+            own.reuseCallbacks().onNativeLibraryLoad();
         }
         NativeLibraries.NativeLibraryImpl library = new PrivateLibrary(caller, copy, replacements);
         NativeLibraries.NativeLibraryContext.push(library);
@@ -72,7 +73,7 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
     @Override
     public long find(String name) {
         long address = super.find(name);
-        long replacement = address == 0 ? 0 : replacements.applyAsLong(name);
+        long replacement = address == 0 ? 0 : replacementAddresses.applyAsLong(name);
         return replacement == 0 ? address : replacement;
     }
 }

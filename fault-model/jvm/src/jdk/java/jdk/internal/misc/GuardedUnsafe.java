@@ -13,14 +13,14 @@ public final class GuardedUnsafe {
     @Hidden
     @InPlaceOf(Unsafe.class)
     public static boolean shouldBeInitialized0(Unsafe unsafe, Class<?> type) {
-        return ClassGuards.isPending(type) || unsafe.shouldBeInitialized0(type);
+        return ClassGuards.isInitialisationPending(type) || unsafe.shouldBeInitialized0(type);
     }
 
     @Hidden
     @InPlaceOf(Unsafe.class)
     public static void ensureClassInitialized0(Unsafe unsafe, Class<?> type) {
         ClassInitialisers.await(type);
-        if (ClassGuards.isPending(type)) {
+        if (ClassGuards.isInitialisationPending(type)) {
             ClassGuards.ensureInitialised(type);
         } else {
             unsafe.ensureClassInitialized0(type);

@@ -16,7 +16,7 @@ public final class OriginalClassFiles {
 
     private OriginalClassFiles() {}
 
-    private static ModuleReader unpatched(ModuleReader reader) throws IOException {
+    private static ModuleReader unpatchedReader(ModuleReader reader) throws IOException {
         return reader instanceof ModulePatcher.PatchedModuleReader patched
                 ? patched.delegate()
                 : reader;
@@ -24,11 +24,11 @@ public final class OriginalClassFiles {
 
     @InPlaceOf(value = ModuleReader.class, in = LOADER_CLASS, forPrograms = true)
     public static Optional<URI> find(ModuleReader reader, String name) throws IOException {
-        return unpatched(reader).find(name);
+        return unpatchedReader(reader).find(name);
     }
 
     @InPlaceOf(value = ModuleReader.class, in = LOADER_CLASS, forPrograms = true)
     public static Optional<InputStream> open(ModuleReader reader, String name) throws IOException {
-        return unpatched(reader).open(name);
+        return unpatchedReader(reader).open(name);
     }
 }

@@ -14,7 +14,7 @@ public final class NativeAccessors {
     public static boolean useNativeAccessor(Executable member) {
         boolean isNative = MethodHandleAccessorFactory.useNativeAccessor(member);
         if (isNative) {
-            ClassGuards.expectInitialised(member.getDeclaringClass());
+            ClassGuards.invalidateRunIfUninitialised(member.getDeclaringClass());
         }
         return isNative;
     }

@@ -8,8 +8,10 @@ import java.util.List;
 /// @param awaitedMonitor the monitor that the thread waits to enter; null if the JVM does not know
 ///   it
 /// @param ownedMonitors the monitors that it holds
-/// @param isInNamedModule whether its innermost frame is in a named module, as the JDK's code is
-public record Monitors(Object awaitedMonitor, List<Object> ownedMonitors, boolean isInNamedModule) {
+/// @param isTopFrameInNamedModule whether its innermost frame is in a named module, as the JDK's
+///   code is
+public record Monitors(
+        Object awaitedMonitor, List<Object> ownedMonitors, boolean isTopFrameInNamedModule) {
 
     /// Takes a snapshot of a thread that is not running.
     public static Monitors of(Thread thread) {

@@ -36,7 +36,7 @@ public final class ThreadStacks {
             return jdkSnapshot.blocker == null ? null : jdkSnapshot.blocker.obj();
         }
 
-        List<Object> monitorsAt(int depth) {
+        List<Object> monitorsLockedAtDepth(int depth) {
             return jdkSnapshot
                     .ownedMonitorsAt(depth)
                     .filter(it -> it != null && it != blocker())
@@ -45,12 +45,12 @@ public final class ThreadStacks {
 
         boolean ownsMonitors() {
             return IntStream.range(0, jdkSnapshot.stackTrace().length)
-                    .anyMatch(depth -> !monitorsAt(depth).isEmpty());
+                    .anyMatch(depth -> !monitorsLockedAtDepth(depth).isEmpty());
         }
 
         boolean owns(Object monitor) {
             for (int depth = 0; depth < jdkSnapshot.stackTrace().length; depth++) {
-                if (monitorsAt(depth).stream().anyMatch(it -> it == monitor)) {
+                if (monitorsLockedAtDepth(depth).stream().anyMatch(it -> it == monitor)) {
                     return true;
                 }
             }
@@ -75,7 +75,7 @@ public final class ThreadStacks {
 
     private static Stream<String> awaitedLockLines(Snapshot waiting, List<Snapshot> owners) {
         var thread = waiting.thread;
-        if (LockOwners.of(thread) instanceof Thread owner) {
+        if (LockOwners.ownerOfAwaitedLock(thread) instanceof Thread owner) {
             return Stream.of(
                     "- waiting to lock "
                             + lockTypeName(LockSupport.getBlocker(thread))
@@ -117,7 +117,8 @@ public final class ThreadStacks {
                 lines.clear(); // A pinned thread waits inside the kernel.
             } else if (SIMULATOR_CLASSES.stream().noneMatch(type::startsWith)) {
                 lines.add("at " + stack[depth]);
-                snapshot.monitorsAt(depth).forEach(it -> lines.add("- locked " + lockTypeName(it)));
+                snapshot.monitorsLockedAtDepth(depth)
+                        .forEach(it -> lines.add("- locked " + lockTypeName(it)));
             }
         }
         return lines;

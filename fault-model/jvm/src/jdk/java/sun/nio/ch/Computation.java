@@ -17,10 +17,10 @@ final class Computation extends Descriptor {
         if (nanos > 0) {
             var work = new Computation();
             ProgramThreads.outside(() -> {
-                jvm.platform().compute(nanos, work::complete);
+                jvm.platform().consumeCpuTime(nanos, work::complete);
                 return null;
             });
-            work.await(SocketCalls.IN, FOREVER);
+            work.await(SocketCalls.POLLIN, NO_TIMEOUT);
         }
     }
 
@@ -31,7 +31,7 @@ final class Computation extends Descriptor {
 
     @Override
     int readyEvents() {
-        return isDone ? SocketCalls.IN : 0;
+        return isDone ? SocketCalls.POLLIN : 0;
     }
 
     @Override

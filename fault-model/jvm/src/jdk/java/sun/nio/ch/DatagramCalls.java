@@ -1,6 +1,6 @@
 package sun.nio.ch;
 
-import static sun.nio.ch.LinuxExceptions.checkDatagram;
+import static sun.nio.ch.LinuxExceptions.translateDatagramResult;
 import static sun.nio.ch.SocketDescriptor.call;
 
 import io.faultline.jdk.InPlaceOf;
@@ -24,18 +24,18 @@ public final class DatagramCalls {
 
     private DatagramCalls() {}
 
-    private static UdpCalls socket(FileDescriptor file) throws IOException {
-        return (UdpCalls) Descriptors.get(SocketDescriptor.class, file).calls();
+    private static UdpCalls udpSocketOf(FileDescriptor file) throws IOException {
+        return (UdpCalls) Descriptors.get(SocketDescriptor.class, file).simulatedSocket();
     }
 
     @InPlaceOf(DatagramChannelImpl.class)
     public static int receive0(
             FileDescriptor file, long address, int length, long from, boolean isConnected)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return DatagramChannelImpl.receive0(file, address, length, from, isConnected);
         }
-        var socket = socket(file);
+        var socket = udpSocketOf(file);
         int read = receive(socket, address, length);
         if (read >= 0) {
             UNSAFE.putShort(from, AF_INET);
@@ -50,50 +50,53 @@ public final class DatagramCalls {
         return Transfers.read(
                 address,
                 Math.min(length, socket.available()),
-                (bytes, count) -> checkDatagram(call(() -> socket.read(bytes, 0, count))));
+                (bytes, count) ->
+                        translateDatagramResult(call(() -> socket.read(bytes, 0, count))));
     }
 
     @InPlaceOf(DatagramChannelImpl.class)
     public static int send0(FileDescriptor file, long address, int length, long to, int toLength)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return DatagramChannelImpl.send0(file, address, length, to, toLength);
         }
-        var socket = socket(file);
+        var socket = udpSocketOf(file);
         int port = Short.toUnsignedInt(UNSAFE.getShortUnaligned(null, to + PORT_OFFSET, true));
         var receiver = new Address(UNSAFE.getIntUnaligned(null, to + ADDRESS_OFFSET, true), port);
         return Transfers.write(
                 address,
                 length,
                 (bytes, count) ->
-                        checkDatagram(call(() -> socket.send(bytes, 0, count, receiver))));
+                        translateDatagramResult(
+                                call(() -> socket.send(bytes, 0, count, receiver))));
     }
 
     @InPlaceOf(DatagramChannelImpl.class)
     public static void disconnect0(FileDescriptor file, boolean ipv6) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             DatagramChannelImpl.disconnect0(file, ipv6);
         } else {
-            socket(file).disconnect();
+            udpSocketOf(file).disconnect();
         }
     }
 
     @InPlaceOf(DatagramDispatcher.class)
     public static int read0(FileDescriptor file, long address, int length) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? DatagramDispatcher.read0(file, address, length)
-                : receive(socket(file), address, length);
+                : receive(udpSocketOf(file), address, length);
     }
 
     @InPlaceOf(DatagramDispatcher.class)
     public static int write0(FileDescriptor file, long address, int length) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return DatagramDispatcher.write0(file, address, length);
         }
-        var socket = socket(file);
+        var socket = udpSocketOf(file);
         return Transfers.write(
                 address,
                 length,
-                (bytes, count) -> checkDatagram(call(() -> socket.write(bytes, 0, count))));
+                (bytes, count) ->
+                        translateDatagramResult(call(() -> socket.write(bytes, 0, count))));
     }
 }

@@ -15,9 +15,9 @@ import java.util.function.BooleanSupplier;
 abstract class Descriptor {
 
     /// No timeout.
-    static final long FOREVER = -1;
+    static final long NO_TIMEOUT = -1;
 
-    private static final int ALWAYS_REPORTED_EVENTS = SocketCalls.ERROR | SocketCalls.HANGUP;
+    private static final int ALWAYS_REPORTED_EVENTS = SocketCalls.POLLERR | SocketCalls.POLLHUP;
 
     private final List<Waiter> waiters = new ArrayList<>(2);
     private final List<PollSet.Member> pollSetMemberships = new ArrayList<>(1);
@@ -40,7 +40,7 @@ abstract class Descriptor {
     abstract void close();
 
     /// Blocks the thread that has closed it, where `close` blocks on Linux.
-    void awaitClosed() {
+    void awaitCloseCompletion() {
         // Only sockets linger.
     }
 
@@ -71,7 +71,7 @@ abstract class Descriptor {
         boolean isInterrupted = false;
         try {
             while (readyEvents(events) == 0 && !waiter.isStopped) {
-                if (nanos == FOREVER) {
+                if (nanos == NO_TIMEOUT) {
                     LockSupport.park(this);
                 } else {
                     long left = end - Clocks.nanoTime();
@@ -94,7 +94,7 @@ abstract class Descriptor {
     /// Parks once, as a virtual thread does. The caller must check why it woke up.
     ///
     /// @param nanos the timeout; 0 for none
-    final void awaitOnce(int events, long nanos, BooleanSupplier isOpen) {
+    final void parkOnce(int events, long nanos, BooleanSupplier isOpen) {
         var waiter = new Waiter(events);
         waiters.add(waiter);
         try {
@@ -130,6 +130,6 @@ abstract class Descriptor {
 
     /// Removes this descriptor from every [PollSet].
     final void leaveAllPollSets() {
-        List.copyOf(pollSetMemberships).forEach(PollSet.Member::leave);
+        List.copyOf(pollSetMemberships).forEach(PollSet.Member::removeFromSet);
     }
 }

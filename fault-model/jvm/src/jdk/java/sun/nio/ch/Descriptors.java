@@ -37,15 +37,15 @@ public final class Descriptors {
         return own() != null;
     }
 
-    static boolean isReal(int number) {
+    static boolean isRealDescriptor(int number) {
         return number < FIRST_SIMULATED_NUMBER;
     }
 
-    static boolean isReal(FileDescriptor file) {
-        return isReal(number(file));
+    static boolean isRealDescriptor(FileDescriptor file) {
+        return isRealDescriptor(descriptorNumber(file));
     }
 
-    static int number(FileDescriptor file) {
+    static int descriptorNumber(FileDescriptor file) {
         return SharedSecrets.getJavaIOFileDescriptorAccess().get(file);
     }
 
@@ -66,7 +66,7 @@ public final class Descriptors {
     ///
     /// @throws SocketException if it is closed, or of another type
     static <D extends Descriptor> D get(Class<D> kind, FileDescriptor file) throws SocketException {
-        var found = find(number(file));
+        var found = find(descriptorNumber(file));
         if (!kind.isInstance(found)) {
             throw new SocketException(Errno.message(Errno.EBADF));
         }
@@ -79,7 +79,7 @@ public final class Descriptors {
         var found = own == null ? null : own.openDescriptors.remove(number);
         if (found != null) {
             close(found);
-            found.awaitClosed();
+            found.awaitCloseCompletion();
         }
     }
 

@@ -26,11 +26,11 @@ public final class Devices {
     private final Map<Integer, Device> openDevices = new HashMap<>();
 
     /// The program has opened a real path.
-    void register(FileDescriptor file, String real) {
+    void registerIfDevice(FileDescriptor file, String real) {
         switch (real) {
             case HostFileSystem.RANDOM_DEVICE,
-                    HostFileSystem.OUT_DEVICE,
-                    HostFileSystem.ERROR_DEVICE ->
+                    HostFileSystem.STDOUT_DEVICE,
+                    HostFileSystem.STDERR_DEVICE ->
                     openDevices.put(IOUtil.fdVal(file), new Device(real, inode(file)));
             default -> openDevices.remove(IOUtil.fdVal(file));
         }
@@ -91,29 +91,29 @@ public final class Devices {
     }
 
     /// Whether a file is the standard output or error of the calling program.
-    public static boolean isOutput(FileDescriptor file) {
-        return isError(file)
+    public static boolean isStdoutOrStderr(FileDescriptor file) {
+        return isStderr(file)
                 || file == FileDescriptor.out && ProgramThreads.isHere()
-                || isDevice(file, HostFileSystem.OUT_DEVICE);
+                || isDevice(file, HostFileSystem.STDOUT_DEVICE);
     }
 
-    private static boolean isError(FileDescriptor file) {
+    private static boolean isStderr(FileDescriptor file) {
         return file == FileDescriptor.err && ProgramThreads.isHere()
-                || isDevice(file, HostFileSystem.ERROR_DEVICE);
+                || isDevice(file, HostFileSystem.STDERR_DEVICE);
     }
 
-    /// Writes to a file that [is an output][#isOutput].
-    public static void print(FileDescriptor file, byte[] bytes, int from, int length) {
-        ProgramThreads.jvm().print(Arrays.copyOfRange(bytes, from, from + length), isError(file));
+    /// Writes to a file that [is an output][#isStdoutOrStderr].
+    public static void writeOutput(FileDescriptor file, byte[] bytes, int from, int length) {
+        ProgramThreads.jvm().print(Arrays.copyOfRange(bytes, from, from + length), isStderr(file));
     }
 
     /// The same for native memory.
     ///
     /// @return `length`
-    static int print(FileDescriptor file, long address, int length) {
+    static int writeOutput(FileDescriptor file, long address, int length) {
         var bytes = new byte[length];
         UNSAFE.copyMemory(null, address, bytes, Unsafe.ARRAY_BYTE_BASE_OFFSET, length);
-        print(file, bytes, 0, length);
+        writeOutput(file, bytes, 0, length);
         return length;
     }
 }

@@ -14,16 +14,16 @@ final class EmptyPolls {
     private EmptyPolls() {}
 
     /// Shortens the thread's time slice. It is preempted in its own code, never inside the JDK.
-    static void charge() {
+    static void chargeCpuTime() {
         TimeSlice.resume(Math.max(0, TimeSlice.suspend() - POINTS_PER_CALL));
     }
 
     /// Charges for a call that has counted no events or bytes.
     ///
     /// @return `count`
-    static int chargeIfZero(int count) {
+    static int chargeIfNothingReady(int count) {
         if (count == 0) {
-            charge();
+            chargeCpuTime();
         }
         return count;
     }

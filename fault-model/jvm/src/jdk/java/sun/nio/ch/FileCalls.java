@@ -21,21 +21,21 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int read0(FileDescriptor file, long address, int length) throws IOException {
-        ProcessDisk.beforeReading(file);
+        ProcessDisk.throwIfReadFails(file);
         return Devices.read(file, address, UnixFileDispatcherImpl.read0(file, address, length));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int pread0(FileDescriptor file, long address, int length, long position)
             throws IOException {
-        ProcessDisk.beforeReading(file);
+        ProcessDisk.throwIfReadFails(file);
         return Devices.read(
                 file, address, UnixFileDispatcherImpl.pread0(file, address, length, position));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static long readv0(FileDescriptor file, long vectors, int count) throws IOException {
-        ProcessDisk.beforeReading(file);
+        ProcessDisk.throwIfReadFails(file);
         long read = UnixFileDispatcherImpl.readv0(file, vectors, count);
         long rest = read;
         for (int i = 0; rest > 0; i++) {
@@ -59,8 +59,8 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int write0(FileDescriptor file, long address, int length) throws IOException {
-        if (Devices.isOutput(file)) {
-            return Devices.print(file, address, length);
+        if (Devices.isStdoutOrStderr(file)) {
+            return Devices.writeOutput(file, address, length);
         }
         return (int)
                 ProcessDisk.write(
@@ -72,8 +72,8 @@ public final class FileCalls {
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int pwrite0(FileDescriptor file, long address, int length, long position)
             throws IOException {
-        if (Devices.isOutput(file)) {
-            return Devices.print(file, address, length);
+        if (Devices.isStdoutOrStderr(file)) {
+            return Devices.writeOutput(file, address, length);
         }
         return (int)
                 ProcessDisk.write(
@@ -87,12 +87,12 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static long writev0(FileDescriptor file, long vectors, int count) throws IOException {
-        boolean isOutput = Devices.isOutput(file);
+        boolean isOutput = Devices.isStdoutOrStderr(file);
         long length = 0;
         for (int i = 0; i < count; i++) {
             length += iovecLength(vectors, i);
             if (isOutput) {
-                Devices.print(file, iovecAddress(vectors, i), (int) iovecLength(vectors, i));
+                Devices.writeOutput(file, iovecAddress(vectors, i), (int) iovecLength(vectors, i));
             }
         }
         return isOutput
@@ -155,7 +155,7 @@ public final class FileCalls {
     public static int unmap0(long address, long length) {
         var disk = ProcessDisk.here();
         if (disk != null) {
-            disk.unmap(address);
+            disk.unregisterMapping(address);
         }
         return UnixFileDispatcherImpl.unmap0(address, length);
     }
@@ -165,7 +165,7 @@ public final class FileCalls {
     @InPlaceOf(FileDispatcherImpl.class)
     public static long transferTo0(
             FileDescriptor from, long position, long count, FileDescriptor to, boolean append) {
-        return ProcessDisk.here() == null && Descriptors.isReal(to)
+        return ProcessDisk.here() == null && Descriptors.isRealDescriptor(to)
                 ? FileDispatcherImpl.transferTo0(from, position, count, to, append)
                 : IOStatus.UNSUPPORTED_CASE;
     }
@@ -173,7 +173,7 @@ public final class FileCalls {
     @InPlaceOf(FileDispatcherImpl.class)
     public static long transferFrom0(
             FileDescriptor from, FileDescriptor to, long position, long count, boolean append) {
-        return ProcessDisk.here() == null && Descriptors.isReal(from)
+        return ProcessDisk.here() == null && Descriptors.isRealDescriptor(from)
                 ? FileDispatcherImpl.transferFrom0(from, to, position, count, append)
                 : IOStatus.UNSUPPORTED_CASE;
     }

@@ -21,7 +21,7 @@ final class LinuxExceptions {
     ///
     /// @param result a negated [Errno] if the call failed
     /// @return `result`, if the call succeeded
-    static int check(int result) throws IOException {
+    static int translateResult(int result) throws IOException {
         if (result >= 0) {
             return result;
         }
@@ -37,33 +37,33 @@ final class LinuxExceptions {
     /// Checks the result of reading from a connection.
     ///
     /// @return the number of bytes, or an [IOStatus] code
-    static int checkRead(int result, int wanted) throws IOException {
+    static int translateReadResult(int result, int wanted) throws IOException {
         return switch (result) {
             case 0 -> wanted == 0 ? 0 : IOStatus.EOF;
             case -Errno.ECONNRESET, -Errno.EPIPE ->
                     throw new ConnectionResetException("Connection reset");
-            default -> checkTransfer(result);
+            default -> translateTransferResult(result);
         };
     }
 
     /// Checks the result of a write or of a datagram transfer.
     ///
     /// @return the number of bytes, or an [IOStatus] code
-    static int checkTransfer(int result) throws IOException {
+    static int translateTransferResult(int result) throws IOException {
         if (result >= 0) {
             return result;
         }
         if (result == -Errno.EAGAIN) {
-            EmptyPolls.charge();
+            EmptyPolls.chargeCpuTime();
             return IOStatus.UNAVAILABLE;
         }
         throw new IOException(Errno.message(-result));
     }
 
-    static int checkDatagram(int result) throws IOException {
+    static int translateDatagramResult(int result) throws IOException {
         if (result == -Errno.ECONNREFUSED) {
             throw new PortUnreachableException();
         }
-        return result == -Errno.EAGAIN ? checkTransfer(result) : check(result);
+        return result == -Errno.EAGAIN ? translateTransferResult(result) : translateResult(result);
     }
 }

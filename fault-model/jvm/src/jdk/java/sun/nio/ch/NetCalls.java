@@ -1,6 +1,6 @@
 package sun.nio.ch;
 
-import static sun.nio.ch.LinuxExceptions.check;
+import static sun.nio.ch.LinuxExceptions.translateResult;
 import static sun.nio.ch.SocketDescriptor.call;
 
 import io.faultline.jdk.InPlaceOf;
@@ -30,16 +30,16 @@ public final class NetCalls {
     private static final int IPPROTO_IP = 0;
     private static final int IP_MULTICAST_IF = 32;
     private static final int IPPROTO_TCP = 6;
-    private static final String NAPI_ID = "SO_INCOMING_NAPI_ID";
+    private static final String NAPI_ID_OPTION_NAME = "SO_INCOMING_NAPI_ID";
 
     private NetCalls() {}
 
-    private static SocketCalls socket(FileDescriptor file) throws SocketException {
-        return Descriptors.get(SocketDescriptor.class, file).calls();
+    private static SocketCalls socketOf(FileDescriptor file) throws SocketException {
+        return Descriptors.get(SocketDescriptor.class, file).simulatedSocket();
     }
 
-    private static TcpCalls tcp(FileDescriptor file) throws SocketException {
-        if (socket(file) instanceof TcpCalls calls) {
+    private static TcpCalls tcpSocketOf(FileDescriptor file) throws SocketException {
+        if (socketOf(file) instanceof TcpCalls calls) {
             return calls;
         }
         throw new SocketException(Errno.message(Errno.EOPNOTSUPP));
@@ -75,58 +75,58 @@ public final class NetCalls {
     public static void bind0(
             FileDescriptor file, boolean ipv6, boolean isExclusive, InetAddress address, int port)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             Net.bind0(file, ipv6, isExclusive, address, port);
             return;
         }
-        var socket = socket(file);
+        var socket = socketOf(file);
         int host = host(address);
-        check(call(() -> socket.bind(host, port)));
+        translateResult(call(() -> socket.bind(host, port)));
     }
 
     @InPlaceOf(Net.class)
     public static void listen(FileDescriptor file, int backlog) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             Net.listen(file, backlog);
             return;
         }
-        var socket = tcp(file);
-        check(call(() -> socket.listen(backlog)));
+        var socket = tcpSocketOf(file);
+        translateResult(call(() -> socket.listen(backlog)));
     }
 
     @InPlaceOf(Net.class)
     public static int connect0(boolean ipv6, FileDescriptor file, InetAddress address, int port)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.connect0(ipv6, file, address, port);
         }
-        var socket = socket(file);
+        var socket = socketOf(file);
         int host = host(address);
         int result = call(() -> socket.connect(host, port));
         if (result == -Errno.EINPROGRESS) {
             return IOStatus.UNAVAILABLE;
         }
-        check(result);
+        translateResult(result);
         return 1;
     }
 
     @InPlaceOf(Net.class)
     public static boolean pollConnect(FileDescriptor file, long timeout) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.pollConnect(file, timeout);
         }
-        if (PollCalls.poll(file, SocketCalls.OUT, timeout) == 0) {
+        if (PollCalls.poll(file, SocketCalls.POLLOUT, timeout) == 0) {
             return false;
         }
-        var socket = tcp(file);
-        check(call(socket::connectResult));
+        var socket = tcpSocketOf(file);
+        translateResult(call(socket::connectResult));
         return true;
     }
 
     /// Completes the connect of an asynchronous channel.
     @InPlaceOf(UnixAsynchronousSocketChannelImpl.class)
     public static void checkConnect(int number) throws IOException {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             UnixAsynchronousSocketChannelImpl.checkConnect(number);
         } else {
             pollConnect(IOUtil.newFD(number), 0);
@@ -136,13 +136,13 @@ public final class NetCalls {
     @InPlaceOf(Net.class)
     public static int accept(FileDescriptor file, FileDescriptor newFile, InetSocketAddress[] from)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.accept(file, newFile, from);
         }
-        var listener = tcp(file);
+        var listener = tcpSocketOf(file);
         var accepted = ProgramThreads.outside(listener::accept);
         if (accepted == null) {
-            EmptyPolls.charge();
+            EmptyPolls.chargeCpuTime();
             return IOStatus.UNAVAILABLE;
         }
         IOUtil.setfdVal(newFile, Descriptors.add(new SocketDescriptor(accepted)));
@@ -154,52 +154,56 @@ public final class NetCalls {
     /// Ignores `ENOTCONN`: an unconnected socket has nothing to shut down.
     @InPlaceOf(Net.class)
     public static void shutdown(FileDescriptor file, int how) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             Net.shutdown(file, how);
             return;
         }
-        var socket = tcp(file);
+        var socket = tcpSocketOf(file);
         int result = call(() -> socket.shutdown(how != Net.SHUT_WR, how != Net.SHUT_RD));
         if (result != -Errno.ENOTCONN) {
-            check(result);
+            translateResult(result);
         }
     }
 
     @InPlaceOf(Net.class)
     public static int localPort(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file) ? Net.localPort(file) : socket(file).localAddress().port();
+        return Descriptors.isRealDescriptor(file)
+                ? Net.localPort(file)
+                : socketOf(file).localAddress().port();
     }
 
     @InPlaceOf(Net.class)
     public static InetAddress localInetAddress(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? Net.localInetAddress(file)
-                : Net.inet4FromInt(socket(file).localAddress().host());
+                : Net.inet4FromInt(socketOf(file).localAddress().host());
     }
 
     private static Address remoteAddress(FileDescriptor file) throws IOException {
-        var remote = socket(file).remoteAddress();
-        check(remote == null ? -Errno.ENOTCONN : 0);
+        var remote = socketOf(file).remoteAddress();
+        translateResult(remote == null ? -Errno.ENOTCONN : 0);
         return remote;
     }
 
     @InPlaceOf(Net.class)
     public static int remotePort(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file) ? Net.remotePort(file) : remoteAddress(file).port();
+        return Descriptors.isRealDescriptor(file)
+                ? Net.remotePort(file)
+                : remoteAddress(file).port();
     }
 
     @InPlaceOf(Net.class)
     public static InetAddress remoteInetAddress(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? Net.remoteInetAddress(file)
                 : Net.inet4FromInt(remoteAddress(file).host());
     }
 
     @InPlaceOf(Net.class)
     public static int available(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? Net.available(file)
-                : EmptyPolls.chargeIfZero(socket(file).available());
+                : EmptyPolls.chargeIfNothingReady(socketOf(file).available());
     }
 
     // Options
@@ -207,11 +211,11 @@ public final class NetCalls {
     @InPlaceOf(Net.class)
     public static int getIntOption0(FileDescriptor file, boolean converts, int level, int option)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.getIntOption0(file, converts, level, option);
         }
-        int value = socket(file).option(level, option);
-        check(value == -Errno.ENOPROTOOPT ? value : 0);
+        int value = socketOf(file).option(level, option);
+        translateResult(value == -Errno.ENOPROTOOPT ? value : 0);
         return value;
     }
 
@@ -219,7 +223,7 @@ public final class NetCalls {
     public static void setIntOption0(
             FileDescriptor file, boolean converts, int level, int option, int value, boolean ipv6)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             Net.setIntOption0(file, converts, level, option, value, ipv6);
         } else {
             setSimulatedOption(file, level, option, value);
@@ -228,8 +232,8 @@ public final class NetCalls {
 
     private static void setSimulatedOption(FileDescriptor file, int level, int option, int value)
             throws IOException {
-        var socket = socket(file);
-        check(call(() -> socket.setOption(level, option, value)));
+        var socket = socketOf(file);
+        translateResult(call(() -> socket.setOption(level, option, value)));
     }
 
     /// The value that stands for true: `IP_PMTUDISC_DO` for `IP_DONTFRAGMENT`, and 1 otherwise.
@@ -238,10 +242,10 @@ public final class NetCalls {
     }
 
     /// Returns the level and number of an option in `jdk.net.ExtendedSocketOptions`.
-    private static OptionKey key(SocketOption<?> option) {
+    private static OptionKey extendedOptionKey(SocketOption<?> option) {
         return switch (option.name()) {
             case "IP_DONTFRAGMENT" -> new OptionKey(IPPROTO_IP, 10);
-            case NAPI_ID -> new OptionKey(SOL_SOCKET, 56);
+            case NAPI_ID_OPTION_NAME -> new OptionKey(SOL_SOCKET, 56);
             case "TCP_KEEPIDLE" -> new OptionKey(IPPROTO_TCP, 4);
             case "TCP_KEEPINTERVAL" -> new OptionKey(IPPROTO_TCP, 5);
             case "TCP_KEEPCOUNT" -> new OptionKey(IPPROTO_TCP, 6);
@@ -258,14 +262,14 @@ public final class NetCalls {
             Object value,
             boolean ipv6)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             options.setOption(file, option, value, ipv6);
             return;
         }
-        if (option.name().equals(NAPI_ID)) {
+        if (option.name().equals(NAPI_ID_OPTION_NAME)) {
             throw new SocketException("Attempt to set read only option " + option);
         }
-        var key = key(option);
+        var key = extendedOptionKey(option);
         setSimulatedOption(
                 file,
                 key.level(),
@@ -280,11 +284,11 @@ public final class NetCalls {
             SocketOption<?> option,
             boolean ipv6)
             throws SocketException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return options.getOption(file, option, ipv6);
         }
-        var key = key(option);
-        int value = socket(file).option(key.level(), key.name());
+        var key = extendedOptionKey(option);
+        int value = socketOf(file).option(key.level(), key.name());
         return option.type() == Boolean.class
                 ? (Object) (value == enabledValue(option))
                 : (Object) value;
@@ -292,11 +296,11 @@ public final class NetCalls {
 
     @InPlaceOf(Net.class)
     public static int sendOOB(FileDescriptor file, byte value) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.sendOOB(file, value);
         }
-        var socket = tcp(file);
-        return LinuxExceptions.checkTransfer(call(() -> socket.writeUrgent(value)));
+        var socket = tcpSocketOf(file);
+        return LinuxExceptions.translateTransferResult(call(() -> socket.writeUrgent(value)));
     }
 
     // Unsupported features
@@ -312,16 +316,16 @@ public final class NetCalls {
     @InPlaceOf(Net.class)
     public static int joinOrDrop4(boolean joins, FileDescriptor file, int group, int by, int source)
             throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.joinOrDrop4(joins, file, group, by, source);
         }
-        var socket = (UdpCalls) socket(file);
-        return check(call(() -> socket.setMulticastMembership(group, joins)));
+        var socket = (UdpCalls) socketOf(file);
+        return translateResult(call(() -> socket.setMulticastMembership(group, joins)));
     }
 
     @InPlaceOf(Net.class)
     public static void setInterface4(FileDescriptor file, int by) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             Net.setInterface4(file, by);
         } else {
             setSimulatedOption(file, IPPROTO_IP, IP_MULTICAST_IF, by);
@@ -330,8 +334,8 @@ public final class NetCalls {
 
     @InPlaceOf(Net.class)
     public static int getInterface4(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? Net.getInterface4(file)
-                : socket(file).option(IPPROTO_IP, IP_MULTICAST_IF);
+                : socketOf(file).option(IPPROTO_IP, IP_MULTICAST_IF);
     }
 }

@@ -16,13 +16,13 @@ public final class Pipes {
     /// The ring buffer that both ends of a pipe share.
     private static final class Buffer {
         /// The default pipe capacity on Linux.
-        private static final int SIZE = 65_536;
+        private static final int CAPACITY_BYTES = 65_536;
 
-        private final byte[] bytes = new byte[SIZE];
+        private final byte[] bytes = new byte[CAPACITY_BYTES];
         private int readIndex;
-        private int count;
-        private Descriptor source;
-        private Descriptor sink;
+        private int unreadBytes;
+        private Descriptor readEnd;
+        private Descriptor writeEnd;
     }
 
     /// The read end of a pipe.
@@ -31,28 +31,28 @@ public final class Pipes {
 
         Source(Buffer buffer) {
             this.buffer = buffer;
-            buffer.source = this;
+            buffer.readEnd = this;
         }
 
         @Override
         int readyEvents() {
-            return (buffer.count > 0 ? SocketCalls.IN : 0)
-                    | (buffer.sink == null ? SocketCalls.HANGUP : 0);
+            return (buffer.unreadBytes > 0 ? SocketCalls.POLLIN : 0)
+                    | (buffer.writeEnd == null ? SocketCalls.POLLHUP : 0);
         }
 
         @Override
         public int read(byte[] to, int offset, int length) {
-            if (buffer.count == 0) {
-                return buffer.sink == null || length == 0 ? 0 : -Errno.EAGAIN;
+            if (buffer.unreadBytes == 0) {
+                return buffer.writeEnd == null || length == 0 ? 0 : -Errno.EAGAIN;
             }
-            int read = Math.min(length, buffer.count);
+            int read = Math.min(length, buffer.unreadBytes);
             for (int i = 0; i < read; i++) {
-                to[offset + i] = buffer.bytes[(buffer.readIndex + i) % Buffer.SIZE];
+                to[offset + i] = buffer.bytes[(buffer.readIndex + i) % Buffer.CAPACITY_BYTES];
             }
-            buffer.readIndex = (buffer.readIndex + read) % Buffer.SIZE;
-            buffer.count -= read;
-            if (buffer.sink != null) {
-                buffer.sink.changed();
+            buffer.readIndex = (buffer.readIndex + read) % Buffer.CAPACITY_BYTES;
+            buffer.unreadBytes -= read;
+            if (buffer.writeEnd != null) {
+                buffer.writeEnd.changed();
             }
             return read;
         }
@@ -64,9 +64,9 @@ public final class Pipes {
 
         @Override
         void close() {
-            buffer.source = null;
-            if (buffer.sink != null) {
-                buffer.sink.changed();
+            buffer.readEnd = null;
+            if (buffer.writeEnd != null) {
+                buffer.writeEnd.changed();
             }
         }
     }
@@ -77,13 +77,13 @@ public final class Pipes {
 
         Sink(Buffer buffer) {
             this.buffer = buffer;
-            buffer.sink = this;
+            buffer.writeEnd = this;
         }
 
         @Override
         int readyEvents() {
-            return (buffer.count < Buffer.SIZE ? SocketCalls.OUT : 0)
-                    | (buffer.source == null ? SocketCalls.ERROR : 0);
+            return (buffer.unreadBytes < Buffer.CAPACITY_BYTES ? SocketCalls.POLLOUT : 0)
+                    | (buffer.readEnd == null ? SocketCalls.POLLERR : 0);
         }
 
         @Override
@@ -93,35 +93,35 @@ public final class Pipes {
 
         @Override
         public int write(byte[] from, int offset, int length) {
-            if (buffer.source == null) {
+            if (buffer.readEnd == null) {
                 return -Errno.EPIPE;
             }
-            int written = Math.min(length, Buffer.SIZE - buffer.count);
+            int written = Math.min(length, Buffer.CAPACITY_BYTES - buffer.unreadBytes);
             for (int i = 0; i < written; i++) {
-                int place = (buffer.readIndex + buffer.count + i) % Buffer.SIZE;
+                int place = (buffer.readIndex + buffer.unreadBytes + i) % Buffer.CAPACITY_BYTES;
                 buffer.bytes[place] = from[offset + i];
             }
-            buffer.count += written;
-            buffer.source.changed();
+            buffer.unreadBytes += written;
+            buffer.readEnd.changed();
             return written == 0 && length > 0 ? -Errno.EAGAIN : written;
         }
 
         @Override
         void close() {
-            buffer.sink = null;
-            if (buffer.source != null) {
-                buffer.source.changed();
+            buffer.writeEnd = null;
+            if (buffer.readEnd != null) {
+                buffer.readEnd.changed();
             }
         }
     }
 
     /// An `eventfd`, reduced to whether it has been signalled.
     private static final class Counter extends Descriptor {
-        private boolean isSet;
+        private boolean isSignalled;
 
         @Override
         int readyEvents() {
-            return SocketCalls.OUT | (isSet ? SocketCalls.IN : 0);
+            return SocketCalls.POLLOUT | (isSignalled ? SocketCalls.POLLIN : 0);
         }
 
         @Override
@@ -135,11 +135,11 @@ public final class Pipes {
 
     @InPlaceOf(EventFD.class)
     public static int set0(int number) throws IOException {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             return EventFD.set0(number);
         }
         if (Descriptors.find(number) instanceof Counter counter) {
-            counter.isSet = true;
+            counter.isSignalled = true;
             counter.changed();
         }
         return Long.BYTES;
@@ -157,7 +157,7 @@ public final class Pipes {
 
     @InPlaceOf(IOUtil.class)
     public static int write1(int number, byte one) throws IOException {
-        return Descriptors.isReal(number)
+        return Descriptors.isRealDescriptor(number)
                 ? IOUtil.write1(number, one)
                 : Descriptors.find(number) instanceof Sink sink
                         ? sink.write(new byte[] {one}, 0, 1)
@@ -167,12 +167,12 @@ public final class Pipes {
     /// Reads and discards all available data.
     @InPlaceOf(IOUtil.class)
     public static boolean drain(int number) throws IOException {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             return IOUtil.drain(number);
         }
         if (Descriptors.find(number) instanceof Counter counter) {
-            boolean wasSet = counter.isSet;
-            counter.isSet = false;
+            boolean wasSet = counter.isSignalled;
+            counter.isSignalled = false;
             return wasSet;
         }
         boolean isAny = false;
@@ -184,7 +184,7 @@ public final class Pipes {
 
     @InPlaceOf(IOUtil.class)
     public static int drain1(int number) throws IOException {
-        return Descriptors.isReal(number)
+        return Descriptors.isRealDescriptor(number)
                 ? IOUtil.drain1(number)
                 : Descriptors.find(number) instanceof Source source
                         ? Math.max(0, source.read(new byte[1], 0, 1))
@@ -194,14 +194,14 @@ public final class Pipes {
     /// Simulated descriptors are always non-blocking: a thread waits by polling them.
     @InPlaceOf(IOUtil.class)
     public static void configureBlocking(FileDescriptor file, boolean blocking) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             IOUtil.configureBlocking(file, blocking);
         }
     }
 
     @InPlaceOf(FileDispatcherImpl.class)
     public static void closeIntFD(int number) throws IOException {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             FileDispatcherImpl.closeIntFD(number);
         } else {
             Descriptors.close(number);
@@ -210,10 +210,10 @@ public final class Pipes {
 
     @InPlaceOf(UnixDispatcher.class)
     public static void close0(FileDescriptor file) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             UnixDispatcher.close0(file);
         } else {
-            Descriptors.close(Descriptors.number(file));
+            Descriptors.close(Descriptors.descriptorNumber(file));
         }
     }
 }

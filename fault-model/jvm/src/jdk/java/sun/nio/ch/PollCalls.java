@@ -30,43 +30,43 @@ public final class PollCalls {
 
     @InPlaceOf(Net.class)
     public static int poll(FileDescriptor file, int events, long timeout) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return Net.poll(file, events, timeout);
         }
-        var descriptor = Descriptors.find(Descriptors.number(file));
+        var descriptor = Descriptors.find(Descriptors.descriptorNumber(file));
         return descriptor == null ? Net.POLLNVAL : await(descriptor, events, timeout);
     }
 
     private static int await(Descriptor descriptor, int events, long millis) {
         return millis == 0
-                ? EmptyPolls.chargeIfZero(descriptor.readyEvents(events))
+                ? EmptyPolls.chargeIfNothingReady(descriptor.readyEvents(events))
                 : descriptor.await(
                         events,
-                        millis < 0 ? Descriptor.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis));
+                        millis < 0 ? Descriptor.NO_TIMEOUT : TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     @InPlaceOf(Poller.class)
     public static void poll(int number, int event, long nanos, BooleanSupplier isOpen)
             throws IOException {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             Poller.poll(number, event, nanos, isOpen);
         } else if (Descriptors.find(number) instanceof Descriptor descriptor) {
-            descriptor.awaitOnce(event, nanos, isOpen);
+            descriptor.parkOnce(event, nanos, isOpen);
         }
     }
 
     @InPlaceOf(Poller.class)
     public static void pollSelector(int number, long nanos) throws IOException {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             Poller.pollSelector(number, nanos);
         } else if (Descriptors.find(number) instanceof Descriptor descriptor) {
-            descriptor.awaitOnce(SocketCalls.IN, nanos, () -> true);
+            descriptor.parkOnce(SocketCalls.POLLIN, nanos, () -> true);
         }
     }
 
     @InPlaceOf(Poller.class)
     public static void stopPoll(int number, int event) {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             Poller.stopPoll(number, event);
         } else if (Descriptors.find(number) instanceof Descriptor descriptor) {
             descriptor.stopWaiting(event);
@@ -75,10 +75,10 @@ public final class PollCalls {
 
     @InPlaceOf(Poller.class)
     public static void stopPoll(int number) {
-        if (Descriptors.isReal(number)) {
+        if (Descriptors.isRealDescriptor(number)) {
             Poller.stopPoll(number);
         } else {
-            stopPoll(number, SocketCalls.IN | SocketCalls.OUT);
+            stopPoll(number, SocketCalls.POLLIN | SocketCalls.POLLOUT);
         }
     }
 
@@ -89,26 +89,26 @@ public final class PollCalls {
 
     @InPlaceOf(EPoll.class)
     public static int ctl(int set, int operation, int number, int events) {
-        if (Descriptors.isReal(set)) {
+        if (Descriptors.isRealDescriptor(set)) {
             return EPoll.ctl(set, operation, number, events);
         }
         return Descriptors.find(set) instanceof PollSet found
-                ? found.control(operation, number, events)
+                ? found.epollCtl(operation, number, events)
                 : Errno.EBADF;
     }
 
     @InPlaceOf(EPoll.class)
     public static int wait(int set, long array, int most, int timeout) throws IOException {
-        if (Descriptors.isReal(set)) {
+        if (Descriptors.isRealDescriptor(set)) {
             return EPoll.wait(set, array, most, timeout);
         }
         if (!(Descriptors.find(set) instanceof PollSet found)) {
             throw new IOException(Errno.message(Errno.EBADF));
         }
         if (timeout == 0) {
-            return EmptyPolls.chargeIfZero(found.drainReadyEvents(array, most));
+            return EmptyPolls.chargeIfNothingReady(found.drainReadyEvents(array, most));
         }
-        await(found, SocketCalls.IN, timeout);
+        await(found, SocketCalls.POLLIN, timeout);
         return found.drainReadyEvents(array, most);
     }
 }

@@ -20,14 +20,15 @@ final class PollSet extends Descriptor {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    private final Map<Integer, Member> members = new HashMap<>(); // looked up, never iterated
-    private final Collection<Member> candidates = new LinkedHashSet<>();
+    private final Map<Integer, Member> membersByDescriptor =
+            new HashMap<>(); // looked up, never iterated
+    private final Collection<Member> possiblyReadyMembers = new LinkedHashSet<>();
 
     /// A descriptor in the set.
     final class Member {
         private final int descriptorNumber;
         private final Descriptor descriptor;
-        private int events;
+        private int interestEvents;
 
         private Member(int descriptorNumber, Descriptor descriptor) {
             this.descriptorNumber = descriptorNumber;
@@ -35,18 +36,20 @@ final class PollSet extends Descriptor {
         }
 
         private int readyEvents() {
-            return events == 0 ? 0 : descriptor.readyEvents(events & ~EPoll.EPOLLONESHOT);
+            return interestEvents == 0
+                    ? 0
+                    : descriptor.readyEvents(interestEvents & ~EPoll.EPOLLONESHOT);
         }
 
         void changed() {
-            if (readyEvents() != 0 && candidates.add(this)) {
+            if (readyEvents() != 0 && possiblyReadyMembers.add(this)) {
                 PollSet.this.changed();
             }
         }
 
-        void leave() {
-            members.remove(descriptorNumber, this);
-            candidates.remove(this);
+        void removeFromSet() {
+            membersByDescriptor.remove(descriptorNumber, this);
+            possiblyReadyMembers.remove(this);
             descriptor.removeMembership(this);
         }
     }
@@ -54,23 +57,23 @@ final class PollSet extends Descriptor {
     /// Implements `epoll_ctl`.
     ///
     /// @return 0, or an [Errno]
-    int control(int operation, int number, int events) {
-        var member = members.get(number);
+    int epollCtl(int operation, int number, int events) {
+        var member = membersByDescriptor.get(number);
         if (operation == EPoll.EPOLL_CTL_ADD) {
             var descriptor = Descriptors.find(number);
             if (member != null || descriptor == null) {
                 return member != null ? Errno.EEXIST : Errno.EBADF;
             }
             member = new Member(number, descriptor);
-            members.put(number, member);
+            membersByDescriptor.put(number, member);
             descriptor.addMembership(member);
         } else if (member == null) {
             return Errno.ENOENT;
         }
         if (operation == EPoll.EPOLL_CTL_DEL) {
-            member.leave();
+            member.removeFromSet();
         } else {
-            member.events = events;
+            member.interestEvents = events;
             member.changed();
         }
         return 0;
@@ -81,17 +84,17 @@ final class PollSet extends Descriptor {
     /// @return the number of events
     int drainReadyEvents(long array, int most) {
         int count = 0;
-        for (var member : List.copyOf(candidates)) {
+        for (var member : List.copyOf(possiblyReadyMembers)) {
             int found = member.readyEvents();
-            candidates.remove(member);
+            possiblyReadyMembers.remove(member);
             if (found != 0) {
                 long event = EPoll.getEvent(array, count++);
                 UNSAFE.putInt(event + EPoll.OFFSETOF_EVENTS, found);
                 UNSAFE.putInt(event + EPoll.OFFSETOF_FD, member.descriptorNumber);
-                if ((member.events & EPoll.EPOLLONESHOT) != 0) {
-                    member.events = 0;
+                if ((member.interestEvents & EPoll.EPOLLONESHOT) != 0) {
+                    member.interestEvents = 0;
                 } else {
-                    candidates.add(member);
+                    possiblyReadyMembers.add(member);
                 }
                 if (count == most) {
                     break;
@@ -103,9 +106,9 @@ final class PollSet extends Descriptor {
 
     @Override
     int readyEvents() {
-        for (Iterator<Member> each = candidates.iterator(); each.hasNext(); ) {
+        for (Iterator<Member> each = possiblyReadyMembers.iterator(); each.hasNext(); ) {
             if (each.next().readyEvents() != 0) {
-                return SocketCalls.IN;
+                return SocketCalls.POLLIN;
             }
             each.remove();
         }
@@ -114,6 +117,6 @@ final class PollSet extends Descriptor {
 
     @Override
     void close() {
-        List.copyOf(members.values()).forEach(Member::leave);
+        List.copyOf(membersByDescriptor.values()).forEach(Member::removeFromSet);
     }
 }

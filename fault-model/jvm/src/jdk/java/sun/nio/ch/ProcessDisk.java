@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 /// injected stall.
 public final class ProcessDisk {
 
-    private static final JavaIOFileDescriptorAccess DESCRIPTORS =
+    private static final JavaIOFileDescriptorAccess FILE_DESCRIPTOR_ACCESS =
             SharedSecrets.getJavaIOFileDescriptorAccess();
 
     /// Stands for the current position of a file.
@@ -68,14 +68,14 @@ public final class ProcessDisk {
 
         @Override
         public boolean stallIfDue(EntryCall begun, String call, String path) {
-            if (!callAsSimulator(disk::isStallDue) || isPinned()) {
+            if (!callAsSimulator(disk::isStallDue) || isCallerPinned()) {
                 return false;
             }
             callAsSimulator(() -> {
-                begun.end(false);
+                begun.complete(false);
                 return null;
             });
-            awaitDiskOperation(resumed -> disk.stall(call, path, resumed));
+            awaitDiskOperation(resumed -> disk.stallUntilPlannedCrash(call, path, resumed));
             return true;
         }
     }
@@ -118,7 +118,7 @@ public final class ProcessDisk {
     }
 
     private static String path(FileDescriptor file) {
-        return path(DESCRIPTORS.get(file));
+        return path(FILE_DESCRIPTOR_ACCESS.get(file));
     }
 
     private static String path(int file) {
@@ -130,10 +130,10 @@ public final class ProcessDisk {
     }
 
     /// Throws if the disk fails the read that is about to happen.
-    public static void beforeReading(FileDescriptor file) throws IOException {
+    public static void throwIfReadFails(FileDescriptor file) throws IOException {
         var own = here();
         if (own != null && own.disk.canReadsFail()) {
-            check(own.operations.beforeReading(inode(file), path(file)));
+            throwIfErrno(own.operations.checkRead(inode(file), path(file)));
         }
     }
 
@@ -153,13 +153,13 @@ public final class ProcessDisk {
 
     /// Lets a planned kill or crash fall before a file call.
     private void stallIfDue(String call, String path) {
-        if (callAsSimulator(disk::isStallDue) && !isPinned()) {
-            awaitDiskOperation(resumed -> disk.stall(call, path, resumed));
+        if (callAsSimulator(disk::isStallDue) && !isCallerPinned()) {
+            awaitDiskOperation(resumed -> disk.stallUntilPlannedCrash(call, path, resumed));
         }
     }
 
     /// Native code and static initialisers hold real locks, on which other threads would hang.
-    private static boolean isPinned() {
+    private static boolean isCallerPinned() {
         for (var frame : new Throwable().getStackTrace()) {
             if (frame.isNativeMethod() || frame.getMethodName().equals("<clinit>")) {
                 return true;
@@ -205,16 +205,16 @@ public final class ProcessDisk {
         }
         own.stallIfDue("write", path(file));
         long from =
-                DESCRIPTORS.getAppend(file)
+                FILE_DESCRIPTOR_ACCESS.getAppend(file)
                         ? UnixFileDispatcherImpl.size0(file)
                         : position == CURRENT_POSITION
                                 ? UnixFileDispatcherImpl.seek0(file, -1)
                                 : position;
         var inode = inode(file);
-        long result = own.change(file, inode, from, length, write);
-        var mode = own.syncModes.get(DESCRIPTORS.get(file));
+        long result = own.applyChange(file, inode, from, length, write);
+        var mode = own.syncModes.get(FILE_DESCRIPTOR_ACCESS.get(file));
         if (mode != null) {
-            check(
+            throwIfErrno(
                     own.awaitDiskOperation(stored ->
                             own.openFileDescription(file)
                                     .fsync(inode, path(file), mode, from, result, stored)));
@@ -229,14 +229,16 @@ public final class ProcessDisk {
             return resize.apply(Disk.WHOLE_FILE);
         }
         own.stallIfDue("resize", path(file));
-        return own.change(file, inode(file), size, Disk.WHOLE_FILE, resize);
+        return own.applyChange(file, inode(file), size, Disk.WHOLE_FILE, resize);
     }
 
-    private long change(FileDescriptor file, Inode inode, long from, long length, Change change)
+    private long applyChange(
+            FileDescriptor file, Inode inode, long from, long length, Change change)
             throws IOException {
-        long result = check(operations.write(inode, path(file), from, length, change::apply));
-        FileAttributes.written(DESCRIPTORS.get(file));
-        notifyWatches(DESCRIPTORS.get(file));
+        long result =
+                throwIfErrno(operations.write(inode, path(file), from, length, change::apply));
+        FileAttributes.written(FILE_DESCRIPTOR_ACCESS.get(file));
+        notifyWatches(FILE_DESCRIPTOR_ACCESS.get(file));
         return result;
     }
 
@@ -261,7 +263,7 @@ public final class ProcessDisk {
     /// Truncates a file that has just been opened.
     public void empty(FileDescriptor file) throws IOException {
         if (!isDevice(file) && UnixFileDispatcherImpl.size0(file) > 0) {
-            change(
+            applyChange(
                     file,
                     inode(file),
                     0,
@@ -283,27 +285,28 @@ public final class ProcessDisk {
     public static void onOpened(FileDescriptor file, String real) {
         var own = here();
         if (own != null) {
-            own.devices.register(file, real);
-            own.openFiles.put(DESCRIPTORS.get(file), callAsSimulator(own.disk::open));
+            own.devices.registerIfDevice(file, real);
+            own.openFiles.put(FILE_DESCRIPTOR_ACCESS.get(file), callAsSimulator(own.disk::open));
         }
     }
 
     /// A descriptor that the program has not opened itself counts as opened now.
     private OpenFile openFileDescription(FileDescriptor file) {
-        return openFiles.computeIfAbsent(DESCRIPTORS.get(file), _ -> disk.open());
+        return openFiles.computeIfAbsent(FILE_DESCRIPTOR_ACCESS.get(file), _ -> disk.open());
     }
 
     /// A file is open for writing from now on.
     ///
     /// @param mode the sync that follows each write; null for none
     public void onOpenedForWriting(FileDescriptor file, SyncMode mode) {
-        syncModes.put(DESCRIPTORS.get(file), mode);
+        syncModes.put(FILE_DESCRIPTOR_ACCESS.get(file), mode);
         deviceDescriptors.set(
-                DESCRIPTORS.get(file), !FileAttributes.timestampIfCreated(DESCRIPTORS.get(file)));
+                FILE_DESCRIPTOR_ACCESS.get(file),
+                !FileAttributes.timestampIfCreated(FILE_DESCRIPTOR_ACCESS.get(file)));
     }
 
     private boolean isDevice(FileDescriptor file) {
-        return file.valid() && deviceDescriptors.get(DESCRIPTORS.get(file));
+        return file.valid() && deviceDescriptors.get(FILE_DESCRIPTOR_ACCESS.get(file));
     }
 
     /// Performs an fsync, and waits for it.
@@ -318,7 +321,7 @@ public final class ProcessDisk {
 
     /// Performs an `msync` of a memory-mapped range, and waits for it.
     public void msync(long address, long length) throws IOException {
-        check(awaitDiskOperation(stored -> disk.msync(address, length, stored)));
+        throwIfErrno(awaitDiskOperation(stored -> disk.msync(address, length, stored)));
     }
 
     void map(FileDescriptor file, long from, long length, long address, boolean writes)
@@ -327,15 +330,15 @@ public final class ProcessDisk {
         callAsSimulator(() -> {
             disk.dropStaleMappings(address, length);
             if (writes) {
-                openFileDescription(file).map(key, path(file), from, length, address);
+                openFileDescription(file).registerMapping(key, path(file), from, length, address);
             }
             return null;
         });
     }
 
-    void unmap(long address) {
+    void unregisterMapping(long address) {
         callAsSimulator(() -> {
-            disk.unmap(address);
+            disk.unregisterMapping(address);
             return null;
         });
     }
@@ -370,7 +373,7 @@ public final class ProcessDisk {
         return wait.result;
     }
 
-    private static long check(long result) throws IOException {
+    private static long throwIfErrno(long result) throws IOException {
         if (result < 0) {
             throw new IOException(Errno.message((int) -result));
         }

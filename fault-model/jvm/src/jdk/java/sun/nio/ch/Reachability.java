@@ -39,7 +39,7 @@ public final class Reachability {
             if (call(() -> socket.connect(host, Sockets.ECHO_PORT)) != -Errno.EINPROGRESS) {
                 return false;
             }
-            descriptor.await(SocketCalls.OUT, TimeUnit.MILLISECONDS.toNanos(millis));
+            descriptor.await(SocketCalls.POLLOUT, TimeUnit.MILLISECONDS.toNanos(millis));
             int result = call(socket::connectResult);
             return result == 0 || result == -Errno.ECONNREFUSED;
         } finally {

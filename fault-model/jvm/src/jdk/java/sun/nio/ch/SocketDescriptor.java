@@ -9,16 +9,16 @@ import java.util.function.IntSupplier;
 /// simulated network stack, and wakes waiting threads when readiness changes.
 final class SocketDescriptor extends Descriptor implements Stream {
 
-    private final SocketCalls calls;
+    private final SocketCalls simulatedSocket;
 
-    SocketDescriptor(SocketCalls calls) {
-        this.calls = calls;
-        calls.addReadinessListener(this::changed);
+    SocketDescriptor(SocketCalls simulatedSocket) {
+        this.simulatedSocket = simulatedSocket;
+        simulatedSocket.addReadinessListener(this::changed);
     }
 
     /// The socket in the simulated network stack.
-    SocketCalls calls() {
-        return calls;
+    SocketCalls simulatedSocket() {
+        return simulatedSocket;
     }
 
     /// Makes a simulated system call, on the simulator's thread.
@@ -28,30 +28,30 @@ final class SocketDescriptor extends Descriptor implements Stream {
 
     @Override
     int readyEvents() {
-        return calls.readyEvents();
+        return simulatedSocket.readyEvents();
     }
 
     @Override
     public int read(byte[] to, int offset, int length) {
-        int count = call(() -> calls.read(to, offset, length));
+        int count = call(() -> simulatedSocket.read(to, offset, length));
         Computation.runPendingWork();
         return count;
     }
 
     @Override
     public int write(byte[] from, int offset, int length) {
-        return call(() -> calls.write(from, offset, length));
+        return call(() -> simulatedSocket.write(from, offset, length));
     }
 
     @Override
     void close() {
-        calls.close();
+        simulatedSocket.close();
     }
 
     @Override
-    void awaitClosed() {
-        if (calls instanceof TcpCalls tcp && tcp.lingerNanos() > 0) {
-            await(SocketCalls.HANGUP, tcp.lingerNanos());
+    void awaitCloseCompletion() {
+        if (simulatedSocket instanceof TcpCalls tcp && tcp.lingerNanos() > 0) {
+            await(SocketCalls.POLLHUP, tcp.lingerNanos());
         }
     }
 }

@@ -43,7 +43,7 @@ public final class SocketFamilies {
     private static RuntimeException recordRefusal(ProtocolFamily family, RuntimeException thrown) {
         var what =
                 family == StandardProtocolFamily.UNIX ? "a Unix domain socket" : "an IPv6 socket";
-        return Limitations.refuse(
+        return Limitations.recordRefusal(
                 Limitations.Kind.CALL,
                 "opens " + what + ", which is not simulated; use TCP over IPv4 instead",
                 thrown);

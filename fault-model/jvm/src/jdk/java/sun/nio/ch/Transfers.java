@@ -66,37 +66,39 @@ public final class Transfers {
         return all;
     }
 
-    private static Stream stream(FileDescriptor file) throws IOException {
+    private static Stream streamOf(FileDescriptor file) throws IOException {
         return (Stream) Descriptors.get(Descriptor.class, file);
     }
 
     @InPlaceOf(SocketDispatcher.class)
     public static int read0(FileDescriptor file, long address, int length) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return SocketDispatcher.read0(file, address, length);
         }
-        var stream = stream(file);
+        var stream = streamOf(file);
         return read(
                 address,
                 length,
-                (bytes, count) -> LinuxExceptions.checkRead(stream.read(bytes, 0, count), count));
+                (bytes, count) ->
+                        LinuxExceptions.translateReadResult(stream.read(bytes, 0, count), count));
     }
 
     @InPlaceOf(SocketDispatcher.class)
     public static int write0(FileDescriptor file, long address, int length) throws IOException {
-        if (Descriptors.isReal(file)) {
+        if (Descriptors.isRealDescriptor(file)) {
             return SocketDispatcher.write0(file, address, length);
         }
-        var stream = stream(file);
+        var stream = streamOf(file);
         return write(
                 address,
                 length,
-                (bytes, count) -> LinuxExceptions.checkTransfer(stream.write(bytes, 0, count)));
+                (bytes, count) ->
+                        LinuxExceptions.translateTransferResult(stream.write(bytes, 0, count)));
     }
 
     @InPlaceOf(SocketDispatcher.class)
     public static long readv0(FileDescriptor file, long vectors, int count) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? SocketDispatcher.readv0(file, vectors, count)
                 : transferEachIovec(
                         vectors, count, (address, length) -> read0(file, address, length));
@@ -104,7 +106,7 @@ public final class Transfers {
 
     @InPlaceOf(SocketDispatcher.class)
     public static long writev0(FileDescriptor file, long vectors, int count) throws IOException {
-        return Descriptors.isReal(file)
+        return Descriptors.isRealDescriptor(file)
                 ? SocketDispatcher.writev0(file, vectors, count)
                 : transferEachIovec(
                         vectors, count, (address, length) -> write0(file, address, length));

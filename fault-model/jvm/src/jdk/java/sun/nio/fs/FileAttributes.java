@@ -16,7 +16,7 @@ import java.util.List;
 public final class FileAttributes {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
-    private static final byte[] USER = Util.toBytes("user");
+    private static final byte[] OWNER_NAME = Util.toBytes("user");
 
     /// 100 GB in blocks.
     private static final long BLOCK_SIZE = 4096;
@@ -25,7 +25,7 @@ public final class FileAttributes {
 
     private FileAttributes() {}
 
-    private static SimulatedJvm jvm() {
+    private static SimulatedJvm processWithFileSystem() {
         var jvm = ProgramThreads.jvm();
         return jvm == null || jvm.fileSystem() == null ? null : jvm;
     }
@@ -44,7 +44,7 @@ public final class FileAttributes {
     private static UnixFileAttributes visibleAttributes(
             UnixPath path, boolean followsLinks, UnixFileAttributes attributes)
             throws UnixException {
-        var jvm = jvm();
+        var jvm = processWithFileSystem();
         if (jvm == null) {
             return attributes;
         }
@@ -59,7 +59,7 @@ public final class FileAttributes {
         }
         if (real.equals(name)
                 || !jvm.fileSystem().isModifiable(real)) { // A file of the real machine.
-            setTime(attributes, Platform.DEFAULT_START_EPOCH_NANOS);
+            setAllTimestamps(attributes, Platform.DEFAULT_START_EPOCH_NANOS);
         } else if (jvm.isRealTimestamp(attributes.st_mtime_sec)) {
             long now = jvm.epochNanos();
             UnixNativeDispatcher.utimensat(
@@ -68,16 +68,16 @@ public final class FileAttributes {
                     now,
                     now,
                     followsLinks ? 0 : UnixConstants.AT_SYMLINK_NOFOLLOW);
-            setTime(attributes, now);
+            setAllTimestamps(attributes, now);
         } else {
-            setTime(
+            setAllTimestamps(
                     attributes,
                     attributes.st_mtime_sec * NANOS_PER_SECOND + attributes.st_mtime_nsec);
         }
         return attributes;
     }
 
-    private static void setTime(UnixFileAttributes attributes, long nanos) {
+    private static void setAllTimestamps(UnixFileAttributes attributes, long nanos) {
         attributes.st_mtime_sec = Math.floorDiv(nanos, NANOS_PER_SECOND);
         attributes.st_mtime_nsec = Math.floorMod(nanos, NANOS_PER_SECOND);
         attributes.st_atime_sec = attributes.st_mtime_sec;
@@ -93,7 +93,8 @@ public final class FileAttributes {
     public static boolean timestampIfCreated(int file) {
         try {
             var attributes = UnixFileAttributes.get(file);
-            if (attributes.isRegularFile() && jvm().isRealTimestamp(attributes.st_mtime_sec)) {
+            if (attributes.isRegularFile()
+                    && processWithFileSystem().isRealTimestamp(attributes.st_mtime_sec)) {
                 written(file);
             }
             return attributes.isRegularFile();
@@ -105,7 +106,7 @@ public final class FileAttributes {
     /// Sets the timestamps of a file to the virtual time after a write.
     public static void written(int file) {
         try {
-            long now = jvm().epochNanos();
+            long now = processWithFileSystem().epochNanos();
             UnixNativeDispatcher.futimens(file, now, now);
         } catch (UnixException e) {
             // The write itself has succeeded.
@@ -114,19 +115,23 @@ public final class FileAttributes {
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static byte[] getpwuid(int user) throws UnixException {
-        return jvm() == null ? UnixNativeDispatcher.getpwuid(user) : USER.clone();
+        return processWithFileSystem() == null
+                ? UnixNativeDispatcher.getpwuid(user)
+                : OWNER_NAME.clone();
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static byte[] getgrgid(int group) throws UnixException {
-        return jvm() == null ? UnixNativeDispatcher.getgrgid(group) : USER.clone();
+        return processWithFileSystem() == null
+                ? UnixNativeDispatcher.getgrgid(group)
+                : OWNER_NAME.clone();
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void statvfs(UnixPath path, UnixFileStoreAttributes attributes)
             throws UnixException {
         UnixNativeDispatcher.statvfs(PathNames.followFinalLink(path), attributes);
-        if (jvm() != null) {
+        if (processWithFileSystem() != null) {
             attributes.f_frsize = BLOCK_SIZE;
             attributes.f_blocks = TOTAL_BLOCKS;
             attributes.f_bfree = ProcessDisk.hasFreeSpace() ? TOTAL_BLOCKS : 0;
@@ -136,7 +141,7 @@ public final class FileAttributes {
 
     @InPlaceOf(LinuxFileSystem.class)
     public static List<UnixMountEntry> getMountEntries(LinuxFileSystem system, String table) {
-        if (jvm() == null) {
+        if (processWithFileSystem() == null) {
             return system.getMountEntries(table);
         }
         var root = new UnixMountEntry();

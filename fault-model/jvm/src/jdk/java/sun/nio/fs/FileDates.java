@@ -14,14 +14,14 @@ public final class FileDates {
 
     /// The JDK can set a time before 1970 only in whole seconds.
     private static long toStoredTime(long nanos) {
-        long offset = ProgramProcess.startDateOffset() * NANOS_PER_SECOND;
+        long offset = ProgramProcess.startDateOffsetSeconds() * NANOS_PER_SECOND;
         return offset != 0 && nanos < offset
                 ? Math.floorDiv(nanos - offset, NANOS_PER_SECOND) * NANOS_PER_SECOND
                 : nanos - offset;
     }
 
-    private static void shift(UnixFileAttributes attributes) {
-        long seconds = ProgramProcess.startDateOffset();
+    private static void shiftTimestamps(UnixFileAttributes attributes) {
+        long seconds = ProgramProcess.startDateOffsetSeconds();
         attributes.st_atime_sec += seconds;
         attributes.st_mtime_sec += seconds;
         attributes.st_ctime_sec += seconds;
@@ -42,26 +42,26 @@ public final class FileDates {
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
     public static int stat0(long path, UnixFileAttributes attributes) {
         int errno = UnixNativeDispatcher.stat0(path, attributes);
-        shift(attributes);
+        shiftTimestamps(attributes);
         return errno;
     }
 
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
     public static void lstat0(long path, UnixFileAttributes attributes) throws UnixException {
         UnixNativeDispatcher.lstat0(path, attributes);
-        shift(attributes);
+        shiftTimestamps(attributes);
     }
 
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
     public static void fstat0(int file, UnixFileAttributes attributes) throws UnixException {
         UnixNativeDispatcher.fstat0(file, attributes);
-        shift(attributes);
+        shiftTimestamps(attributes);
     }
 
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
     public static void fstatat0(int directory, long path, int flags, UnixFileAttributes attributes)
             throws UnixException {
         UnixNativeDispatcher.fstatat0(directory, path, flags, attributes);
-        shift(attributes);
+        shiftTimestamps(attributes);
     }
 }

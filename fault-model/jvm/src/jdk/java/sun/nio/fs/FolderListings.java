@@ -26,13 +26,13 @@ public final class FolderListings {
         }
         var names = REMAINING_ENTRIES.get(folder);
         if (names == null) {
-            names = read(folder);
+            names = readSortedNames(folder);
             REMAINING_ENTRIES.put(folder, names);
         }
         return names.poll();
     }
 
-    private static Queue<byte[]> read(long folder) throws UnixException {
+    private static Queue<byte[]> readSortedNames(long folder) throws UnixException {
         var names = new ArrayList<byte[]>();
         for (var name = UnixNativeDispatcher.readdir(folder);
                 name != null;

@@ -38,17 +38,17 @@ public final class FolderWatch extends AbstractWatchService {
 
         /// The content or the attributes of a file have changed.
         public void onModified(String path) {
-            signal(ENTRY_MODIFY, path);
+            signalEvent(ENTRY_MODIFY, path);
         }
 
         /// @param from null for a creation
         /// @param to null for a deletion
         void moved(String from, String to) {
             if (from != null) {
-                signal(ENTRY_DELETE, from);
+                signalEvent(ENTRY_DELETE, from);
             }
             if (to != null) {
-                signal(ENTRY_CREATE, to);
+                signalEvent(ENTRY_CREATE, to);
             }
             for (var key : List.copyOf(keys)) {
                 if (key.realPath.equals(to == null ? from : to)) { // Its directory is gone.
@@ -62,7 +62,7 @@ public final class FolderWatch extends AbstractWatchService {
             }
         }
 
-        private void signal(WatchEvent.Kind<Path> kind, String path) {
+        private void signalEvent(WatchEvent.Kind<Path> kind, String path) {
             int slash = path.lastIndexOf('/');
             for (var key : List.copyOf(keys)) {
                 if (key.realPath.length() == slash

@@ -27,7 +27,7 @@ public final class PathMutationCalls {
     ///
     /// @return the real path of the entry; null outside a program
     /// @throws UnixException if the entry is read-only for the program
-    private static String check(UnixPath path) throws UnixException {
+    private static String requireModifiable(UnixPath path) throws UnixException {
         var folder = PathNames.fileSystem();
         if (folder == null) {
             return null;
@@ -40,11 +40,11 @@ public final class PathMutationCalls {
     }
 
     static void create(UnixPath path, SystemCall call) throws UnixException {
-        EntryCalls.create(check(path), call);
+        EntryCalls.create(requireModifiable(path), call);
     }
 
     private static void delete(UnixPath path, SystemCall call) throws UnixException {
-        var real = check(path);
+        var real = requireModifiable(path);
         if (real != null && PathNames.fileSystem().visiblePath(real).equals("/")) {
             throw new UnixException(UnixConstants.EACCES);
         }
@@ -52,11 +52,11 @@ public final class PathMutationCalls {
     }
 
     private static void rename(UnixPath from, UnixPath to, SystemCall call) throws UnixException {
-        EntryCalls.rename(check(from), check(to), call);
+        EntryCalls.rename(requireModifiable(from), requireModifiable(to), call);
     }
 
     private static void setAttributes(UnixPath path, SystemCall call) throws UnixException {
-        EntryCalls.setAttributes(check(path), call);
+        EntryCalls.setAttributes(requireModifiable(path), call);
     }
 
     /// The same for an open file: one that is open for reading still accepts new attributes.
@@ -85,14 +85,14 @@ public final class PathMutationCalls {
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void link(UnixPath file, UnixPath name) throws UnixException {
-        check(file);
+        requireModifiable(file);
         create(name, () -> UnixNativeDispatcher.link(file, name));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void mkdir(UnixPath path, int mode) throws UnixException {
         SystemCall call = () -> UnixNativeDispatcher.mkdir(path, mode);
-        long result = EntryCalls.makeDirectory(check(path), call);
+        long result = EntryCalls.makeDirectory(requireModifiable(path), call);
         if (result < 0) {
             throw new UnixException((int) -result);
         }

@@ -116,7 +116,7 @@ public final class PathNames {
             return;
         }
         folder.beforeSymlinkCreation();
-        var stored = Util.toBytes(HostFileSystem.LINK_PREFIX + Util.toString(target));
+        var stored = Util.toBytes(HostFileSystem.SYMLINK_TARGET_PREFIX + Util.toString(target));
         PathMutationCalls.create(link, () -> UnixNativeDispatcher.symlink(stored, link));
     }
 }

@@ -15,7 +15,7 @@ public interface Agents {
     interface Bootstrap {
 
         /// Returns the class from the added jars; null if they have none of that name.
-        Class<?> find(String name);
+        Class<?> findInAddedJars(String name);
 
         URL findResource(String name);
 
@@ -33,7 +33,7 @@ public interface Agents {
         }
 
         /// Exports or opens a package of one module to another.
-        void grant(Module module, String name, Module to, boolean isOpen);
+        void exportOrOpen(Module module, String name, Module to, boolean isOpen);
 
         void addReads(Module module, Module other);
 
@@ -53,7 +53,7 @@ public interface Agents {
     /// The process has defined a class.
     void onClassDefined(Class<?> type);
 
-    Bootstrap bootstrap();
+    Bootstrap bootstrapLoader();
 
     /// `ClassLoader.loadClass(String, boolean)` as the agents have transformed it, with the loader
     /// as its first argument; null if they have not.
@@ -61,5 +61,5 @@ public interface Agents {
 
     /// The constructor of the `HttpURLConnection` that the agents have transformed, which takes the
     /// URL, the proxy and the handler; null if they have not.
-    MethodHandle transformedHttpConnection();
+    MethodHandle transformedHttpConnectionConstructor();
 }

@@ -13,31 +13,32 @@ public interface ClassReuse {
 
     /// A static field.
     ///
-    /// @param kind the first character of its descriptor
-    /// @param wasFinal whether it lost `final`, because the JIT compiler would keep its value
-    record StaticField(String name, char kind, boolean wasFinal) {}
+    /// @param descriptorChar the first character of its descriptor
+    /// @param wasOriginallyFinal whether it lost `final`, because the JIT compiler would keep its
+    ///   value
+    record StaticField(String name, char descriptorChar, boolean wasOriginallyFinal) {}
 
     /// A class file with initialisation guards.
     ///
     /// @param name the binary name of the class
     /// @param hasDefaultMethods whether it is an interface that is initialised together with the
     ///   classes that implement it
-    /// @param members the name and descriptor of each static field and method
+    /// @param memberSignatures the name and descriptor of each static field and method
     record GuardedFile(
             String name,
             byte[] bytes,
             boolean hasInitialiser,
             boolean hasDefaultMethods,
-            List<StaticField> fields,
-            Set<String> members) {}
+            List<StaticField> staticFields,
+            Set<String> memberSignatures) {}
 
     /// Whether the classes of the process are guarded, including those of its own loaders.
-    boolean isGuarded();
+    boolean hasInitialisationGuards();
 
     /// Adds the guards to a class file.
     ///
     /// @return null if that is impossible
-    GuardedFile guard(byte[] type);
+    GuardedFile addGuards(byte[] type);
 
     /// Returns the class file that the loader would define for a name.
     Optional<byte[]> findOnClassPath(String name);

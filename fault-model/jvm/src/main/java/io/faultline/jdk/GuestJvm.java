@@ -54,8 +54,8 @@ public interface GuestJvm {
 
     /// One thread in a thread dump.
     ///
-    /// @param stack its frames and locks, one per line, innermost first
-    record ThreadStack(String host, String name, Thread.State state, List<String> stack) {}
+    /// @param frames its frames and locks, one per line, innermost first
+    record ThreadStack(String host, String name, Thread.State state, List<String> frames) {}
 
     /// Returns the stacks of all live threads of all programs, without changing the run. No thread
     /// of a program may be running.
@@ -90,7 +90,7 @@ public interface GuestJvm {
 
     /// Sends `SIGTERM`: the program runs its shutdown hooks and exits. Must be called from a
     /// simulation event.
-    void terminate();
+    void sendSigterm();
 
     /// Sends `SIGKILL`: none of the program's threads ever runs again.
     void kill();
@@ -98,7 +98,7 @@ public interface GuestJvm {
     /// Ends the program, and resets its [guarded classes][ClassReuse] to the uninitialised state.
     ///
     /// @return whether another process can use its loader
-    boolean resetLoader();
+    boolean endAndResetLoader();
 
     /// Returns the threads that have made no progress since the last call, by name, each with a
     /// human-readable description. Must be called from a simulation event.
@@ -107,8 +107,8 @@ public interface GuestJvm {
     /// Threads that wait for each other's locks.
     ///
     /// @param threads their names
-    /// @param stacks what each waits for, and its stack trace
-    record Deadlock(String threads, String stacks) {}
+    /// @param stackTraces what each waits for, and its stack trace
+    record Deadlock(String threads, String stackTraces) {}
 
     /// The lock cycles that have formed since the last call.
     List<Deadlock> newDeadlocks();

@@ -55,6 +55,6 @@ public sealed interface GuestReport {
     record AttemptSent(String call, String server) implements OfAttempt {}
 
     /// @param isRefused whether the attempt certainly had no effect
-    /// @param text a human-readable description of the request and its status or error
-    record AttemptEnded(String call, boolean isRefused, String text) implements OfAttempt {}
+    /// @param description a human-readable description of the request and its status or error
+    record AttemptEnded(String call, boolean isRefused, String description) implements OfAttempt {}
 }

@@ -8,20 +8,20 @@ public interface InstrumentingLoader {
     /// Instruments a class file so that it calls Faultline's replacements of JDK members.
     ///
     /// @param type the class file
-    byte[] apply(byte[] type);
+    byte[] instrument(byte[] type);
 
     /// Whether this very array is a class of the class path that has been rewritten already.
     /// Libraries also define generated classes in the loader of the class path.
-    boolean isRewritten(byte[] type);
+    boolean isAlreadyInstrumented(byte[] type);
 
     /// How the process was launched; null for an adapter, which has no command line.
     Launch launch();
 
     /// Null if no other process will use this loader.
-    ClassReuse reuse();
+    ClassReuse reuseCallbacks();
 
     /// Whether the classes of the process have [guards][ClassReuse].
-    default boolean isGuarded() {
-        return reuse() != null && reuse().isGuarded();
+    default boolean hasInitialisationGuards() {
+        return reuseCallbacks() != null && reuseCallbacks().hasInitialisationGuards();
     }
 }

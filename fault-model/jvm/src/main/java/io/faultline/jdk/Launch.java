@@ -32,5 +32,5 @@ public interface Launch {
 
     /// The seconds by which the scenario's start date is after
     /// [Platform#DEFAULT_START_EPOCH_NANOS].
-    long startDateOffset();
+    long startDateOffsetSeconds();
 }

@@ -17,10 +17,10 @@ public interface Platform {
     long DEFAULT_START_EPOCH_NANOS = HostFileSystem.INITIAL_MTIME_NANOS;
 
     /// The environment variable that names the file to which the Antithesis SDK writes.
-    String SDK_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
+    String ANTITHESIS_OUTPUT_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
 
     /// The device to which the Antithesis SDK writes unless that variable is set.
-    String SDK_DEVICE = "/dev/antithesis";
+    String ANTITHESIS_OUTPUT_DEVICE = "/dev/antithesis";
 
     /// Reads the monotonic clock, in nanoseconds. The origin differs between hosts and boots.
     long nanoTime();
@@ -40,7 +40,7 @@ public interface Platform {
     /// Does work on the host's processors.
     ///
     /// @param completed runs in a later event
-    void compute(long nanos, Runnable completed);
+    void consumeCpuTime(long nanos, Runnable completed);
 
     /// Schedules a runnable thread, now or after a short seeded delay.
     void scheduleRunnable(Step step);
@@ -100,13 +100,13 @@ public interface Platform {
     Map<String, String> environment();
 
     /// The native code that the program may use.
-    NativeCode nativeCode();
+    NativeCode nativeCodePolicy();
 
     /// The host's network stack.
     Sockets sockets();
 
     /// The text of the program's own `/etc/hosts`; empty if it has none.
-    String hostsFile();
+    String hostsFileText();
 
     /// The host's file system; null if the program sees the real machine's files.
     HostFileSystem fileSystem();

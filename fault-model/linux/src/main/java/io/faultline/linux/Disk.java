@@ -25,7 +25,7 @@ public interface Disk {
     interface EntryCall {
 
         /// Must be called before the program makes another file call.
-        void end(boolean hasSucceeded);
+        void complete(boolean hasSucceeded);
     }
 
     /// An open file description, which reports each writeback error of its file once.
@@ -40,7 +40,7 @@ public interface Disk {
         /// Registers a writable memory mapping of a part of the file.
         ///
         /// @param address the start of the mapping
-        void map(Inode file, String path, long from, long length, long address);
+        void registerMapping(Inode file, String path, long from, long length, long address);
     }
 
     /// A program has opened a file or directory.
@@ -61,7 +61,7 @@ public interface Disk {
     /// Reports that a program has set the timestamps or permissions of a file or directory.
     ///
     /// @param path a path by which the real file can be opened now
-    void attributesChanged(String path);
+    void onAttributesChanged(String path);
 
     /// A program is about to create, rename or delete a directory entry.
     ///
@@ -78,7 +78,7 @@ public interface Disk {
     /// Reserves the blocks of a range of bytes, as `fallocate` does.
     ///
     /// @return 0, or a negated [Errno] if the disk is full
-    int reserve(Inode file, String path, long from, long length);
+    int reserveBlocks(Inode file, String path, long from, long length);
 
     /// The number of real links to a file that the disk keeps in order to undo deletions.
     int hiddenLinkCount(Inode file);
@@ -86,7 +86,8 @@ public interface Disk {
     /// Whether any space is free.
     boolean hasFreeSpace();
 
-    /// Whether the file call that a program is about to make should [stall][#stall].
+    /// Whether the file call that a program is about to make should
+    /// [stall][#stallUntilPlannedCrash].
     boolean isStallDue();
 
     /// Delays a file call until a planned kill or crash, which then falls between two calls.
@@ -94,7 +95,7 @@ public interface Disk {
     /// @param call its name, such as `rename`
     /// @param path the real path of its file
     /// @param resumed receives 0 if the program survives after all
-    void stall(String call, String path, IntConsumer resumed);
+    void stallUntilPlannedCrash(String call, String path, IntConsumer resumed);
 
     /// Whether reads can currently fail. If not, callers may skip [#beforeRead].
     boolean canReadsFail();
@@ -109,7 +110,7 @@ public interface Disk {
     void dropStaleMappings(long address, long length);
 
     /// Removes the memory mapping at an address.
-    void unmap(long address);
+    void unregisterMapping(long address);
 
     /// Syncs all files and directories, as `syncfs` does.
     void syncfs(IntConsumer stored);

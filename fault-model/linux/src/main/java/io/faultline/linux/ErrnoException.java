@@ -13,7 +13,7 @@ public final class ErrnoException extends RuntimeException {
     }
 
     /// Returns a result, unless it is a negated error number.
-    public static long check(long result) {
+    public static long throwIfErrno(long result) {
         if (result < 0) {
             throw new ErrnoException((int) -result);
         }

@@ -28,8 +28,8 @@ public final class FileOperations {
 
     /// What depends on the kind of thread that makes a file call.
     public interface Caller {
-        /// A thread of the simulator, which cannot wait. It [stalls][Disk#stall] a guest's call
-        /// before it begins the operation.
+        /// A thread of the simulator, which cannot wait. It [stalls][Disk#stallUntilPlannedCrash] a
+        /// guest's call before it begins the operation.
         Caller SIMULATOR =
                 new Caller() {
                     @Override
@@ -79,7 +79,8 @@ public final class FileOperations {
     }
 
     /// Swaps two entries atomically, as `RENAME_EXCHANGE` does.
-    public <E extends Exception> long exchange(String one, String other, Call<E> call) throws E {
+    public <E extends Exception> long exchangeEntries(String one, String other, Call<E> call)
+            throws E {
         return runEntryChange(
                 caller.callDiskModel(() -> disk.beginEntryExchange(one, other)), call);
     }
@@ -102,7 +103,7 @@ public final class FileOperations {
         } finally {
             boolean hasSucceeded = result >= 0;
             if (change != null) {
-                notifyDisk(() -> change.end(hasSucceeded));
+                notifyDisk(() -> change.complete(hasSucceeded));
             }
         }
     }
@@ -128,8 +129,8 @@ public final class FileOperations {
     }
 
     /// Reserves the blocks of a range of bytes, so that writes to it succeed on a full disk.
-    public long reserve(Disk.Inode file, String path, long from, long length) {
-        return caller.callDiskModel(() -> disk.reserve(file, path, from, length));
+    public long reserveBlocks(Disk.Inode file, String path, long from, long length) {
+        return caller.callDiskModel(() -> disk.reserveBlocks(file, path, from, length));
     }
 
     /// Sets a timestamp, the permissions, the owner or an extended attribute. A later `fsync` of
@@ -137,13 +138,13 @@ public final class FileOperations {
     public <E extends Exception> long setAttributes(String path, Call<E> call) throws E {
         long result = call.run();
         if (result >= 0) {
-            notifyDisk(() -> disk.attributesChanged(path));
+            notifyDisk(() -> disk.onAttributesChanged(path));
         }
         return result;
     }
 
     /// The result of the disk for a read that is about to happen: 0, or a negated [Errno].
-    public int beforeReading(Disk.Inode file, String path) {
+    public int checkRead(Disk.Inode file, String path) {
         return disk.canReadsFail() ? caller.callDiskModel(() -> disk.beforeRead(file, path)) : 0;
     }
 

@@ -21,16 +21,16 @@ public interface HostFileSystem {
     /// by which the patched JDK recognises it when it is opened.
     String RANDOM_DEVICE = "/dev/./zero";
 
-    String OUT_DEVICE = "/dev/./null";
-    String ERROR_DEVICE = "/dev/././null";
+    String STDOUT_DEVICE = "/dev/./null";
+    String STDERR_DEVICE = "/dev/././null";
 
     /// Precedes the target of each symbolic link that a program creates. The real kernel cannot
     /// follow such a link (`ENOTDIR`), so only [#real] gives it a meaning.
-    String LINK_PREFIX = "/dev/null/";
+    String SYMLINK_TARGET_PREFIX = "/dev/null/";
 
     /// The real path of a name with too many symbolic links. Every system call fails on it with
     /// `ELOOP`, because Linux follows at most 40.
-    String SYMLINK_LOOP_PATH = "/proc/self/root".repeat(41) + LINK_PREFIX + "loop";
+    String SYMLINK_LOOP_PATH = "/proc/self/root".repeat(41) + SYMLINK_TARGET_PREFIX + "loop";
 
     /// Returns the real path of a file, after following all symbolic links.
     ///
@@ -53,13 +53,15 @@ public interface HostFileSystem {
     /// Whether the program may open a real file for writing.
     default boolean isWritable(String real) {
         return switch (real) {
-            case NULL_DEVICE, ZERO_DEVICE, RANDOM_DEVICE, OUT_DEVICE, ERROR_DEVICE -> true;
+            case NULL_DEVICE, ZERO_DEVICE, RANDOM_DEVICE, STDOUT_DEVICE, STDERR_DEVICE -> true;
             default -> isModifiable(real);
         };
     }
 
     /// The target of a symbolic link as the program gave it.
     static String linkTarget(String stored) {
-        return stored.startsWith(LINK_PREFIX) ? stored.substring(LINK_PREFIX.length()) : stored;
+        return stored.startsWith(SYMLINK_TARGET_PREFIX)
+                ? stored.substring(SYMLINK_TARGET_PREFIX.length())
+                : stored;
     }
 }

@@ -5,19 +5,19 @@ package io.faultline.linux;
 public interface SocketCalls {
 
     /// `POLLIN`: there is data to read, or the stream has ended.
-    int IN = 1;
+    int POLLIN = 1;
 
     /// `POLLOUT`: there is room to write, or a write would fail at once.
-    int OUT = 4;
+    int POLLOUT = 4;
 
     /// `POLLERR`: an error is pending.
-    int ERROR = 8;
+    int POLLERR = 8;
 
     /// `POLLHUP`: both directions are closed.
-    int HANGUP = 16;
+    int POLLHUP = 16;
 
     /// `POLLRDHUP`: the peer has ended its stream, even if data before the end is still unread.
-    int PEER_CLOSED = 0x2000;
+    int POLLRDHUP = 0x2000;
 
     /// Returns the ready events, as a bit mask.
     int readyEvents();

@@ -31,6 +31,6 @@ public interface TcpCalls extends SocketCalls {
     int writeUrgent(byte value);
 
     /// How long [#close] must block its caller at most, in nanoseconds (`SO_LINGER`). The wait ends
-    /// earlier when [#readyEvents] reports [#HANGUP]: the peer has acknowledged all data.
+    /// earlier when [#readyEvents] reports [#POLLHUP]: the peer has acknowledged all data.
     long lingerNanos();
 }

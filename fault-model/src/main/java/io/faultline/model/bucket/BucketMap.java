@@ -34,11 +34,11 @@ public final class BucketMap {
     private final int replicaSpread;
     private final long baseEpoch;
     private final int[] nodeIndexByShard;
-    private final String[] domains;
-    private final long domainCount;
+    private final String[] failureDomainByShard;
+    private final long failureDomainCount;
     private final List<Bucket> buckets = new ArrayList<>();
     private final List<SortedSet<Integer>> bucketIdsByShard;
-    private final int[] loads;
+    private final int[] loadByShard;
     private final BitSet lostByOwnerBuckets = new BitSet();
 
     /// Creates the initial placement.
@@ -53,18 +53,21 @@ public final class BucketMap {
         this.baseEpoch = baseEpoch;
         this.nodeIndexByShard =
                 topology.partitionIds().stream().mapToInt(topology::nodeIndexOf).toArray();
-        this.domains = topology.places().values().stream().map(this::domain).toArray(String[]::new);
-        this.domainCount = Stream.of(domains).distinct().count();
+        this.failureDomainByShard =
+                topology.places().values().stream()
+                        .map(this::failureDomainOf)
+                        .toArray(String[]::new);
+        this.failureDomainCount = Stream.of(failureDomainByShard).distinct().count();
         this.bucketIdsByShard =
                 Stream.generate(() -> (SortedSet<Integer>) new TreeSet<Integer>())
                         .limit(shardCount)
                         .toList();
-        this.loads = new int[shardCount];
+        this.loadByShard = new int[shardCount];
         topology.partitionIds().forEach(owner -> createInitialBuckets(owner, topology.entities()));
     }
 
     /// Without a placement constraint, all locations are in one failure domain.
-    private String domain(Location location) {
+    private String failureDomainOf(Location location) {
         return settings.apart().map(location::in).orElse("");
     }
 
@@ -137,7 +140,7 @@ public final class BucketMap {
     public Optional<PartitionId> chooseSuccessor(int bucket, Predicate<PartitionId> healthy) {
         return get(bucket).replicas().stream()
                 .filter(healthy)
-                .min(Comparator.comparingInt(replica -> loads[replica.rank()]));
+                .min(Comparator.comparingInt(replica -> loadByShard[replica.rank()]));
     }
 
     /// Chooses the shard for another replica of a bucket.
@@ -166,8 +169,9 @@ public final class BucketMap {
     }
 
     private long minCopiesPerDomain(List<PartitionId> copies) {
-        long used = copies.stream().map(copy -> domains[copy.rank()]).distinct().count();
-        return used < domainCount
+        long used =
+                copies.stream().map(copy -> failureDomainByShard[copy.rank()]).distinct().count();
+        return used < failureDomainCount
                 ? 0
                 : copies.stream()
                         .mapToLong(copy -> copiesInSameDomain(copy, copies))
@@ -176,8 +180,10 @@ public final class BucketMap {
     }
 
     private long copiesInSameDomain(PartitionId site, List<PartitionId> copies) {
-        var domain = domains[site.rank()];
-        return copies.stream().filter(copy -> domains[copy.rank()].equals(domain)).count();
+        var domain = failureDomainByShard[site.rank()];
+        return copies.stream()
+                .filter(copy -> failureDomainByShard[copy.rank()].equals(domain))
+                .count();
     }
 
     private boolean sharesNodeWith(PartitionId site, List<PartitionId> copies) {
@@ -195,9 +201,9 @@ public final class BucketMap {
                 new PriorityQueue<Giver>(
                         Comparator.<Giver>comparingInt(giver -> -giver.load)
                                 .thenComparing(giver -> giver.partition));
-        others.forEach(other -> givers.add(new Giver(other, loads[other.rank()])));
+        others.forEach(other -> givers.add(new Giver(other, loadByShard[other.rank()])));
         var given = new ArrayList<Bucket>();
-        int load = loads[to.rank()];
+        int load = loadByShard[to.rank()];
         while (!givers.isEmpty()) {
             var giver = givers.remove();
             var next = giver.nextBucket(to, free);
@@ -252,7 +258,7 @@ public final class BucketMap {
         int left = entities;
         for (var bucket : ownedBy(from)) {
             int size = bucket.entities();
-            boolean levels = loads[from.rank()] - size >= loads[to.rank()] + size;
+            boolean levels = loadByShard[from.rank()] - size >= loadByShard[to.rank()] + size;
             if (free.test(bucket) && (size <= left || given.isEmpty() && levels)) {
                 given.add(bucket);
                 left -= size;
@@ -269,7 +275,7 @@ public final class BucketMap {
     // Decisions.
 
     /// Promotes a replica to owner, because the owner has failed.
-    public Bucket promote(int bucket, PartitionId heir) {
+    public Bucket promoteReplica(int bucket, PartitionId heir) {
         var known = get(bucket);
         return applyPlacement(
                 withPlacement(known, nextEpoch(known), heir, without(known.replicas(), heir)));
@@ -355,12 +361,12 @@ public final class BucketMap {
     }
 
     private void addToIndexes(Bucket bucket) {
-        loads[bucket.owner().rank()] += bucket.entities();
+        loadByShard[bucket.owner().rank()] += bucket.entities();
         bucket.involvedShards().forEach(each -> bucketIdsByShard.get(each.rank()).add(bucket.id()));
     }
 
     private void removeFromIndexes(Bucket bucket) {
-        loads[bucket.owner().rank()] -= bucket.entities();
+        loadByShard[bucket.owner().rank()] -= bucket.entities();
         bucket.involvedShards()
                 .forEach(each -> bucketIdsByShard.get(each.rank()).remove(bucket.id()));
     }

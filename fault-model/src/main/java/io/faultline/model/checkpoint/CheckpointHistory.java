@@ -17,16 +17,16 @@ final class CheckpointHistory {
     /// @param capturedAt when its state was captured
     /// @param workNanos the working time that the state contains, in nanoseconds
     /// @param bytes how much was written
-    /// @param full whether it holds all state, as opposed to the changes since the previous one
-    /// @param corrupt whether it is unreadable
+    /// @param isFull whether it holds all state, as opposed to the changes since the previous one
+    /// @param isCorrupt whether it is unreadable
     /// @param durableAt the time from which it survives a crash
     record Point(
             int number,
             long capturedAt,
             long workNanos,
             long bytes,
-            boolean full,
-            boolean corrupt,
+            boolean isFull,
+            boolean isCorrupt,
             long durableAt) {}
 
     /// @param retentionNanos the maximum age of a checkpoint, in nanoseconds
@@ -46,7 +46,7 @@ final class CheckpointHistory {
         int count = 0;
         for (int i = checkpoints.size() - 1; i >= 0; i--) {
             count++;
-            if (checkpoints.get(i).full()) {
+            if (checkpoints.get(i).isFull()) {
                 break;
             }
         }
@@ -61,7 +61,7 @@ final class CheckpointHistory {
     /// Drops expired checkpoints, unless a retained incremental one depends on them.
     private void dropExpired(long now) {
         int first = firstRetainedIndex(now);
-        while (first > 0 && first < checkpoints.size() && !checkpoints.get(first).full()) {
+        while (first > 0 && first < checkpoints.size() && !checkpoints.get(first).isFull()) {
             first--;
         }
         checkpoints.subList(0, Math.min(first, checkpoints.size())).clear();
@@ -82,7 +82,7 @@ final class CheckpointHistory {
         for (int i = checkpoints.size() - 1; i >= firstRetainedIndex(now); i--) {
             if (checkpoints.get(i).capturedAt() <= target) {
                 var chain = chainEndingAt(i);
-                if (!chain.isEmpty() && chain.stream().noneMatch(Point::corrupt)) {
+                if (!chain.isEmpty() && chain.stream().noneMatch(Point::isCorrupt)) {
                     return chain;
                 }
             }
@@ -92,7 +92,7 @@ final class CheckpointHistory {
 
     private List<Point> chainEndingAt(int last) {
         int first = last;
-        while (first >= 0 && !checkpoints.get(first).full()) {
+        while (first >= 0 && !checkpoints.get(first).isFull()) {
             first--;
         }
         return first < 0 ? List.of() : List.copyOf(checkpoints.subList(first, last + 1));

@@ -131,7 +131,7 @@ public record CheckpointSettings(
     }
 
     /// How long after its start an unfinished checkpoint is aborted; empty if it never is.
-    public Optional<Duration> deadline() {
+    public Optional<Duration> abortTimeout() {
         return timeoutWaits
                 ? timeout.filter(_ -> !blocking)
                         .map(it ->

@@ -44,14 +44,14 @@ public class Checkpointer extends Actor {
     private long workedNanos;
     private long workingSince;
     private Optional<Writing> pendingWrite = Optional.empty();
-    private boolean isReading;
-    private boolean isStarting;
+    private boolean isReadingCheckpoint;
+    private boolean isStartingUp;
     private int consecutiveAborts;
     private Optional<CheckpointMessage.Restore> pendingRestoreRequest = Optional.empty();
     private Timer nextCheckpointTimer;
 
     /// A checkpoint that is not durable yet.
-    record Writing(Point point, NodeDisk.Transfer transfer) {}
+    record Writing(Point checkpoint, NodeDisk.Transfer transfer) {}
 
     Checkpointer(Partition partition, CheckpointSettings settings) {
         super(partition.id() + ".checkpointer", partition.host());
@@ -78,29 +78,31 @@ public class Checkpointer extends Actor {
     public void due() {
         if (!settings.blocking()) {
             long interval = settings.period().toNanos();
-            scheduleIn(interval - (host().clock().counted() - scheduleOrigin) % interval);
+            scheduleCheckpointIn(interval - (host().clock().counted() - scheduleOrigin) % interval);
         }
         if (!host().isUp() || !isStateIntact) {
             return;
         }
-        pendingWrite.filter(this::isOverdue).ifPresent(_ -> abort(CheckpointFailure.TIMED_OUT));
+        pendingWrite
+                .filter(this::isOverdue)
+                .ifPresent(_ -> abortCheckpoint(CheckpointFailure.TIMED_OUT));
         pendingWrite.ifPresentOrElse(
                 last ->
                         Kronos.observe(
-                                new CheckpointSkipped(partition.id(), last.point().number())),
-                this::capture);
+                                new CheckpointSkipped(partition.id(), last.checkpoint().number())),
+                this::beginCheckpoint);
     }
 
     private boolean isOverdue(Writing last) {
-        long since = Kronos.currentTime() - last.point().capturedAt();
+        long since = Kronos.currentTime() - last.checkpoint().capturedAt();
         return settings.timeout().filter(timeout -> since >= timeout.toNanos()).isPresent();
     }
 
-    private void scheduleIn(long nanos) {
+    private void scheduleCheckpointIn(long nanos) {
         nextCheckpointTimer = timer(nanos, Turn.TIMER.of(partition.id()), () -> this.due());
     }
 
-    private void capture() {
+    private void beginCheckpoint() {
         long now = Kronos.currentTime();
         var base = history.newest();
         boolean full = base.isEmpty() || history.countSinceFull() >= settings.fullEvery();
@@ -134,7 +136,7 @@ public class Checkpointer extends Actor {
         if (!pendingWrite.equals(Optional.of(late))) {
             return;
         }
-        abort(CheckpointFailure.TIMED_OUT);
+        abortCheckpoint(CheckpointFailure.TIMED_OUT);
         consecutiveAborts++;
         if (settings.tolerated().filter(most -> consecutiveAborts > most).isPresent()) {
             rollBack();
@@ -159,9 +161,9 @@ public class Checkpointer extends Actor {
             return;
         }
         if (done.transfer().hasFailed()) {
-            abort(CheckpointFailure.DISK_ERROR);
+            abortCheckpoint(CheckpointFailure.DISK_ERROR);
         } else {
-            var point = done.point();
+            var point = done.checkpoint();
             pendingWrite = Optional.empty();
             consecutiveAborts = 0;
             history.add(
@@ -170,7 +172,7 @@ public class Checkpointer extends Actor {
                             point.capturedAt(),
                             point.workNanos(),
                             point.bytes(),
-                            point.full(),
+                            point.isFull(),
                             done.transfer().isCorrupt(),
                             Kronos.currentTime()
                                     + settings.unflushed().map(Duration::toNanos).orElse(0L)));
@@ -180,10 +182,10 @@ public class Checkpointer extends Actor {
         goOn();
     }
 
-    private void abort(CheckpointFailure cause) {
+    private void abortCheckpoint(CheckpointFailure cause) {
         pendingWrite.ifPresent(last ->
                 Kronos.observe(
-                        new CheckpointAborted(partition.id(), last.point().number(), cause)));
+                        new CheckpointAborted(partition.id(), last.checkpoint().number(), cause)));
         pendingWrite = Optional.empty();
     }
 
@@ -191,20 +193,20 @@ public class Checkpointer extends Actor {
     private void goOn() {
         partition.standStill(false);
         if (settings.blocking()) {
-            scheduleIn(settings.period().toNanos());
+            scheduleCheckpointIn(settings.period().toNanos());
         }
     }
 
     @Override
     @NonEvent
     public void nodeCrashed() {
-        abort(CheckpointFailure.CRASHED);
+        abortCheckpoint(CheckpointFailure.CRASHED);
         if (!host().keepsWrites()) {
             history.onCrash(Kronos.currentTime());
         }
         partition.standStill(true);
         pendingRestoreRequest = Optional.empty();
-        isReading = false;
+        isReadingCheckpoint = false;
         if (settings.blocking() && nextCheckpointTimer != null) {
             nextCheckpointTimer.cancel();
         }
@@ -223,14 +225,14 @@ public class Checkpointer extends Actor {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        isStarting = true;
+        isStartingUp = true;
         readCheckpoints();
     }
 
     @Override
     @NonEvent
     public boolean isRestoring() {
-        return isStarting && isReading;
+        return isStartingUp && isReadingCheckpoint;
     }
 
     private void readCheckpoints() {
@@ -248,10 +250,11 @@ public class Checkpointer extends Actor {
     }
 
     private void readCheckpoints(List<Point> chain) {
-        isReading = true;
+        isReadingCheckpoint = true;
         var transfer = new NodeDisk.Transfer(false);
         long nanos =
-                settings.restart().toNanos() + chain.stream().mapToLong(this::timeToRead).sum();
+                settings.restart().toNanos()
+                        + chain.stream().mapToLong(this::readDurationNanos).sum();
         host().storage()
                 .enqueue(
                         transfer,
@@ -260,13 +263,13 @@ public class Checkpointer extends Actor {
                         whileUp(() -> readCheckpoints(chain, transfer)));
     }
 
-    private long timeToRead(Point point) {
+    private long readDurationNanos(Point point) {
         return settings.transferNanos(point.bytes());
     }
 
     /// Completes a restore once the disk has read the chain of checkpoints.
     private void readCheckpoints(List<Point> chain, NodeDisk.Transfer transfer) {
-        isReading = false;
+        isReadingCheckpoint = false;
         if (transfer.hasFailed()) {
             failRestore(RestoreFailure.DISK_ERROR);
             return;
@@ -274,7 +277,7 @@ public class Checkpointer extends Actor {
         var point = chain.getLast();
         history.rollBackTo(point);
         isStateIntact = true;
-        isStarting = false;
+        isStartingUp = false;
         var lost = Duration.ofNanos(workNanosAt(crashedAt) - point.workNanos());
         workedNanos = point.workNanos();
         workingSince = Kronos.currentTime();
@@ -309,7 +312,7 @@ public class Checkpointer extends Actor {
         pendingRestoreRequest = Optional.of(restore);
         if (isStateIntact) {
             respondToRestore(true);
-        } else if (!isReading) {
+        } else if (!isReadingCheckpoint) {
             readCheckpoints();
         }
     }

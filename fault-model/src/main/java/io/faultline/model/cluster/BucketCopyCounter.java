@@ -10,16 +10,16 @@ import java.util.Map;
 /// loss when the last copy disappears. Simulated actors cannot query it.
 public final class BucketCopyCounter {
 
-    private final Map<Integer, Integer> copies = new HashMap<>(); // never iterated
+    private final Map<Integer, Integer> copyCountByBucket = new HashMap<>(); // never iterated
 
     /// Counts a new copy of a bucket.
-    public void add(int bucket) {
-        copies.merge(bucket, 1, Integer::sum);
+    public void recordCopyAdded(int bucket) {
+        copyCountByBucket.merge(bucket, 1, Integer::sum);
     }
 
     /// Counts the loss of a copy of a bucket.
     public void remove(int bucket) {
-        if (copies.merge(bucket, -1, Integer::sum) == 0) {
+        if (copyCountByBucket.merge(bucket, -1, Integer::sum) == 0) {
             Kronos.observe(new BucketLost(bucket));
         }
     }

@@ -17,7 +17,7 @@ public abstract class Clientele {
 
     private final Partition partition;
     private final Node place;
-    private long version;
+    private long entityCountVersion;
 
     /// @param place the node with which the clients are co-located
     protected Clientele(Partition partition, Node place) {
@@ -42,8 +42,8 @@ public abstract class Clientele {
     /// @param version the sequence number of the change
     @NonEvent
     public final void follow(int entities, long version) {
-        if (version >= this.version) {
-            this.version = version;
+        if (version >= this.entityCountVersion) {
+            this.entityCountVersion = version;
             setRateForEntities(entities);
         }
     }
@@ -54,7 +54,7 @@ public abstract class Clientele {
     public void lookUp(int entities, long version, Node from) {
         if (partition.host().network().connects(from, place)) {
             follow(entities, version);
-        } else if (version >= this.version) {
+        } else if (version >= this.entityCountVersion) {
             Kronos.after(
                     LOOKUP_RETRY_NANOS,
                     Turn.TIMER.of(partition.id()),

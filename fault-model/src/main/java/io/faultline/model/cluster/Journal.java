@@ -23,14 +23,14 @@ public final class Journal implements Resident {
 
     private final String name;
     private final Node host;
-    private final Flush settings;
+    private final Flush flushSettings;
 
     private List<Entry> pendingEntries = new ArrayList<>();
     private List<Entry> flushingEntries = List.of();
     private Optional<Timer> nextFlushTimer = Optional.empty();
 
     // Tracks acknowledged writes that will be missing after a crash.
-    private boolean isDamaged;
+    private boolean hasCorruptWrite;
     private int unreadableWrites;
     private int lostWrites;
     private boolean refusesRecovery;
@@ -44,10 +44,10 @@ public final class Journal implements Resident {
             int priority, Runnable onDurable, Runnable continuation, Runnable onError) {}
 
     /// @param name the writer's name, which also names the random stream
-    public Journal(String name, Node host, Flush settings) {
+    public Journal(String name, Node host, Flush flushSettings) {
         this.name = name + ".journal";
         this.host = host;
-        this.settings = settings;
+        this.flushSettings = flushSettings;
         host.house(this);
     }
 
@@ -59,7 +59,7 @@ public final class Journal implements Resident {
     @NonEvent
     public void write(int priority, Runnable kept, Runnable stored, Runnable failed) {
         pendingEntries.add(new Entry(priority, kept, stored, failed));
-        if (settings.every().isPresent()) {
+        if (flushSettings.every().isPresent()) {
             Kronos.after(0, priority, stored);
             scheduleFlush();
         } else if (flushingEntries.isEmpty()) {
@@ -69,7 +69,7 @@ public final class Journal implements Resident {
 
     private void scheduleFlush() {
         if (nextFlushTimer.filter(Timer::isPending).isEmpty()) {
-            long period = settings.every().orElseThrow().toNanos();
+            long period = flushSettings.every().orElseThrow().toNanos();
             nextFlushTimer =
                     Optional.of(
                             Kronos.timer(
@@ -92,14 +92,14 @@ public final class Journal implements Resident {
         var batch = pendingEntries;
         flushingEntries = batch;
         pendingEntries = new ArrayList<>();
-        if (settings.blocking()) {
+        if (flushSettings.blocking()) {
             host.block();
         }
         var transfer = new NodeDisk.Transfer(true);
         host.storage()
                 .enqueue(
                         transfer,
-                        settings.takes().sampleNanos(Kronos.random(name)),
+                        flushSettings.takes().sampleNanos(Kronos.random(name)),
                         batch.getFirst().priority(),
                         () -> this.flushed(batch, transfer));
     }
@@ -110,18 +110,18 @@ public final class Journal implements Resident {
             return;
         }
         flushingEntries = List.of();
-        if (settings.blocking()) {
+        if (flushSettings.blocking()) {
             host.unblock();
         }
-        isDamaged |= transfer.isCorrupt();
+        hasCorruptWrite |= transfer.isCorrupt();
         if (transfer.hasFailed()) {
-            lostWrites += settings.every().isPresent() ? batch.size() : 0;
-        } else if (isDamaged) {
+            lostWrites += flushSettings.every().isPresent() ? batch.size() : 0;
+        } else if (hasCorruptWrite) {
             unreadableWrites += batch.size();
         } else {
             batch.forEach(entry -> entry.onDurable().run());
         }
-        if (settings.every().isPresent()) {
+        if (flushSettings.every().isPresent()) {
             return;
         }
         for (var entry : batch) {
@@ -155,10 +155,10 @@ public final class Journal implements Resident {
     @NonEvent
     public void nodeCrashed() {
         nextFlushTimer.ifPresent(Timer::cancel);
-        if (host.keepsWrites() && !isDamaged) {
+        if (host.keepsWrites() && !hasCorruptWrite) {
             flushingEntries.forEach(entry -> entry.onDurable().run());
             pendingEntries.forEach(entry -> entry.onDurable().run());
-        } else if (settings.every().isPresent()) {
+        } else if (flushSettings.every().isPresent()) {
             lostWrites += flushingEntries.size() + pendingEntries.size();
         }
         flushingEntries = List.of();
@@ -169,7 +169,7 @@ public final class Journal implements Resident {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        if (isDamaged && settings.onDamage() == OnDamage.REFUSE) {
+        if (hasCorruptWrite && flushSettings.onDamage() == OnDamage.REFUSE) {
             if (!refusesRecovery) {
                 Kronos.observe(new JournalRefused(host.id(), name));
             }
@@ -184,7 +184,7 @@ public final class Journal implements Resident {
     }
 
     private void resetDamage() {
-        isDamaged = false;
+        hasCorruptWrite = false;
         refusesRecovery = false;
         unreadableWrites = 0;
         lostWrites = 0;
@@ -199,7 +199,7 @@ public final class Journal implements Resident {
     @Override
     @NonEvent
     public boolean isAtRest() {
-        return flushingEntries.isEmpty() || settings.every().isPresent();
+        return flushingEntries.isEmpty() || flushSettings.every().isPresent();
     }
 
     @Override

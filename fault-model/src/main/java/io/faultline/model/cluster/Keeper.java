@@ -38,7 +38,7 @@ public final class Keeper extends Actor {
     private final PartitionId id;
     private final Optional<Duration> replicationLag;
     private final List<Keeper> allStores;
-    private final BucketCopyCounter copies;
+    private final BucketCopyCounter copyCounter;
 
     // Durable state: each bucket's last known placement, the time up to which its writes are
     // complete here, and the order with which each bucket that was copied here arrived.
@@ -46,13 +46,13 @@ public final class Keeper extends Actor {
     private final Map<Integer, Long> completeUntilByBucket = new HashMap<>(); // never iterated
     private final Map<Integer, Long> copyOrderByBucket = new HashMap<>(); // never iterated
     private final Map<PartitionId, Long> replicatedUntilByOwner = new HashMap<>(); // never iterated
-    private long version;
+    private long assignmentVersion;
 
     // Volatile state: the buckets being served, and which shards handed them over.
     private final SortedSet<Integer> servedBucketIds = new TreeSet<>();
     private final Map<Integer, PartitionId> formerOwners = new HashMap<>(); // never iterated
     private final Map<Integer, Arrival> incomingCopies = new HashMap<>(); // never iterated
-    private SortedSet<PartitionId> followers = new TreeSet<>();
+    private SortedSet<PartitionId> replicaShards = new TreeSet<>();
 
     // The version of the load updates sent to the shard and its clients; survives crashes.
     private long loadUpdateVersion;
@@ -60,8 +60,8 @@ public final class Keeper extends Actor {
     /// The batches received so far of an incoming bucket copy.
     private static final class Arrival {
         final long order;
-        final Set<Integer> batches = new HashSet<>(); // never iterated
-        int entities;
+        final Set<Integer> receivedBatches = new HashSet<>(); // never iterated
+        int entityCount;
 
         Arrival(long order) {
             this.order = order;
@@ -73,21 +73,21 @@ public final class Keeper extends Actor {
             List<Bucket> buckets,
             Optional<Duration> replicationLag,
             List<Keeper> allStores,
-            BucketCopyCounter copies) {
+            BucketCopyCounter copyCounter) {
         super(partition.id() + ".keeper", partition.host());
         this.partition = partition;
         this.id = partition.id();
         this.replicationLag = replicationLag;
         this.allStores = allStores;
-        this.copies = copies;
+        this.copyCounter = copyCounter;
         for (var bucket : buckets) {
             stored.put(bucket.id(), bucket);
-            copies.add(bucket.id());
+            copyCounter.recordCopyAdded(bucket.id());
             if (bucket.owner().equals(id)) {
                 servedBucketIds.add(bucket.id());
             }
         }
-        followers = followers();
+        replicaShards = replicaShards();
     }
 
     /// Creates the store of each shard, with its initial buckets.
@@ -123,21 +123,21 @@ public final class Keeper extends Actor {
     protected void handle(Message message) {
         switch (message) {
             case Message.AssignBuckets decided -> {
-                if (decided.version() > version) {
-                    version = decided.version();
+                if (decided.version() > assignmentVersion) {
+                    assignmentVersion = decided.version();
                     applyPlacement(decided.buckets());
                 }
             }
             case Message.StepDown(_, var number) -> {
-                if (number > version) {
-                    version = number;
-                    stored.values().forEach(this::release);
+                if (number > assignmentVersion) {
+                    assignmentVersion = number;
+                    stored.values().forEach(this::stopServing);
                     onBucketsChanged();
                 }
             }
             case Message.HandOver(_, var bucket) -> {
-                if (isUpToDatePlacement(bucket) && !isServedSince(bucket)) {
-                    release(stored.get(bucket.id()));
+                if (isUpToDatePlacement(bucket) && !isServedWithoutPendingHandover(bucket)) {
+                    stopServing(stored.get(bucket.id()));
                     stored.put(bucket.id(), bucket.withHandoverCompleted());
                     bucket.from().ifPresent(from -> formerOwners.put(bucket.id(), from));
                     startServing(bucket, Duration.ZERO);
@@ -160,9 +160,9 @@ public final class Keeper extends Actor {
         var listed = new HashSet<Integer>(); // never iterated
         buckets.forEach(bucket -> listed.add(bucket.id()));
         for (var bucket : List.copyOf(stored.values())) {
-            boolean isNewer = copyOrderByBucket.getOrDefault(bucket.id(), 0L) > version;
+            boolean isNewer = copyOrderByBucket.getOrDefault(bucket.id(), 0L) > assignmentVersion;
             if (!listed.contains(bucket.id()) && !isNewer) {
-                release(bucket);
+                stopServing(bucket);
                 dropBucket(bucket.id());
             }
         }
@@ -172,7 +172,7 @@ public final class Keeper extends Actor {
 
     /// Whether the shard serves a bucket, with no handover pending from another shard that has
     /// served it in the meantime.
-    private boolean isServedSince(Bucket bucket) {
+    private boolean isServedWithoutPendingHandover(Bucket bucket) {
         var giver = Optional.ofNullable(formerOwners.get(bucket.id()));
         return servedBucketIds.contains(bucket.id())
                 && (bucket.from().isEmpty() || bucket.from().equals(giver));
@@ -180,13 +180,13 @@ public final class Keeper extends Actor {
 
     private void applyPlacement(Bucket bucket) {
         var before = stored.get(bucket.id());
-        boolean isServed = isServedSince(bucket);
+        boolean isServed = isServedWithoutPendingHandover(bucket);
         long until = completeUntil(before);
         if (!bucket.owner().equals(before.owner())) {
             completeUntilByBucket.put(bucket.id(), until);
         }
         if (!isServed || !bucket.owner().equals(id)) {
-            release(before);
+            stopServing(before);
         }
         stored.put(bucket.id(), isServed ? bucket.withHandoverCompleted() : bucket);
         if (bucket.owner().equals(id) && !isServed && bucket.from().isEmpty()) {
@@ -203,7 +203,7 @@ public final class Keeper extends Actor {
         Kronos.observe(new BucketTaken(bucket.id(), id, bucket.epoch(), behind));
     }
 
-    private void release(Bucket bucket) {
+    private void stopServing(Bucket bucket) {
         formerOwners.remove(bucket.id());
         if (servedBucketIds.remove(bucket.id())) {
             Kronos.observe(new BucketReleased(bucket.id(), id, bucket.epoch()));
@@ -214,7 +214,7 @@ public final class Keeper extends Actor {
         stored.remove(bucket);
         completeUntilByBucket.remove(bucket);
         copyOrderByBucket.remove(bucket);
-        copies.remove(bucket);
+        copyCounter.remove(bucket);
     }
 
     /// Returns the time up to which this shard has all writes to a bucket.
@@ -231,7 +231,7 @@ public final class Keeper extends Actor {
 
     /// Updates the shard's load from the served buckets, and reports the stored ones.
     private void onBucketsChanged() {
-        followers = followers();
+        replicaShards = replicaShards();
         int entities =
                 servedBucketIds.stream().mapToInt(bucket -> stored.get(bucket).entities()).sum();
         send(partition, new Message.Assign(id, entities, ++loadUpdateVersion));
@@ -262,7 +262,8 @@ public final class Keeper extends Actor {
     }
 
     private void reportStoredBuckets() {
-        partition.tell(new Message.StoredBuckets(id, List.copyOf(stored.values()), version));
+        partition.tell(
+                new Message.StoredBuckets(id, List.copyOf(stored.values()), assignmentVersion));
     }
 
     // Bucket copies.
@@ -283,15 +284,15 @@ public final class Keeper extends Actor {
                                 known == null || known.order < batch.order()
                                         ? new Arrival(batch.order())
                                         : known);
-        if (arrival.order != batch.order() || !arrival.batches.add(batch.batch())) {
+        if (arrival.order != batch.order() || !arrival.receivedBatches.add(batch.batch())) {
             return;
         }
-        arrival.entities += batch.entities();
-        if (arrival.entities == bucket.entities()) {
+        arrival.entityCount += batch.entities();
+        if (arrival.entityCount == bucket.entities()) {
             completeUntilByBucket.put(bucket.id(), copy.at());
             copyOrderByBucket.put(bucket.id(), batch.order());
             if (stored.putIfAbsent(bucket.id(), bucket) == null) {
-                copies.add(bucket.id());
+                copyCounter.recordCopyAdded(bucket.id());
                 Kronos.observe(new BucketCopied(bucket.id(), id));
             }
         }
@@ -299,7 +300,7 @@ public final class Keeper extends Actor {
 
     // Replication of writes.
 
-    private SortedSet<PartitionId> followers() {
+    private SortedSet<PartitionId> replicaShards() {
         var replicas = new TreeSet<PartitionId>();
         servedBucketIds.forEach(bucket -> replicas.addAll(stored.get(bucket).replicas()));
         return replicas;
@@ -313,7 +314,7 @@ public final class Keeper extends Actor {
     /// Sends the latest writes to the replicas, for asynchronous replication.
     public void sendWrites() {
         long now = Kronos.currentTime();
-        for (var follower : followers) {
+        for (var follower : replicaShards) {
             send(allStores.get(follower.rank()), new Message.Writes(follower, id, now));
         }
         scheduleReplication();
@@ -326,7 +327,7 @@ public final class Keeper extends Actor {
     public void nodeCrashed() {
         servedBucketIds.clear();
         formerOwners.clear();
-        followers.clear();
+        replicaShards.clear();
         incomingCopies.clear();
     }
 
@@ -341,6 +342,6 @@ public final class Keeper extends Actor {
     public void nodeWiped() {
         List.copyOf(stored.keySet()).forEach(this::dropBucket);
         replicatedUntilByOwner.clear();
-        version = 0;
+        assignmentVersion = 0;
     }
 }

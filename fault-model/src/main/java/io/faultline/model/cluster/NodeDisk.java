@@ -14,9 +14,9 @@ import java.util.Map;
 public final class NodeDisk {
 
     private final Server server;
-    private final List<Transfer> transfers = new ArrayList<>();
+    private final List<Transfer> queuedTransfers = new ArrayList<>();
     private final List<Slowdown> slowdowns = new ArrayList<>();
-    private final Map<Defect, List<Runnable>> defects = new EnumMap<>(Defect.class);
+    private final Map<Defect, List<Runnable>> callbacksByActiveDefect = new EnumMap<>(Defect.class);
     private final List<Runnable> errorListeners = new ArrayList<>(0);
 
     NodeDisk(Simulation simulation) {
@@ -78,13 +78,13 @@ public final class NodeDisk {
     /// @param nanos the service time, without the wait in the queue
     /// @param call must post exactly one event, which runs on completion
     public void enqueue(Transfer transfer, long nanos, int priority, Runnable call) {
-        transfers.removeIf(each -> !each.timer.isPending());
+        queuedTransfers.removeIf(each -> !each.timer.isPending());
         transfer.timer = server.enqueue(nanos, priority, call);
-        transfers.add(transfer);
+        queuedTransfers.add(transfer);
         if (nanos > 0) {
             slowdowns.forEach(slowdown -> slowdown.onDelay.run());
         }
-        defects.forEach((defect, felt) -> {
+        callbacksByActiveDefect.forEach((defect, felt) -> {
             if (!felt.isEmpty() && transfer.applyDefect(defect)) {
                 felt.forEach(Runnable::run);
             }
@@ -120,13 +120,13 @@ public final class NodeDisk {
         if (defect == Defect.ERROR) {
             errorListeners.forEach(Runnable::run);
         }
-        defects.computeIfAbsent(defect, _ -> new ArrayList<>()).add(felt);
-        for (var transfer : transfers) {
+        callbacksByActiveDefect.computeIfAbsent(defect, _ -> new ArrayList<>()).add(felt);
+        for (var transfer : queuedTransfers) {
             if (transfer.timer.isPending() && transfer.applyDefect(defect)) {
                 felt.run();
             }
         }
-        return () -> defects.get(defect).remove(felt);
+        return () -> callbacksByActiveDefect.get(defect).remove(felt);
     }
 
     /// Calls a watcher just before each [Defect#ERROR] begins.
@@ -136,34 +136,34 @@ public final class NodeDisk {
 
     /// Whether the disk has free space.
     public boolean hasFreeSpace() {
-        var full = defects.getOrDefault(Defect.FULL, List.of());
+        var full = callbacksByActiveDefect.getOrDefault(Defect.FULL, List.of());
         full.forEach(Runnable::run);
         return full.isEmpty();
     }
 
     /// Whether reads and writes end with an error.
     public boolean isFailing() {
-        return !defects.getOrDefault(Defect.ERROR, List.of()).isEmpty();
+        return !callbacksByActiveDefect.getOrDefault(Defect.ERROR, List.of()).isEmpty();
     }
 
     /// Performs an instantaneous read or write that bypasses the queue.
     ///
     /// @return whether it succeeded
-    public boolean tryTransfer() {
-        defects.getOrDefault(Defect.ERROR, List.of()).forEach(Runnable::run);
+    public boolean tryInstantTransfer() {
+        callbacksByActiveDefect.getOrDefault(Defect.ERROR, List.of()).forEach(Runnable::run);
         return !isFailing();
     }
 
     /// Replaces the disk with a healthy one.
     public void replaceDisk() {
         slowdowns.clear();
-        defects.values().forEach(List::clear);
+        callbacksByActiveDefect.values().forEach(List::clear);
         server.slow(1);
     }
 
     /// Drops all pending transfers, because the node has crashed.
     void dropPendingTransfers() {
         server.forget();
-        transfers.clear();
+        queuedTransfers.clear();
     }
 }

@@ -357,7 +357,7 @@ public final class Partition extends Actor {
     }
 
     private void send(DetectorMessage.Parcel parcel) {
-        host().network().send(host(), parcel.to(), parcel.message());
+        host().network().send(host(), parcel.nextHop(), parcel.message());
     }
 
     /// Where only the process is gone, its machine refuses questions.
@@ -369,7 +369,7 @@ public final class Partition extends Actor {
                 && host().hasMachine()
                 && host().network().connects(envelope.from(), host())
                 && envelope.message() instanceof DetectorMessage.Question question) {
-            send(question.refusal());
+            send(question.responseIfProcessDown());
         }
     }
 

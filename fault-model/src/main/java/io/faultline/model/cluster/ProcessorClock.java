@@ -8,7 +8,7 @@ import io.faultline.model.Turn;
 public record ProcessorClock(Node node) {
 
     /// The nanoseconds of work that the processor could have done since the run began.
-    public long read() {
+    public long workNanos() {
         return node.workDone();
     }
 

@@ -47,13 +47,13 @@ final class ShardWorkerPool {
     /// Starts or enqueues an admitted operation.
     void submit(Job job) {
         if (busyWorkers < settings.count()) {
-            begin(job);
+            startOnWorker(job);
         } else {
             queuedJobs.add(job);
         }
     }
 
-    private void begin(Job job) {
+    private void startOnWorker(Job job) {
         busyWorkers++;
         host.work(job.serviceNanos(), job.priority(), job.onCompleted());
     }
@@ -69,7 +69,7 @@ final class ShardWorkerPool {
             if (settings.dropExpired() && job.deadline() <= Kronos.currentTime()) {
                 dropped++;
             } else {
-                begin(job);
+                startOnWorker(job);
             }
         }
         return dropped;

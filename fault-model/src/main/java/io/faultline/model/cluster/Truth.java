@@ -121,7 +121,7 @@ public final class Truth {
                                 .map(side -> side.stream().map(Node::id).toList())
                                 .toList(),
                         closed)
-                .addTo(partings);
+                .appendIfChanged(partings);
     }
 
     /// How the network was cut until now, in order of time; nothing if it never was. This is in no

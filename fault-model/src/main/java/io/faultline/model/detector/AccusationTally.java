@@ -18,7 +18,7 @@ final class AccusationTally {
     private final int requiredAccusations;
     private final int[] watchedShards;
     private final Finding[] ownFindings;
-    private final boolean[] isSettled; // set by a quorum, cleared by a new finding
+    private final boolean[] hasReachedQuorum; // set by a quorum, cleared by a new finding
     private final List<Map<PartitionId, Long>> peerAccusations =
             new ArrayList<>(); // order is irrelevant
 
@@ -28,7 +28,7 @@ final class AccusationTally {
         this.requiredAccusations = requiredAccusations;
         this.watchedShards = watchedShards;
         this.ownFindings = new Finding[watchedShards.length];
-        this.isSettled = new boolean[watchedShards.length];
+        this.hasReachedQuorum = new boolean[watchedShards.length];
         for (int at = 0; at < watchedShards.length; at++) {
             peerAccusations.add(new HashMap<>());
         }
@@ -42,17 +42,17 @@ final class AccusationTally {
 
     void recordFinding(int at, Finding finding) {
         ownFindings[at] = finding;
-        isSettled[at] = false;
+        hasReachedQuorum[at] = false;
     }
 
     /// Marks a shard as decided by the quorum, and returns this monitor's own finding.
     Finding markDecided(int at) {
-        isSettled[at] = true;
+        hasReachedQuorum[at] = true;
         return ownFindings[at];
     }
 
     /// Whether this monitor needs no other accusations.
-    boolean decidesAlone() {
+    boolean decidesWithoutQuorum() {
         return requiredAccusations == 0;
     }
 
@@ -77,7 +77,7 @@ final class AccusationTally {
             if (said.accused().contains(new PartitionId(watchedShards[at]))) {
                 peerAccusations.get(at).put(said.partition(), until);
                 if (ownFindings[at] != Finding.ALIVE
-                        && !isSettled[at]
+                        && !hasReachedQuorum[at]
                         && peerAccusations.get(at).values().stream()
                                         .filter(end -> end > now)
                                         .count()

@@ -64,27 +64,27 @@ public record Bertier(
         private final HeartbeatArrivals arrivals =
                 new HeartbeatArrivals(heartbeat().toNanos(), window);
         private double estimatedDelay;
-        private double error;
+        private double meanPredictionError;
         private long lastHeardAt;
         private long extraMarginNanos;
 
         /// Starts with a margin of one heartbeat period.
         @Override
         public void begin(long now) {
-            arrivals.begin(now);
+            arrivals.restartAt(now);
             estimatedDelay = 0;
             lastHeardAt = now;
             extraMarginNanos = 0;
-            error = errors == 0 ? 0 : heartbeat().toNanos() / errors;
+            meanPredictionError = errors == 0 ? 0 : heartbeat().toNanos() / errors;
         }
 
         @Override
         public void heard(long now) {
-            learnFromMistake(now);
+            adaptAfterFalseSuspicion(now);
             arrivals.heard(now);
         }
 
-        private void learnFromMistake(long now) {
+        private void adaptAfterFalseSuspicion(long now) {
             if (now - lastHeardAt >= suspicion()) {
                 extraMarginNanos += step.toNanos();
             }
@@ -93,19 +93,19 @@ public record Bertier(
 
         @Override
         public void heard(long now, long number, long due) {
-            learnFromMistake(now);
+            adaptAfterFalseSuspicion(now);
             long expected = arrivals.nextArrivalTime();
             if (arrivals.heard(now, number)) {
                 double wrong = now - expected - estimatedDelay;
                 estimatedDelay += weight * wrong;
-                error += weight * (Math.abs(wrong) - error);
+                meanPredictionError += weight * (Math.abs(wrong) - meanPredictionError);
             }
         }
 
         @Override
         public long suspicion() {
             return arrivals.nanosUntilNext()
-                    + Math.round(estimatedDelay + errors * error)
+                    + Math.round(estimatedDelay + errors * meanPredictionError)
                     + extraMarginNanos;
         }
 

@@ -25,10 +25,10 @@ public record Counted(
 
     @Override
     public boolean shouldRetransmit(int told, int members, RandomStream random) {
-        return told < limit(members);
+        return told < maxForwardCount(members);
     }
 
-    int limit(int members) {
+    int maxForwardCount(int members) {
         return factor * (int) Math.ceil(StrictMath.log10(members + 1.0));
     }
 }

@@ -73,20 +73,21 @@ public class GossipMember extends GroupMember {
     }
 
     private void scheduleHeartbeat(long nanos) {
-        whileUp(nanos, Turn.TIMER.of(shardTagFor(self)), () -> this.beat());
+        whileUp(nanos, Turn.TIMER.of(shardTagFor(ownIndex)), () -> this.beat());
     }
 
     /// Increments the heartbeat counter, and gossips the table of counters.
     public void beat() {
         scheduleHeartbeat(settings.heartbeat().toNanos());
-        mergeHeartbeat(new Beat(self, host().incarnation(), ++heartbeatCounter));
+        mergeHeartbeat(new Beat(ownIndex, host().incarnation(), ++heartbeatCounter));
         var known = List.of(newest);
         for (int other : samplePeers()) {
             send(
                     allMembers.get(other),
                     switch (settings.exchange()) {
                         case PUSH -> new GossipMessage.News(shardTagFor(other), known);
-                        case PUSH_PULL -> new GossipMessage.Digest(shardTagFor(other), self, known);
+                        case PUSH_PULL ->
+                                new GossipMessage.Digest(shardTagFor(other), ownIndex, known);
                     });
         }
     }
@@ -97,7 +98,7 @@ public class GossipMember extends GroupMember {
         int count = Math.min(settings.fanOut(), allMembers.size() - 1);
         while (chosen.size() < count) {
             int other = random.nextInt(allMembers.size() - 1);
-            int member = other < self ? other : other + 1;
+            int member = other < ownIndex ? other : other + 1;
             if (!chosen.contains(member)) {
                 chosen.add(member);
             }
@@ -108,7 +109,7 @@ public class GossipMember extends GroupMember {
     @Override
     protected void handle(Message message) {
         switch (message) {
-            case GossipMessage.Digest(_, var from, var known) -> reply(from, known);
+            case GossipMessage.Digest(_, var from, var known) -> replyToDigest(from, known);
             case GossipMessage.Reply(_, var from, var newer, var wanted) -> {
                 newer.forEach(this::mergeHeartbeat);
                 if (!wanted.isEmpty()) {
@@ -121,7 +122,7 @@ public class GossipMember extends GroupMember {
         }
     }
 
-    private void reply(int to, List<Beat> known) {
+    private void replyToDigest(int to, List<Beat> known) {
         var newer = new ArrayList<Beat>();
         var wanted = new ArrayList<Integer>();
         for (var beat : known) {
@@ -135,7 +136,7 @@ public class GossipMember extends GroupMember {
         send(
                 allMembers.get(to),
                 new GossipMessage.Reply(
-                        shardTagFor(to), self, List.copyOf(newer), List.copyOf(wanted)));
+                        shardTagFor(to), ownIndex, List.copyOf(newer), List.copyOf(wanted)));
     }
 
     private void mergeHeartbeat(Beat beat) {
@@ -145,7 +146,7 @@ public class GossipMember extends GroupMember {
         }
         newest[beat.member()] = beat;
         if (before.number() > 0) {
-            for (var partition : group.seat(beat.member()).partitions()) {
+            for (var partition : group.placementOf(beat.member()).partitions()) {
                 for (var monitor : monitors.get(partition.rank())) {
                     monitor.heard(new Message.Heartbeat(partition));
                 }

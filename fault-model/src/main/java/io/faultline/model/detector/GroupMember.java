@@ -18,14 +18,14 @@ import java.util.function.BiFunction;
 abstract class GroupMember extends Actor {
 
     final MemberGroup group;
-    final int self;
+    final int ownIndex;
     boolean hasStarted;
 
-    /// @param self its number in the group
-    GroupMember(MemberGroup group, int self) {
-        super(group.seat(self).name(), group.seat(self).host());
+    /// @param ownIndex its number in the group
+    GroupMember(MemberGroup group, int ownIndex) {
+        super(group.placementOf(ownIndex).name(), group.placementOf(ownIndex).host());
         this.group = group;
-        this.self = self;
+        this.ownIndex = ownIndex;
     }
 
     /// Creates the members of a group on their nodes.
@@ -43,21 +43,21 @@ abstract class GroupMember extends Actor {
 
     /// Finds the member of a type that represents a shard.
     static <M extends GroupMember> M memberFor(Class<M> kind, PartitionId partition, Node host) {
-        return host.resident(kind, member -> member.group.memberOf(partition) == member.self);
+        return host.resident(kind, member -> member.group.memberOf(partition) == member.ownIndex);
     }
 
     /// Starts the member that represents a shard, once for all of its shards.
     static void begin(
             Class<? extends GroupMember> kind, PartitionId partition, Node host, long late) {
         var member = memberFor(kind, partition, host);
-        if (member.group.isFirstShardOf(member.self, partition)) {
+        if (member.group.isFirstShardOf(member.ownIndex, partition)) {
             member.begin(late);
         }
     }
 
     /// Returns the shard with which a message to another member is tagged.
     final PartitionId shardTagFor(int member) {
-        return group.shardTag(member, self);
+        return group.shardTag(member, ownIndex);
     }
 
     /// Starts the member after a delay, in nanoseconds.

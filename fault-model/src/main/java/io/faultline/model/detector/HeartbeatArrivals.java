@@ -6,30 +6,30 @@ package io.faultline.model.detector;
 /// A heartbeat that a newer one has overtaken does not affect the estimate.
 final class HeartbeatArrivals {
 
-    private final long period;
-    private final RecentValues offsets;
+    private final long periodNanos;
+    private final RecentValues arrivalOffsets;
     private long newestSequenceNumber;
     private long heard;
     private long expectedArrival;
 
     /// @param window the number of heartbeats in the estimate
-    HeartbeatArrivals(long period, int window) {
-        this.period = period;
-        this.offsets = new RecentValues(window);
+    HeartbeatArrivals(long periodNanos, int window) {
+        this.periodNanos = periodNanos;
+        this.arrivalOffsets = new RecentValues(window);
     }
 
-    void begin(long now) {
-        offsets.clear();
+    void restartAt(long now) {
+        arrivalOffsets.clear();
         newestSequenceNumber = -1;
         heard = now;
-        expectedArrival = now + period;
+        expectedArrival = now + periodNanos;
     }
 
     /// Records a sign of life other than a heartbeat. The next heartbeat is expected no earlier
     /// than one period later.
     void heard(long now) {
         heard = now;
-        expectedArrival = Math.max(expectedArrival, now + period);
+        expectedArrival = Math.max(expectedArrival, now + periodNanos);
     }
 
     /// Records a heartbeat, and returns whether it is the newest so far.
@@ -39,8 +39,8 @@ final class HeartbeatArrivals {
             return false;
         }
         newestSequenceNumber = number;
-        offsets.add(now - number * period);
-        expectedArrival = Math.round(offsets.mean()) + (number + 1) * period;
+        arrivalOffsets.add(now - number * periodNanos);
+        expectedArrival = Math.round(arrivalOffsets.mean()) + (number + 1) * periodNanos;
         return true;
     }
 

@@ -60,7 +60,7 @@ public sealed interface HeartbeatDetector extends FailureDetector
     ///
     /// @param watched the ranks of the shards to probe
     /// @param monitor the receiver of the responses
-    default Optional<Prober> prober(int[] watched, HeartbeatMonitor monitor) {
+    default Optional<Prober> createProber(int[] watched, HeartbeatMonitor monitor) {
         return Optional.empty();
     }
 

@@ -68,7 +68,7 @@ public abstract class HeartbeatMonitor extends Listener {
     @Override
     @NonEvent
     public void meet(List<Partition> partitions) {
-        prober = settings.prober(watched, this);
+        prober = settings.createProber(watched, this);
         prober.ifPresent(asking -> asking.meet(partitions));
     }
 

@@ -33,7 +33,7 @@ public enum IntervalModel {
     Reach timeoutFunction(double phi) {
         return switch (this) {
             case NORMAL -> {
-                double far = solve(IntervalModel::normalPhi, phi);
+                double far = invertByBisection(IntervalModel::normalPhi, phi);
                 yield (mean, deviation) -> mean + far * deviation;
             }
             case EXPONENTIAL -> {
@@ -41,7 +41,7 @@ public enum IntervalModel {
                 yield (mean, _) -> means * mean;
             }
             case LOGISTIC -> {
-                double far = solve(IntervalModel::logisticPhi, phi);
+                double far = invertByBisection(IntervalModel::logisticPhi, phi);
                 yield (mean, deviation) -> mean + far * deviation;
             }
         };
@@ -60,7 +60,7 @@ public enum IntervalModel {
     }
 
     /// Finds by bisection where an increasing function reaches a value.
-    private static double solve(DoubleUnaryOperator growing, double value) {
+    private static double invertByBisection(DoubleUnaryOperator growing, double value) {
         double low = -40;
         double high = 40;
         for (int i = 0; i < BISECTION_STEPS; i++) {

@@ -10,7 +10,7 @@ import java.util.List;
 /// represents no shard.
 final class MemberGroup {
 
-    private final List<Seat> seats;
+    private final List<Seat> placements;
     private final int[] memberByShard;
 
     /// One member's node and shards.
@@ -19,18 +19,18 @@ final class MemberGroup {
     record Seat(String name, Node host, List<PartitionId> partitions) {}
 
     /// @param partitions the total number of shards
-    MemberGroup(List<Seat> seats, int partitions) {
-        this.seats = List.copyOf(seats);
+    MemberGroup(List<Seat> placements, int partitions) {
+        this.placements = List.copyOf(placements);
         this.memberByShard = new int[partitions];
-        for (int member = 0; member < seats.size(); member++) {
-            for (var partition : seats.get(member).partitions()) {
+        for (int member = 0; member < placements.size(); member++) {
+            for (var partition : placements.get(member).partitions()) {
                 memberByShard[partition.rank()] = member;
             }
         }
     }
 
     int size() {
-        return seats.size();
+        return placements.size();
     }
 
     /// The total number of shards.
@@ -38,8 +38,8 @@ final class MemberGroup {
         return memberByShard.length;
     }
 
-    Seat seat(int member) {
-        return seats.get(member);
+    Seat placementOf(int member) {
+        return placements.get(member);
     }
 
     /// The member that represents a shard.
@@ -49,16 +49,16 @@ final class MemberGroup {
 
     /// Whether a shard is a member's first, whose start also starts the member.
     boolean isFirstShardOf(int member, PartitionId partition) {
-        var own = seats.get(member).partitions();
+        var own = placements.get(member).partitions();
         return !own.isEmpty() && own.getFirst().equals(partition);
     }
 
     /// Returns the shard with which a message between members is tagged: one of the receiver's, or
     /// of the sender's if the receiver has none.
     PartitionId shardTag(int to, int from) {
-        for (int member : new int[] {to, from, seats.size() - 2}) {
-            if (!seats.get(member).partitions().isEmpty()) {
-                return seats.get(member).partitions().getFirst();
+        for (int member : new int[] {to, from, placements.size() - 2}) {
+            if (!placements.get(member).partitions().isEmpty()) {
+                return placements.get(member).partitions().getFirst();
             }
         }
         throw new IllegalStateException("a group without shards has no messages");

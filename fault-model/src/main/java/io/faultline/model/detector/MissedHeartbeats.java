@@ -40,12 +40,12 @@ public record MissedHeartbeats(
 
     private final class Count implements Tolerance {
 
-        private final long period = heartbeat().toNanos();
+        private final long periodNanos = heartbeat().toNanos();
         private final Unevenness unevenness = new Unevenness();
 
         // Whether each recent period was silent, oldest first.
         private final boolean[] silentPeriods = new boolean[window.orElse(misses)];
-        private boolean hasHeard;
+        private boolean hasHeardHeartbeat;
         private long lastHeardAt;
         private long suspicion;
 
@@ -53,22 +53,23 @@ public record MissedHeartbeats(
         public void begin(long now) {
             Arrays.fill(silentPeriods, false);
             unevenness.reset();
-            hasHeard = false;
+            hasHeardHeartbeat = false;
             lastHeardAt = now;
             suspicion = computeSuspicionTimeout();
         }
 
         @Override
         public void heard(long now) {
-            int passed = Math.clamp(Math.round((double) (now - lastHeardAt) / period), 0, 1 << 30);
-            if (hasHeard) {
-                unevenness.add(Math.abs(now - lastHeardAt - passed * period));
+            int passed =
+                    Math.clamp(Math.round((double) (now - lastHeardAt) / periodNanos), 0, 1 << 30);
+            if (hasHeardHeartbeat) {
+                unevenness.add(Math.abs(now - lastHeardAt - passed * periodNanos));
             }
             for (int i = 0; i < silentPeriods.length && passed > 0; i++) {
                 silentPeriods[i] = i + passed >= silentPeriods.length || silentPeriods[i + passed];
             }
             silentPeriods[silentPeriods.length - 1] = false;
-            hasHeard = true;
+            hasHeardHeartbeat = true;
             lastHeardAt = now;
             suspicion = computeSuspicionTimeout();
         }
@@ -85,7 +86,10 @@ public record MissedHeartbeats(
                 count += silentPeriods[more] ? 0 : 1;
                 more++;
             }
-            return more == 0 ? 0 : more * period + Math.min(period, unevenness.after(more, period));
+            return more == 0
+                    ? 0
+                    : more * periodNanos
+                            + Math.min(periodNanos, unevenness.after(more, periodNanos));
         }
 
         @Override

@@ -50,7 +50,7 @@ public record NfdE(
 
         @Override
         public void begin(long now) {
-            arrivals.begin(now);
+            arrivals.restartAt(now);
         }
 
         @Override

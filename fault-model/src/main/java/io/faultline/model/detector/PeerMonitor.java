@@ -190,7 +190,7 @@ public class PeerMonitor extends HeartbeatMonitor {
             if (!isReplica) {
                 send(jury, testimony(partition, finding));
             }
-        } else if (all.decidesAlone()) {
+        } else if (all.decidesWithoutQuorum()) {
             testify(partition);
         }
     }

@@ -11,10 +11,12 @@ import java.util.stream.IntStream;
 /// for a second opinion.
 ///
 /// @param shardMonitors the monitor of each shard, by rank
-/// @param replicas the monitors of replicas, which have no vote
-/// @param self the shard whose monitor owns this directory
+/// @param replicaMonitors the monitors of replicas, which have no vote
+/// @param ownShard the shard whose monitor owns this directory
 record PeerMonitorDirectory(
-        List<Optional<PeerMonitor>> shardMonitors, List<PeerMonitor> replicas, PartitionId self) {
+        List<Optional<PeerMonitor>> shardMonitors,
+        List<PeerMonitor> replicaMonitors,
+        PartitionId ownShard) {
 
     /// The empty directory, for when only the coordinator monitors.
     static final PeerMonitorDirectory NONE =
@@ -29,14 +31,16 @@ record PeerMonitorDirectory(
 
     /// Returns the monitor that acts for a replica.
     Optional<PeerMonitor> replicaMonitor(int number) {
-        return number < replicas.size() ? Optional.of(replicas.get(number)) : Optional.empty();
+        return number < replicaMonitors.size()
+                ? Optional.of(replicaMonitors.get(number))
+                : Optional.empty();
     }
 
     /// Chooses at random another monitor that also watches a shard.
     Optional<PeerMonitor> randomOtherMonitor(PartitionId partition, RandomStream choices) {
         var others =
                 IntStream.range(0, shardMonitors.size())
-                        .filter(rank -> rank != self.rank())
+                        .filter(rank -> rank != ownShard.rank())
                         .mapToObj(shardMonitors::get)
                         .flatMap(Optional::stream)
                         .filter(watcher -> watcher.watches(partition))

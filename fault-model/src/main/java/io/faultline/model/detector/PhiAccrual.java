@@ -69,7 +69,7 @@ public record PhiAccrual(
 
         private final IntervalModel.Reach reach;
         private final RecentValues intervals = new RecentValues(window);
-        private boolean isFirst;
+        private boolean isFirstHeartbeat;
         private long lastHeardAt;
         private long suspicion;
 
@@ -79,7 +79,7 @@ public record PhiAccrual(
 
         @Override
         public void begin(long now) {
-            isFirst = true;
+            isFirstHeartbeat = true;
             intervals.clear();
             long period = heartbeat().toNanos();
             intervals.add(period - period / INITIAL_DEVIATION_DIVISOR);
@@ -91,8 +91,8 @@ public record PhiAccrual(
         public void heard(long now) {
             long interval = now - lastHeardAt;
             lastHeardAt = now;
-            if (isFirst) {
-                isFirst = false;
+            if (isFirstHeartbeat) {
+                isFirstHeartbeat = false;
             } else if (interval < longest.map(Duration::toNanos).orElse(suspicion)) {
                 intervals.add(interval);
                 updateSuspicionTimeout();
@@ -100,7 +100,7 @@ public record PhiAccrual(
         }
 
         private void updateSuspicionTimeout() {
-            double spread = Math.max(deviation.toNanos(), intervals.deviation());
+            double spread = Math.max(deviation.toNanos(), intervals.standardDeviation());
             suspicion =
                     (long)
                             Math.ceil(

@@ -112,7 +112,7 @@ public record Probe(
     }
 
     /// Whether probe times and deadlines can deviate from the fixed schedule.
-    boolean isIrregular() {
+    boolean hasIrregularTiming() {
         return sampling.isPresent()
                 || !check.isZero()
                 || closed != ClosedConnection.UNNOTICED
@@ -130,7 +130,7 @@ public record Probe(
     }
 
     @Override
-    public Optional<Prober> prober(int[] watched, HeartbeatMonitor monitor) {
+    public Optional<Prober> createProber(int[] watched, HeartbeatMonitor monitor) {
         return Optional.of(new Prober(this, watched, monitor));
     }
 

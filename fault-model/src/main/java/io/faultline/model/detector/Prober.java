@@ -28,9 +28,9 @@ public class Prober extends Actor {
     private final Probe settings;
     private final HeartbeatMonitor monitor;
     private final int[] watchedShards;
-    private final Timer[] timers;
+    private final Timer[] probeTimers;
     private final long[] sequenceNumbers;
-    private final boolean[] isAnswered;
+    private final boolean[] isProbeAnswered;
     private final long[] probeSentAt; // send times, by the monotonic clock
     private final int[] missCounts;
 
@@ -40,7 +40,7 @@ public class Prober extends Actor {
     private boolean hasStarted;
 
     // Replicas are probed as well, and always respond.
-    private Timer[] replicaTimers = {};
+    private Timer[] replicaProbeTimers = {};
     private long[] replicaProbeSentAt = {};
 
     private final Map<Long, Errand> delegatedProbes = new HashMap<>(); // never iterated
@@ -54,9 +54,9 @@ public class Prober extends Actor {
         this.settings = settings;
         this.monitor = monitor;
         this.watchedShards = watchedShards;
-        this.timers = new Timer[watchedShards.length];
+        this.probeTimers = new Timer[watchedShards.length];
         this.sequenceNumbers = new long[watchedShards.length];
-        this.isAnswered = new boolean[watchedShards.length];
+        this.isProbeAnswered = new boolean[watchedShards.length];
         this.probeSentAt = new long[watchedShards.length];
         this.missCounts = new int[watchedShards.length];
         host().house(this);
@@ -87,9 +87,9 @@ public class Prober extends Actor {
                                 partitions.size() * (1 + sampling.replicas())
                                         - 1
                                         - watchedShards.length;
-                        replicaTimers = new Timer[Math.max(0, replicas)];
-                        replicaProbeSentAt = new long[replicaTimers.length];
-                        for (int replica = 0; replica < replicaTimers.length; replica++) {
+                        replicaProbeTimers = new Timer[Math.max(0, replicas)];
+                        replicaProbeSentAt = new long[replicaProbeTimers.length];
+                        for (int replica = 0; replica < replicaProbeTimers.length; replica++) {
                             double phase = random().nextUniform();
                             scheduleReplicaProbe(
                                     replica, (long) (phase * settings.heartbeat().toNanos()));
@@ -99,7 +99,7 @@ public class Prober extends Actor {
     }
 
     private void scheduleSample(long nanos) {
-        whileUp(nanos, Turn.TIMER.of(partition(0).id()), () -> this.sample());
+        whileUp(nanos, Turn.TIMER.of(watchedShard(0).id()), () -> this.sample());
     }
 
     /// Sends an extra probe to the target with the oldest response in a random sample.
@@ -112,7 +112,7 @@ public class Prober extends Actor {
         int chosen = all;
         for (int i = 0; i < sampling.among(); i++) {
             int drawn = random().nextInt(all + 1);
-            if (drawn < watchedShards.length ? isAnswered[drawn] : drawn < all) {
+            if (drawn < watchedShards.length ? isProbeAnswered[drawn] : drawn < all) {
                 long answer =
                         drawn < watchedShards.length
                                 ? probeSentAt[drawn]
@@ -124,19 +124,19 @@ public class Prober extends Actor {
             }
         }
         if (chosen < watchedShards.length) {
-            timers[chosen].cancel();
+            probeTimers[chosen].cancel();
             sendProbe(chosen);
         } else if (chosen < all) {
-            replicaTimers[chosen - watchedShards.length].cancel();
+            replicaProbeTimers[chosen - watchedShards.length].cancel();
             probeReplica(chosen - watchedShards.length);
         }
     }
 
     private void scheduleReplicaProbe(int replica, long nanos) {
-        replicaTimers[replica] =
+        replicaProbeTimers[replica] =
                 whileUp(
                         nanos,
-                        Turn.TIMER.of(partition(0).id()),
+                        Turn.TIMER.of(watchedShard(0).id()),
                         () -> this.askReplicaAgain(replica));
     }
 
@@ -163,7 +163,8 @@ public class Prober extends Actor {
 
     private void sendFirstProbe(int at) {
         var period = settings.heartbeat();
-        long late = (host().phase(period) + partition(at).host().phase(period)) % period.toNanos();
+        long late =
+                (host().phase(period) + watchedShard(at).host().phase(period)) % period.toNanos();
         if (late == 0) {
             sendProbe(at);
         } else {
@@ -171,14 +172,14 @@ public class Prober extends Actor {
         }
     }
 
-    private Partition partition(int at) {
+    private Partition watchedShard(int at) {
         return partitions.get(watchedShards[at]);
     }
 
     private void sendProbe(int at) {
-        var partition = partition(at);
+        var partition = watchedShard(at);
         long number = ++sequenceNumbers[at];
-        isAnswered[at] = false;
+        isProbeAnswered[at] = false;
         probeSentAt[at] = host().clock().counted();
         long shown = host().clock().read();
         var other =
@@ -192,7 +193,7 @@ public class Prober extends Actor {
             scheduleTimer(at, patience, () -> this.withoutOpinion(at));
             return;
         }
-        if (settings.isIrregular() && missCounts[at] < settings.misses()) {
+        if (settings.hasIrregularTiming() && missCounts[at] < settings.misses()) {
             monitor.mayBeSilentFor(partition.id(), settings.nanosUntilSuspicion(missCounts[at]));
         }
         send(partition, new Question(partition.id(), List.of(this), number, shown));
@@ -201,7 +202,7 @@ public class Prober extends Actor {
     }
 
     private void scheduleTimer(int at, long nanos, Runnable call) {
-        timers[at] = whileUp(nanos, Turn.TIMER.of(partition(at).id()), call);
+        probeTimers[at] = whileUp(nanos, Turn.TIMER.of(watchedShard(at).id()), call);
     }
 
     /// Handles the timeout of a direct probe.
@@ -212,8 +213,8 @@ public class Prober extends Actor {
             recordMiss(at);
             return;
         }
-        var partition = partition(at);
-        for (var helper : helpers(at)) {
+        var partition = watchedShard(at);
+        for (var helper : sampleIndirectProbers(at)) {
             send(helper, new Favour(partition.id(), partition, this, number, shown));
         }
         scheduleTimer(at, settings.timeout().toNanos(), () -> this.unansweredByAll(at));
@@ -234,9 +235,9 @@ public class Prober extends Actor {
         finishProbe(at);
     }
 
-    private List<Partition> helpers(int at) {
+    private List<Partition> sampleIndirectProbers(int at) {
         var others = new ArrayList<>(partitions);
-        others.removeIf(one -> one == partition(at) || one.host() == host());
+        others.removeIf(one -> one == watchedShard(at) || one.host() == host());
         var chosen = new ArrayList<Partition>();
         while (chosen.size() < settings.helpers() && !others.isEmpty()) {
             chosen.add(others.remove(random().nextInt(others.size())));
@@ -246,7 +247,7 @@ public class Prober extends Actor {
 
     /// Ends the current probe, and schedules the next.
     private void finishProbe(int at) {
-        isAnswered[at] = true;
+        isProbeAnswered[at] = true;
         long now = host().clock().counted();
         long spent = settings.pace() == Pace.AFTER_ANSWER ? 0 : now - probeSentAt[at];
         long next = now + Math.max(0, settings.heartbeat().toNanos() - spent);
@@ -264,8 +265,8 @@ public class Prober extends Actor {
     /// Probes a shard early because its connection has closed, if the settings ask for that.
     @NonEvent
     boolean asksOnceClosed(int at) {
-        if (settings.closed() == ClosedConnection.ASKED && isAnswered[at]) {
-            timers[at].cancel();
+        if (settings.closed() == ClosedConnection.ASKED && isProbeAnswered[at]) {
+            probeTimers[at].cancel();
             long now = host().clock().counted();
             scheduleTimer(
                     at,
@@ -289,8 +290,8 @@ public class Prober extends Actor {
                     failDelegatedProbe(number);
             case Message.Refused(var partition, var number) -> {
                 int at = monitor.place(partition);
-                if (number == sequenceNumbers[at] && !isAnswered[at]) {
-                    timers[at].cancel();
+                if (number == sequenceNumbers[at] && !isProbeAnswered[at]) {
+                    probeTimers[at].cancel();
                     recordMiss(at);
                     if (missCounts[at] >= settings.misses()) {
                         monitor.mayBeSilentFor(partition, 0);
@@ -314,8 +315,8 @@ public class Prober extends Actor {
             return;
         }
         int at = monitor.place(answer.partition());
-        if (answer.number() == sequenceNumbers[at] && !isAnswered[at]) {
-            timers[at].cancel();
+        if (answer.number() == sequenceNumbers[at] && !isProbeAnswered[at]) {
+            probeTimers[at].cancel();
             missCounts[at] = 0;
             finishProbe(at);
             send(monitor, answer);

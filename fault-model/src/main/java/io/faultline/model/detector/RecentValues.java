@@ -9,7 +9,7 @@ final class RecentValues {
     private final long[] values;
     private int size;
     private int nextIndex;
-    private long base;
+    private long referenceValue;
     private long sum;
     private double sumOfSquares;
 
@@ -27,9 +27,9 @@ final class RecentValues {
 
     void add(long value) {
         if (size == 0) {
-            base = value;
+            referenceValue = value;
         }
-        long difference = value - base;
+        long difference = value - referenceValue;
         if (size == values.length) {
             long oldest = values[nextIndex];
             sum -= oldest;
@@ -44,11 +44,11 @@ final class RecentValues {
     }
 
     double mean() {
-        return base + (double) sum / size;
+        return referenceValue + (double) sum / size;
     }
 
     /// The population standard deviation.
-    double deviation() {
+    double standardDeviation() {
         double mean = (double) sum / size;
         return Math.sqrt(Math.max(0, sumOfSquares / size - mean * mean));
     }

@@ -49,9 +49,9 @@ public class SwimMember extends GroupMember {
     private int incarnation;
     private int unanswered;
     private long sequenceNumber;
-    private Optional<Round> round = Optional.empty();
-    private Timer nextProbe;
-    private Timer nextGossip;
+    private Optional<Round> currentProbe = Optional.empty();
+    private Timer probeTimer;
+    private Timer gossipTimer;
 
     /// A listener for the member's view of the shards.
     public interface Hearer {
@@ -67,7 +67,7 @@ public class SwimMember extends GroupMember {
         private final boolean hasExtendedTimeout;
         private boolean isAnswered;
         private int indirectProbeCount;
-        private int nacks;
+        private int nackCount;
 
         /// @param hasExtendedTimeout whether Lifeguard has extended the deadline beyond one period
         Round(int target, long sequenceNumber, boolean hasExtendedTimeout) {
@@ -108,7 +108,7 @@ public class SwimMember extends GroupMember {
         listeners.add(hearer);
         for (int member = 0; member < allMembers.size(); member++) {
             if (statusTable.status(member) != SwimStatus.ALIVE) {
-                for (var partition : group.seat(member).partitions()) {
+                for (var partition : group.placementOf(member).partitions()) {
                     hearer.told(partition, statusTable.status(member));
                 }
             }
@@ -132,28 +132,28 @@ public class SwimMember extends GroupMember {
     @Override
     void runProtocol(long late) {
         startedAt = host().clock().counted() + late;
-        nextProbe = scheduleAfter(late, () -> this.probe());
-        scheduleSync(late);
+        probeTimer = scheduleAfter(late, () -> this.probe());
+        scheduleFullStateSync(late);
     }
 
     private Timer scheduleAfter(long nanos, Runnable call) {
-        return whileUp(nanos, Turn.TIMER.of(shardTagFor(self)), call);
+        return whileUp(nanos, Turn.TIMER.of(shardTagFor(ownIndex)), call);
     }
 
     /// Concludes the previous probe, and sends the next.
     public void probe() {
-        round.ifPresent(this::concludeProbe);
-        round = Optional.empty();
-        nextProbe =
+        currentProbe.ifPresent(this::concludeProbe);
+        currentProbe = Optional.empty();
+        probeTimer =
                 scheduleAfter(
                         health.scaleTimeout(settings.heartbeat().toNanos()), () -> this.probe());
-        int target = rounds.next(statusTable, self);
+        int target = rounds.next(statusTable, ownIndex);
         if (target >= 0) {
             long asked = ++sequenceNumber;
-            round = Optional.of(new Round(target, asked, health.score() > 0));
+            currentProbe = Optional.of(new Round(target, asked, health.score() > 0));
             ping(target, asked);
             long patience = settings.timeout().toNanos();
-            timer(patience, Turn.TIMER.of(shardTagFor(self)), () -> this.unanswered(asked));
+            timer(patience, Turn.TIMER.of(shardTagFor(ownIndex)), () -> this.unanswered(asked));
         }
     }
 
@@ -168,12 +168,12 @@ public class SwimMember extends GroupMember {
                                         target,
                                         SwimStatus.SUSPECTED,
                                         statusTable.incarnation(target),
-                                        self))
+                                        ownIndex))
                         : Optional.<MembershipUpdate>empty();
         var words = pendingUpdates.selectUpdates(settings.words(), warning);
         send(
                 allMembers.get(target),
-                new SwimMessage.Ping(shardTagFor(target), self, number, words));
+                new SwimMessage.Ping(shardTagFor(target), ownIndex, number, words));
     }
 
     private List<MembershipUpdate> piggybackedUpdates() {
@@ -182,7 +182,8 @@ public class SwimMember extends GroupMember {
 
     /// Sends indirect probes after the direct one has timed out.
     public void unanswered(long number) {
-        round.filter(own -> own.sequenceNumber == number && !own.isAnswered)
+        currentProbe
+                .filter(own -> own.sequenceNumber == number && !own.isAnswered)
                 .ifPresent(own -> {
                     for (int helper : sampleMembers(settings.helpers(), own.target)) {
                         own.indirectProbeCount++;
@@ -191,7 +192,7 @@ public class SwimMember extends GroupMember {
                                 new SwimMessage.PingRequest(
                                         shardTagFor(own.target),
                                         own.target,
-                                        self,
+                                        ownIndex,
                                         number,
                                         piggybackedUpdates()));
                     }
@@ -200,7 +201,7 @@ public class SwimMember extends GroupMember {
 
     /// Samples up to `count` other members, excluding one.
     private List<Integer> sampleMembers(int count, int except) {
-        var others = statusTable.otherLiveMembers(self);
+        var others = statusTable.otherLiveMembers(ownIndex);
         int left = others.length;
         var chosen = new ArrayList<Integer>();
         while (chosen.size() < count && left > 0) {
@@ -223,13 +224,16 @@ public class SwimMember extends GroupMember {
         if (over.indirectProbeCount == 0 || settings.effectiveLifeguard().health() == 1) {
             health.adjustScore(1);
         } else {
-            health.adjustScore(over.indirectProbeCount - over.nacks);
+            health.adjustScore(over.indirectProbeCount - over.nackCount);
         }
         int target = over.target;
         if (statusTable.status(target) != SwimStatus.DEAD) {
             applyUpdate(
                     new MembershipUpdate(
-                            target, SwimStatus.SUSPECTED, statusTable.incarnation(target), self));
+                            target,
+                            SwimStatus.SUSPECTED,
+                            statusTable.incarnation(target),
+                            ownIndex));
         }
     }
 
@@ -245,21 +249,24 @@ public class SwimMember extends GroupMember {
             case SwimMessage.Ping(_, var from, var asked, _) ->
                     send(
                             allMembers.get(from),
-                            new SwimMessage.Ack(shardTagFor(self), asked, piggybackedUpdates()));
+                            new SwimMessage.Ack(
+                                    shardTagFor(ownIndex), asked, piggybackedUpdates()));
             case SwimMessage.PingRequest(_, var target, var from, var asked, _) -> {
                 long own = ++sequenceNumber;
                 indirectProbes.put(own, new Errand(from, asked));
                 ping(target, own);
                 long patience = settings.timeout().toNanos();
-                timer(patience, Turn.TIMER.of(shardTagFor(self)), () -> this.inVain(own));
+                timer(patience, Turn.TIMER.of(shardTagFor(ownIndex)), () -> this.inVain(own));
             }
             case SwimMessage.Ack(var partition, var asked, _) -> onAck(partition, asked);
             case SwimMessage.Nack(_, var asked) ->
-                    round.filter(own -> own.sequenceNumber == asked).ifPresent(own -> own.nacks++);
+                    currentProbe
+                            .filter(own -> own.sequenceNumber == asked)
+                            .ifPresent(own -> own.nackCount++);
             case SwimMessage.Gossip _ -> {}
             case SwimMessage.Sync(_, var from, _, var isAnswer) -> {
                 if (!isAnswer) {
-                    sync(from, true);
+                    sendFullState(from, true);
                 }
             }
         }
@@ -273,7 +280,8 @@ public class SwimMember extends GroupMember {
                     new SwimMessage.Ack(partition, errand.sequenceNumber(), piggybackedUpdates()));
             return;
         }
-        round.filter(own -> own.sequenceNumber == asked && !own.isAnswered)
+        currentProbe
+                .filter(own -> own.sequenceNumber == asked && !own.isAnswered)
                 .ifPresent(own -> {
                     own.isAnswered = true;
                     health.adjustScore(-1);
@@ -287,8 +295,8 @@ public class SwimMember extends GroupMember {
     private void probeAtNextPeriod() {
         long period = settings.heartbeat().toNanos();
         long late = (host().clock().counted() - startedAt) % period;
-        nextProbe.cancel();
-        nextProbe = scheduleAfter(period - late, () -> this.probe());
+        probeTimer.cancel();
+        probeTimer = scheduleAfter(period - late, () -> this.probe());
     }
 
     /// Handles the timeout of an indirect probe; with Lifeguard, sends a nack to the requester.
@@ -297,13 +305,13 @@ public class SwimMember extends GroupMember {
         if (errand != null && settings.effectiveLifeguard().health() > 1) {
             send(
                     allMembers.get(errand.requester()),
-                    new SwimMessage.Nack(shardTagFor(self), errand.sequenceNumber()));
+                    new SwimMessage.Nack(shardTagFor(ownIndex), errand.sequenceNumber()));
         }
     }
 
     private void applyUpdate(MembershipUpdate word) {
         int member = word.member();
-        if (member == self) {
+        if (member == ownIndex) {
             refute(word);
             return;
         }
@@ -327,7 +335,7 @@ public class SwimMember extends GroupMember {
             suspicionTimers[member].cancel();
         }
         if (word.standing() != before) {
-            for (var partition : group.seat(member).partitions()) {
+            for (var partition : group.placementOf(member).partitions()) {
                 listeners.forEach(it -> it.told(partition, word.standing()));
             }
         }
@@ -337,7 +345,7 @@ public class SwimMember extends GroupMember {
         if (word.standing() != SwimStatus.ALIVE && word.incarnation() >= incarnation) {
             incarnation = word.incarnation() + 1;
             health.adjustScore(1);
-            disseminate(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
+            disseminate(new MembershipUpdate(ownIndex, SwimStatus.ALIVE, incarnation, ownIndex));
         }
     }
 
@@ -352,14 +360,14 @@ public class SwimMember extends GroupMember {
 
     /// Declares a member dead when its suspicion times out.
     public void suspicionOver(int member, int suspected) {
-        applyUpdate(new MembershipUpdate(member, SwimStatus.DEAD, suspected, self));
+        applyUpdate(new MembershipUpdate(member, SwimStatus.DEAD, suspected, ownIndex));
     }
 
     // Dissemination.
 
     private void disseminate(MembershipUpdate word) {
         pendingUpdates.add(word);
-        if (!settings.gossip().isZero() && (nextGossip == null || !nextGossip.isPending())) {
+        if (!settings.gossip().isZero() && (gossipTimer == null || !gossipTimer.isPending())) {
             scheduleGossip();
         }
     }
@@ -368,12 +376,12 @@ public class SwimMember extends GroupMember {
         long period = settings.gossip().toNanos();
         long late =
                 Math.floorMod(host().clock().counted() - host().phase(settings.gossip()), period);
-        nextGossip = scheduleAfter(period - late, () -> this.gossip());
+        gossipTimer = scheduleAfter(period - late, () -> this.gossip());
     }
 
     /// Sends pending updates to random members.
     public void gossip() {
-        for (int other : sampleMembers(settings.fanOut(), self)) {
+        for (int other : sampleMembers(settings.fanOut(), ownIndex)) {
             if (pendingUpdates.isEmpty()) {
                 return;
             }
@@ -386,7 +394,7 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    private void scheduleSync(long late) {
+    private void scheduleFullStateSync(long late) {
         if (!settings.sync().isZero()) {
             scheduleAfter(late + settings.sync().toNanos(), () -> this.syncWithAny());
         }
@@ -394,19 +402,19 @@ public class SwimMember extends GroupMember {
 
     /// Exchanges the full state with a random member (anti-entropy).
     public void syncWithAny() {
-        scheduleSync(0);
+        scheduleFullStateSync(0);
         int other = random.nextInt(allMembers.size() - 1);
-        sync(other < self ? other : other + 1, false);
+        sendFullState(other < ownIndex ? other : other + 1, false);
     }
 
-    private void sync(int other, boolean isAnswer) {
-        var words = new ArrayList<>(statusTable.toUpdates(self));
+    private void sendFullState(int other, boolean isAnswer) {
+        var words = new ArrayList<>(statusTable.toUpdates(ownIndex));
         if (incarnation > 0) {
-            words.add(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
+            words.add(new MembershipUpdate(ownIndex, SwimStatus.ALIVE, incarnation, ownIndex));
         }
         send(
                 allMembers.get(other),
-                new SwimMessage.Sync(shardTagFor(other), self, words, isAnswer));
+                new SwimMessage.Sync(shardTagFor(other), ownIndex, words, isAnswer));
     }
 
     // Node lifecycle.
@@ -417,7 +425,7 @@ public class SwimMember extends GroupMember {
         statusTable.reset();
         pendingUpdates.clear();
         indirectProbes.clear();
-        round = Optional.empty();
+        currentProbe = Optional.empty();
         health.adjustScore(-settings.effectiveLifeguard().health());
         incarnation = 0;
     }

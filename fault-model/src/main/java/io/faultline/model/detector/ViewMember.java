@@ -49,15 +49,15 @@ import java.util.stream.IntStream;
 @Entity
 public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
 
-    private static final int[] NONE = {};
+    private static final int[] EMPTY_INT_ARRAY = {};
 
     private final Views settings;
     private final List<ViewMember> allMembers;
-    private final int self;
+    private final int ownIndex;
     private final boolean isObserver;
     private final MonitoringRings rings;
     private final AccusationTable accusations;
-    private final GossipBuffer gossip;
+    private final GossipBuffer gossipBuffer;
     private final List<Hearer> listeners = new ArrayList<>();
 
     private MembershipView view;
@@ -65,9 +65,9 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     private boolean isCutOff;
     private long noteNumber;
     private long disabledRings;
-    private int[] watchedMembers = NONE;
-    private int[] missCounts = NONE;
-    private boolean[] answered = {};
+    private int[] watchedMembers = EMPTY_INT_ARRAY;
+    private int[] missCounts = EMPTY_INT_ARRAY;
+    private boolean[] hasAnsweredProbe = {};
     private long currentRound;
     private boolean hasProbed;
     private Optional<Runnable> lie = Optional.empty();
@@ -93,26 +93,26 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     private ViewMember(
             Views settings,
             Node host,
-            int self,
+            int ownIndex,
             MonitoringRings rings,
             MembershipView first,
             List<ViewMember> allMembers) {
         super("view of " + host, host);
         this.settings = settings;
         this.allMembers = allMembers;
-        this.self = self;
-        this.isObserver = !first.contains(self);
+        this.ownIndex = ownIndex;
+        this.isObserver = !first.contains(ownIndex);
         this.rings = rings;
         this.view = first;
         this.accusations = new AccusationTable(rings, settings.committee(), settings.cut(), first);
-        this.gossip = new GossipBuffer(first.size());
+        this.gossipBuffer = new GossipBuffer(first.size());
     }
 
     /// Creates a member on each node, and an observer on the coordinator's node.
     static List<ViewMember> createMembers(Views settings, List<Node> nodes, Node coordinator) {
         var first = MembershipView.first(nodes.size());
         long seed = Kronos.random("views/rings").nextLong();
-        var rings = new MonitoringRings(nodes.size() + 1, settings.rings(), seed);
+        var rings = new MonitoringRings(nodes.size() + 1, settings.ringCount(), seed);
         var members = new ArrayList<ViewMember>();
         var all = Collections.unmodifiableList(members);
         for (int i = 0; i <= nodes.size(); i++) {
@@ -146,14 +146,14 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     /// This member's successor on the first ring; itself if there is no other.
     @NonEvent
     public int next() {
-        int next = rings.monitoredMember(0, self, view);
-        return next < 0 ? self : next;
+        int next = rings.monitoredMember(0, ownIndex, view);
+        return next < 0 ? ownIndex : next;
     }
 
     /// Whether this member belongs to its current view.
     @NonEvent
     public boolean isMember() {
-        return view.contains(self) && !isJoining;
+        return view.contains(ownIndex) && !isJoining;
     }
 
     /// Whether a member is in the view and not accused.
@@ -168,12 +168,12 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
         return accusations.isJoining(member);
     }
 
-    private NodeId name(int member) {
+    private NodeId nodeIdOf(int member) {
         return allMembers.get(member).host().id();
     }
 
-    private List<NodeId> names(IntStream members) {
-        return members.mapToObj(this::name).toList();
+    private List<NodeId> nodeIdsOf(IntStream members) {
+        return members.mapToObj(this::nodeIdOf).toList();
     }
 
     // Protocol rounds.
@@ -188,7 +188,7 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     }
 
     private Timer scheduleAfter(long nanos, Runnable call) {
-        return whileUp(nanos, Turn.TIMER.of(new PartitionId(self)), call);
+        return whileUp(nanos, Turn.TIMER.of(new PartitionId(ownIndex)), call);
     }
 
     private void scheduleRound(long round) {
@@ -201,20 +201,20 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
         long now = Math.max(round, host().clock().counted() / settings.round().toNanos());
         currentRound = now;
         scheduleRound(now + 1);
-        gossip.startRound(now);
+        gossipBuffer.startRound(now);
         accuseSilentMembers(now);
         accusations
                 .decidedChange(now, settings.finalise())
-                .ifPresent(change -> install(view.next(change)));
+                .ifPresent(change -> install(view.successor(change)));
         checkMajorityAndVote(now);
         sendProbes(now);
     }
 
     private void accuseSilentMembers(long round) {
         for (int i = 0; i < watchedMembers.length && hasProbed; i++) {
-            missCounts[i] = answered[i] ? 0 : missCounts[i] + 1;
+            missCounts[i] = hasAnsweredProbe[i] ? 0 : missCounts[i] + 1;
             if (missCounts[i] >= settings.misses()
-                    && view.contains(self)
+                    && view.contains(ownIndex)
                     && !concealsFailure(watchedMembers[i])) {
                 accuse(watchedMembers[i], round);
             }
@@ -231,22 +231,26 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
 
     private void accuse(int member, long round) {
         boolean isFirst = true;
-        for (int ring = 0; ring < rings.count(); ring++) {
-            if (rings.monitoredMember(ring, self, view) != member
-                    || accusations.isDisabled(member, ring)) {
+        for (int ring = 0; ring < rings.ringCount(); ring++) {
+            if (rings.monitoredMember(ring, ownIndex, view) != member
+                    || accusations.isRingDisabledFor(member, ring)) {
                 continue;
             }
-            var standing = accusations.accusation(member, ring);
+            var standing = accusations.openAccusation(member, ring);
             if (standing.isPresent()) {
-                gossip.add(standing.get(), round);
+                gossipBuffer.add(standing.get(), round);
             } else {
                 if (isFirst) {
-                    Kronos.observe(new MemberAccused(host().id(), name(member)));
+                    Kronos.observe(new MemberAccused(host().id(), nodeIdOf(member)));
                 }
                 isFirst = false;
                 processGossip(
                         new Accusation(
-                                member, self, ring, accusations.latestNoteNumber(member), round),
+                                member,
+                                ownIndex,
+                                ring,
+                                accusations.latestNoteNumber(member),
+                                round),
                         round);
             }
             if (settings.cut().isEmpty()) {
@@ -263,13 +267,13 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
             listeners.forEach(hearer -> hearer.cutOff(isAlone));
         }
         if (round % settings.check() == 0
-                && view.contains(self)
-                && view.committee(settings.committee()).contains(self)) {
+                && view.contains(ownIndex)
+                && view.committee(settings.committee()).contains(ownIndex)) {
             var wanted =
                     lie.map(this::lie)
                             .orElse(accusations.proposedChange(round, settings.rebuttal()));
             if (!wanted.isEmpty()) {
-                processGossip(new Vote(self, view.number(), round, wanted), round);
+                processGossip(new Vote(ownIndex, view.number(), round, wanted), round);
             }
         }
     }
@@ -278,17 +282,21 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     private ViewChange lie(Runnable takesEffect) {
         takesEffect.run();
         return new ViewChange(
-                view.members().filter(it -> it != self && isThere(it)).limit(1).boxed().toList(),
+                view.members()
+                        .filter(it -> it != ownIndex && isThere(it))
+                        .limit(1)
+                        .boxed()
+                        .toList(),
                 List.of());
     }
 
     private void sendProbes(long round) {
         if (!isObserver && !isMember()) {
-            gossip.add(new Join(self, noteNumber), round);
+            gossipBuffer.add(new Join(ownIndex, noteNumber), round);
         }
         hasProbed = true;
-        Arrays.fill(answered, false);
-        var question = new Question(self, round, view, gossip.eventsToSend());
+        Arrays.fill(hasAnsweredProbe, false);
+        var question = new Question(ownIndex, round, view, gossipBuffer.eventsToSend());
         for (int member : watchedMembers) {
             send(allMembers.get(member), question);
         }
@@ -301,11 +309,13 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
         switch (message) {
             case Question(var from, var round, var theirs, var news) -> {
                 processGossip(theirs, news);
-                send(allMembers.get(from), new Answer(self, round, view, gossip.eventsToSend()));
+                send(
+                        allMembers.get(from),
+                        new Answer(ownIndex, round, view, gossipBuffer.eventsToSend()));
             }
             case Answer(var from, var round, var theirs, var news) -> {
                 for (int i = 0; i < watchedMembers.length; i++) {
-                    answered[i] |= watchedMembers[i] == from && round == currentRound;
+                    hasAnsweredProbe[i] |= watchedMembers[i] == from && round == currentRound;
                 }
                 processGossip(theirs, news);
             }
@@ -324,7 +334,7 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
 
     private void processGossip(MembershipGossip news, long round) {
         int member = news.member();
-        if (news instanceof Accusation accusation && member == self) {
+        if (news instanceof Accusation accusation && member == ownIndex) {
             rebut(accusation, round);
             return;
         }
@@ -333,7 +343,7 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
         }
         boolean wasThere = isThere(member);
         if (accusations.apply(news)) {
-            gossip.add(news, round);
+            gossipBuffer.add(news, round);
             boolean isThere = isThere(member);
             if (isThere != wasThere) {
                 listeners.forEach(hearer -> hearer.accused(member, !isThere));
@@ -348,15 +358,15 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
             return;
         }
         if (said.note() < noteNumber) {
-            gossip.add(new Note(self, noteNumber, disabledRings), round);
+            gossipBuffer.add(new Note(ownIndex, noteNumber, disabledRings), round);
             return;
         }
         noteNumber = said.note() + 1;
         if (Long.bitCount(disabledRings) < settings.tolerance()) {
             disabledRings |= 1L << said.ring();
         }
-        Kronos.observe(new AccusationRebutted(host().id(), name(said.by())));
-        processGossip(new Note(self, noteNumber, disabledRings), round);
+        Kronos.observe(new AccusationRebutted(host().id(), nodeIdOf(said.by())));
+        processGossip(new Note(ownIndex, noteNumber, disabledRings), round);
     }
 
     // View changes.
@@ -367,12 +377,12 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
         var before = view;
         view = next;
         disabledRings = 0;
-        if (!isJoining && before.contains(self) && !next.contains(self)) {
+        if (!isJoining && before.contains(ownIndex) && !next.contains(ownIndex)) {
             noteNumber++;
         }
         isJoining &=
-                next.change().joined().stream()
-                        .noneMatch(it -> it.equals(new Join(self, noteNumber)));
+                next.changeFromPrevious().joined().stream()
+                        .noneMatch(it -> it.equals(new Join(ownIndex, noteNumber)));
         accusations.installView(next);
         updateWatchedMembers();
         Kronos.observe(
@@ -380,8 +390,10 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
                         host().id(),
                         next.number(),
                         next.size(),
-                        names(next.change().left().stream().mapToInt(it -> it)),
-                        names(next.change().joined().stream().mapToInt(Join::member))));
+                        nodeIdsOf(next.changeFromPrevious().left().stream().mapToInt(it -> it)),
+                        nodeIdsOf(
+                                next.changeFromPrevious().joined().stream()
+                                        .mapToInt(Join::member))));
         stabilityTimer.ifPresent(Timer::cancel);
         stabilityTimer =
                 Optional.of(
@@ -407,19 +419,19 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
                                 .map(member -> new Join(member, allMembers.get(member).noteNumber))
                                 .toList());
         if (!wanted.isEmpty()) {
-            install(view.next(wanted));
+            install(view.successor(wanted));
         }
     }
 
     private void updateWatchedMembers() {
         watchedMembers =
-                IntStream.range(0, rings.count())
-                        .map(ring -> rings.monitoredMember(ring, self, view))
+                IntStream.range(0, rings.ringCount())
+                        .map(ring -> rings.monitoredMember(ring, ownIndex, view))
                         .filter(member -> member >= 0)
                         .distinct()
                         .toArray();
         missCounts = new int[watchedMembers.length];
-        answered = new boolean[watchedMembers.length];
+        hasAnsweredProbe = new boolean[watchedMembers.length];
         hasProbed = false;
     }
 
@@ -454,7 +466,7 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     @NonEvent
     public void nodeCrashed() {
         accusations.clear();
-        gossip.clear();
+        gossipBuffer.clear();
     }
 
     /// A restarted member rejoins with a higher note number than it has ever used.

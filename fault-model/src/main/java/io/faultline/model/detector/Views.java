@@ -89,7 +89,7 @@ public record Views(
         }
     }
 
-    int rings() {
+    int ringCount() {
         return 2 * tolerance + 1;
     }
 

@@ -29,7 +29,7 @@ public record AddressChange(@Setting("the hosts that get a new address") Selecto
         node.crash(takesEffect);
         node.onceRestarted(() -> {
             effect.take();
-            names.reassign(node);
+            names.assignNewAddress(node);
         });
         return () -> node.crashOver(takesEffect);
     }

@@ -22,7 +22,7 @@ public record ConnectionBlackhole(
 
     public ConnectionBlackhole {
         nodes.neededBy("connection-blackhole");
-        ConnectionTarget.requireValid(port);
+        ConnectionTarget.requireValidPort(port);
     }
 
     @Override

@@ -25,7 +25,7 @@ public record ConnectionDelay(
 
     public ConnectionDelay {
         nodes.neededBy("connection-delay");
-        ConnectionTarget.requireValid(port);
+        ConnectionTarget.requireValidPort(port);
     }
 
     @Override

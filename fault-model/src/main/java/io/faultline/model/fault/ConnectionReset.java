@@ -20,11 +20,11 @@ public record ConnectionReset(
 
     public ConnectionReset {
         nodes.neededBy("connection-reset");
-        ConnectionTarget.requireValid(port);
+        ConnectionTarget.requireValidPort(port);
     }
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return new ConnectionTarget(this, port, node, world, effect).reset();
+        return new ConnectionTarget(this, port, node, world, effect).resetConnection();
     }
 }

@@ -27,7 +27,7 @@ final class ConnectionTarget {
     private final Flows flows;
     private final Effect effect;
     private Optional<Flow> chosenFlow = Optional.empty();
-    private boolean isAffected;
+    private boolean hasAffectedConnection;
 
     ConnectionTarget(Fault fault, Optional<Integer> port, Node node, World world, Effect effect) {
         this.faultKind = Kind.name(fault);
@@ -39,7 +39,7 @@ final class ConnectionTarget {
     }
 
     /// Validates the `port` setting of a fault.
-    static void requireValid(Optional<Integer> port) {
+    static void requireValidPort(Optional<Integer> port) {
         if (port.filter(number -> number < 1 || number > MAX_PORT).isPresent()) {
             throw new IllegalArgumentException(
                     "port must be between 1 and " + MAX_PORT + "; got " + port.orElseThrow());
@@ -49,7 +49,7 @@ final class ConnectionTarget {
     /// Resets the connection.
     ///
     /// @return an action that stops waiting for a connection
-    Runnable reset() {
+    Runnable resetConnection() {
         return chooseConnection(flow -> {
             markAffected(flow);
             flows.reset(flow);
@@ -82,23 +82,23 @@ final class ConnectionTarget {
     private Runnable chooseConnection(Consumer<Flow> action) {
         Consumer<Flow> offer =
                 flow -> {
-                    if (chosenFlow.isEmpty() && flow.uses(port)) {
+                    if (chosenFlow.isEmpty() && flow.usesPort(port)) {
                         chosenFlow = Optional.of(flow);
                         action.accept(flow);
                     }
                 };
-        var open = flows.established().stream().filter(flow -> flow.uses(port)).toList();
+        var open = flows.establishedFlows().stream().filter(flow -> flow.usesPort(port)).toList();
         if (!open.isEmpty()) {
             offer.accept(open.get(effect.random("connection/" + node).nextInt(open.size())));
         }
-        return flows.watch(offer);
+        return flows.watchNewConnections(offer);
     }
 
     private void markAffected(Flow flow) {
-        if (!isAffected) {
-            isAffected = true;
+        if (!hasAffectedConnection) {
+            hasAffectedConnection = true;
             effect.take();
-            flows.observeDisrupted(flow, faultKind);
+            flows.recordDisruptedFlow(flow, faultKind);
         }
     }
 }

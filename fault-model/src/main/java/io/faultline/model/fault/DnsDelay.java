@@ -27,6 +27,6 @@ public record DnsDelay(
         return NameService.of(world)
                 .stack(node)
                 .dns()
-                .delay(() -> extra.sampleNanos(random), effect::take);
+                .injectDelay(() -> extra.sampleNanos(random), effect::take);
     }
 }

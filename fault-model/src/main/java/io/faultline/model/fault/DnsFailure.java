@@ -20,6 +20,6 @@ public record DnsFailure(@Setting("the hosts whose lookups fail") Selector nodes
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return NameService.of(world).stack(node).dns().fail(effect::take);
+        return NameService.of(world).stack(node).dns().injectFailure(effect::take);
     }
 }

@@ -101,7 +101,7 @@ public final class Effect {
     /// Attaches a value to the injection, in place of any earlier one.
     void annotate(Object value) {
         var trace = Simulation.current("a fault").trace();
-        new Annotation<>(trace.get(injection), value).addTo(trace);
+        new Annotation<>(trace.get(injection), value).attachTo(trace);
     }
 
     /// Asks the budget of the run, if it has one, whether partitions may be taken out now. If not,

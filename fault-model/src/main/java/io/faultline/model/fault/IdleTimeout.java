@@ -40,7 +40,7 @@ public record IdleTimeout(
     public IdleTimeout {
         nodes.neededBy("idle-timeout");
         Require.positive("idle", idle);
-        ConnectionTarget.requireValid(port);
+        ConnectionTarget.requireValidPort(port);
     }
 
     @Override
@@ -48,8 +48,8 @@ public record IdleTimeout(
         var gateway = new Gateway(this, node, NameService.of(world).stack(node).flows(), effect);
         var uninstall = world.network().install(gateway);
         return () -> {
-            gateway.keepOnlyExpired();
-            if (gateway.lastPacket.isEmpty()) {
+            gateway.keepOnlyExpiredFlows();
+            if (gateway.lastPacketTimeByFlow.isEmpty()) {
                 uninstall.run();
             }
         };
@@ -61,10 +61,10 @@ public record IdleTimeout(
         private final Node node;
         private final Flows flows;
         private final Effect effect;
-        private final Map<Flow, Long> lastPacket; // its order has no effect
-        private final Set<Flow> reported = new HashSet<>(); // looked up, never iterated
-        private final long start = Kronos.currentTime();
-        private boolean isOver;
+        private final Map<Flow, Long> lastPacketTimeByFlow; // its order has no effect
+        private final Set<Flow> reportedFlows = new HashSet<>(); // looked up, never iterated
+        private final long faultStartTime = Kronos.currentTime();
+        private boolean hasFaultEnded;
         private boolean isPrevented;
 
         Gateway(IdleTimeout fault, Node node, Flows flows, Effect effect) {
@@ -72,30 +72,30 @@ public record IdleTimeout(
             this.node = node;
             this.flows = flows;
             this.effect = effect;
-            this.lastPacket = flows.lastPacketTimes();
+            this.lastPacketTimeByFlow = flows.lastPacketTimes();
         }
 
         @Override
         public Verdict judge(Envelope envelope) {
-            var flow = Flow.of(envelope, node).filter(it -> it.uses(fault.port)).orElse(null);
+            var flow = Flow.of(envelope, node).filter(it -> it.usesPort(fault.port)).orElse(null);
             if (flow == null) {
                 return Verdict.PASS;
             }
-            var last = lastPacket.get(flow);
+            var last = lastPacketTimeByFlow.get(flow);
             if (last != null
                     && isExpired(last)
                     && ((Segment) envelope.message()).flag() != Flag.SYN) {
-                if (reported.add(flow)) {
+                if (reportedFlows.add(flow)) {
                     effect.take();
-                    flows.observeDisrupted(flow, Kind.name(fault));
+                    flows.recordDisruptedFlow(flow, Kind.name(fault));
                 }
                 return new Verdict.Drop();
             }
-            if (isOver) {
-                lastPacket.remove(flow);
+            if (hasFaultEnded) {
+                lastPacketTimeByFlow.remove(flow);
             } else {
-                lastPacket.put(flow, Kronos.currentTime());
-                if (!isPrevented && isExpired(start)) {
+                lastPacketTimeByFlow.put(flow, Kronos.currentTime());
+                if (!isPrevented && isExpired(faultStartTime)) {
                     isPrevented = true;
                     effect.prevented(
                             "no connection was used after "
@@ -110,9 +110,9 @@ public record IdleTimeout(
             return Kronos.currentTime() - last >= fault.idle.toNanos();
         }
 
-        void keepOnlyExpired() {
-            isOver = true;
-            lastPacket.values().removeIf(last -> !isExpired(last));
+        void keepOnlyExpiredFlows() {
+            hasFaultEnded = true;
+            lastPacketTimeByFlow.values().removeIf(last -> !isExpired(last));
         }
     }
 }

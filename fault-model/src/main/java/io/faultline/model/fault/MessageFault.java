@@ -31,22 +31,22 @@ non-sealed interface MessageFault extends Fault {
 
     @Override
     default Runnable inject(World world, Effect effect) {
-        var traffic = traffic(world, effect);
+        var traffic = selectTraffic(world, effect);
         var end = disturb(traffic, world, effect);
         return isTotal() ? traffic.cutOff(world, end) : end;
     }
 
     @Override
     default List<PartitionId> targets(World world, Effect effect) {
-        return traffic(world, effect).targets(world);
+        return selectTraffic(world, effect).targets(world);
     }
 
     @Override
     default List<PartitionId> takesOut(World world, Effect effect) {
-        return isTotal() ? traffic(world, effect).takesOut(world) : List.of();
+        return isTotal() ? selectTraffic(world, effect).takesOut(world) : List.of();
     }
 
-    private Traffic traffic(World world, Effect effect) {
+    private Traffic selectTraffic(World world, Effect effect) {
         return Traffic.of(messages(), from(), to(), world, effect);
     }
 }

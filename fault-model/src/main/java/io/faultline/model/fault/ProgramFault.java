@@ -8,7 +8,7 @@ import java.util.List;
 public interface ProgramFault {
     /// The kinds that a swarm generates for programs by default, besides the faults of connections
     /// and DNS. A service with one database must survive them without data loss.
-    List<String> DEFAULT_KINDS =
+    List<String> DEFAULT_SWARM_KINDS =
             List.of(
                     "crash",
                     "kill",

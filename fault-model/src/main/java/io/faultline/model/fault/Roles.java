@@ -51,7 +51,7 @@ public record Roles(
     }
 
     /// Calls a reader after each entry of a finished trace that may change a program's roles.
-    public void replay(Trace trace, BiConsumer<Trace.Entry, RoleRegistry> reader) {
+    public void replayRoleChanges(Trace trace, BiConsumer<Trace.Entry, RoleRegistry> reader) {
         var cast = new Cast();
         for (var entry : trace.only(ProgramObserved.class, NodeCrashed.class)) {
             cast.observe(entry);
@@ -61,17 +61,19 @@ public record Roles(
 
     /// Tracks from observations which programs have which roles.
     final class Cast implements RoleRegistry {
-        private final Map<String, Shown> programs = new HashMap<>(); // looked up, never iterated
+        private final Map<String, Shown> stateByProgram =
+                new HashMap<>(); // looked up, never iterated
         private final List<Speech> outputMatchers =
                 rules.entrySet().stream().flatMap(rule -> Speech.of(rule).stream()).toList();
 
         /// The state observed of a program since it started.
         ///
         /// @param announcedRoles the roles whose `printed` line the program has printed
-        private record Shown(Set<Integer> ports, Set<String> announcedRoles) {}
+        private record Shown(Set<Integer> openPorts, Set<String> announcedRoles) {}
 
         /// Matchers for the output lines that begin and end a role.
-        private record Speech(String role, Predicate<String> begins, Predicate<String> ends) {
+        private record Speech(
+                String role, Predicate<String> beginsRole, Predicate<String> endsRole) {
 
             static Optional<Speech> of(Map.Entry<String, RoleRule> role) {
                 var rule = role.getValue();
@@ -88,7 +90,7 @@ public record Roles(
 
         void observe(Trace.Entry entry) {
             switch (entry.what()) {
-                case NodeCrashed(var node) -> programs.remove(node.name());
+                case NodeCrashed(var node) -> stateByProgram.remove(node.name());
                 case ProgramObserved program -> observe(program, entry.actor());
                 default -> {}
             }
@@ -96,9 +98,9 @@ public record Roles(
 
         private void observe(ProgramObserved program, String name) {
             switch (program) {
-                case ProgramStarted _, ProgramExited _ -> programs.remove(name);
-                case PortOpened(var port) -> stateOf(name).ports.add(port);
-                case PortClosed(var port) -> stateOf(name).ports.remove(port);
+                case ProgramStarted _, ProgramExited _ -> stateByProgram.remove(name);
+                case PortOpened(var port) -> stateOf(name).openPorts.add(port);
+                case PortClosed(var port) -> stateOf(name).openPorts.remove(port);
                 case Printed(var line, _) ->
                         outputMatchers.forEach(it -> matchOutputLine(line, it, name));
                 default -> {}
@@ -106,24 +108,24 @@ public record Roles(
         }
 
         private void matchOutputLine(String line, Speech speech, String name) {
-            if (speech.begins.test(line)) {
+            if (speech.beginsRole.test(line)) {
                 stateOf(name).announcedRoles.add(speech.role);
-            } else if (speech.ends.test(line)) {
+            } else if (speech.endsRole.test(line)) {
                 stateOf(name).announcedRoles.remove(speech.role);
             }
         }
 
         private Shown stateOf(String program) {
-            return programs.computeIfAbsent(
+            return stateByProgram.computeIfAbsent(
                     program, _ -> new Shown(new HashSet<>(), new HashSet<>()));
         }
 
         @Override
         public boolean hasRole(String role, String program) {
             var rule = rules.get(role);
-            var shown = programs.get(program);
+            var shown = stateByProgram.get(program);
             return shown != null
-                    && rule.listensOn().map(shown.ports::contains).orElse(true)
+                    && rule.listensOn().map(shown.openPorts::contains).orElse(true)
                     && (rule.printed().isEmpty() || shown.announcedRoles.contains(role));
         }
     }

@@ -14,18 +14,18 @@ public final class AttemptSeries implements Serializable {
 
     @Serial private static final long serialVersionUID = 1;
 
-    private static final int SENT = 0;
-    private static final int ENDED = 1;
-    private static final int OUTCOME = 2;
-    private static final int LATE_RESPONSE = 3;
+    private static final int SENT_TIME_OFFSET = 0;
+    private static final int END_TIME_OFFSET = 1;
+    private static final int OUTCOME_OFFSET = 2;
+    private static final int LATE_RESPONSE_TIME_OFFSET = 3;
     private static final int FIELDS_PER_ATTEMPT = 4;
-    private static final long DISCARDED = -1;
+    private static final long DISCARDED_OUTCOME = -1;
     private static final List<Outcome> OUTCOMES = List.of(Outcome.values());
 
-    private final String from;
-    private final String to;
-    private long[] fields = new long[FIELDS_PER_ATTEMPT];
-    private int size;
+    private final String caller;
+    private final String callee;
+    private long[] packedAttempts = new long[FIELDS_PER_ATTEMPT];
+    private int usedLength;
 
     /// How an attempt ended.
     public enum Outcome {
@@ -44,62 +44,64 @@ public final class AttemptSeries implements Serializable {
     /// @param lateResponseAt when a response to an abandoned attempt arrived
     public record Attempt(long sentAt, long endedAt, Outcome outcome, OptionalLong lateResponseAt) {
 
-        public long latency() {
+        public long latencyNanos() {
             return endedAt - sentAt;
         }
     }
 
-    public AttemptSeries(String from, String to) {
-        this.from = from;
-        this.to = to;
+    public AttemptSeries(String caller, String callee) {
+        this.caller = caller;
+        this.callee = callee;
     }
 
-    public String from() {
-        return from;
+    public String caller() {
+        return caller;
     }
 
-    public String to() {
-        return to;
+    public String callee() {
+        return callee;
     }
 
     /// Adds a pending attempt, and returns its position.
-    public int begin(long sent) {
-        if (size == fields.length) {
-            fields = Arrays.copyOf(fields, 2 * size);
+    public int beginAttempt(long sent) {
+        if (usedLength == packedAttempts.length) {
+            packedAttempts = Arrays.copyOf(packedAttempts, 2 * usedLength);
         }
-        fields[size + SENT] = sent;
-        size += FIELDS_PER_ATTEMPT;
-        return size - FIELDS_PER_ATTEMPT;
+        packedAttempts[usedLength + SENT_TIME_OFFSET] = sent;
+        usedLength += FIELDS_PER_ATTEMPT;
+        return usedLength - FIELDS_PER_ATTEMPT;
     }
 
-    public void end(int position, long time, Outcome outcome) {
-        fields[position + ENDED] = time;
-        fields[position + OUTCOME] = outcome.ordinal();
+    public void endAttempt(int position, long time, Outcome outcome) {
+        packedAttempts[position + END_TIME_OFFSET] = time;
+        packedAttempts[position + OUTCOME_OFFSET] = outcome.ordinal();
     }
 
     public void recordLateResponse(int position, long time) {
-        fields[position + LATE_RESPONSE] = time;
+        packedAttempts[position + LATE_RESPONSE_TIME_OFFSET] = time;
     }
 
     /// Removes an attempt that turned out to need no response.
     public void discard(int position) {
-        fields[position + OUTCOME] = DISCARDED;
+        packedAttempts[position + OUTCOME_OFFSET] = DISCARDED_OUTCOME;
     }
 
     /// @param end when the run ended, which ends the pending attempts
     public Stream<Attempt> attempts(long end) {
-        return IntStream.iterate(0, it -> it < size, it -> it + FIELDS_PER_ATTEMPT)
-                .filter(it -> fields[it + OUTCOME] != DISCARDED)
-                .mapToObj(it -> attempt(it, end));
+        return IntStream.iterate(0, it -> it < usedLength, it -> it + FIELDS_PER_ATTEMPT)
+                .filter(it -> packedAttempts[it + OUTCOME_OFFSET] != DISCARDED_OUTCOME)
+                .mapToObj(it -> attemptAt(it, end));
     }
 
-    private Attempt attempt(int position, long end) {
-        var outcome = OUTCOMES.get((int) fields[position + OUTCOME]);
-        long sent = fields[position + SENT];
-        long late = fields[position + LATE_RESPONSE];
+    private Attempt attemptAt(int position, long end) {
+        var outcome = OUTCOMES.get((int) packedAttempts[position + OUTCOME_OFFSET]);
+        long sent = packedAttempts[position + SENT_TIME_OFFSET];
+        long late = packedAttempts[position + LATE_RESPONSE_TIME_OFFSET];
         return new Attempt(
                 sent,
-                outcome == Outcome.PENDING ? Math.max(sent, end) : fields[position + ENDED],
+                outcome == Outcome.PENDING
+                        ? Math.max(sent, end)
+                        : packedAttempts[position + END_TIME_OFFSET],
                 outcome,
                 late == 0 ? OptionalLong.empty() : OptionalLong.of(late));
     }

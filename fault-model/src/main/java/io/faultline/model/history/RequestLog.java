@@ -25,11 +25,11 @@ public final class RequestLog {
     private final List<RequestAttempt> attempts = new ArrayList<>();
 
     /// The position of the pending attempt, by client and call; looked up, never iterated.
-    private final Map<List<String>, Integer> pending = new HashMap<>();
+    private final Map<List<String>, Integer> pendingAttemptIndexes = new HashMap<>();
 
     private final List<SqlTransaction> transactions = new ArrayList<>();
     private int statementCount;
-    private boolean defersWrites;
+    private boolean hasDeferredWrites;
     private boolean recordsTransactions;
 
     private RequestLog() {}
@@ -42,13 +42,13 @@ public final class RequestLog {
     public void add(String client, GuestReport.OfAttempt report) {
         var now = new SimTime(Kronos.currentTime());
         switch (report) {
-            case GuestReport.WriteDeferred _ -> defersWrites = true;
+            case GuestReport.WriteDeferred _ -> hasDeferredWrites = true;
             case AttemptSent(var call, var server) -> {
-                pending.put(List.of(client, call), attempts.size());
+                pendingAttemptIndexes.put(List.of(client, call), attempts.size());
                 attempts.add(new RequestAttempt(client, call, server, now, Optional.empty()));
             }
             case AttemptEnded(var call, var isRefused, var text) -> {
-                int position = pending.remove(List.of(client, call));
+                int position = pendingAttemptIndexes.remove(List.of(client, call));
                 var begun = attempts.get(position);
                 var ending = Optional.of(new Ending(now, isRefused, text));
                 attempts.set(
@@ -59,7 +59,7 @@ public final class RequestLog {
     }
 
     /// Enables the recording of SQL transactions.
-    public void recordTransactions() {
+    public void enableTransactionRecording() {
         recordsTransactions = true;
     }
 
@@ -74,7 +74,7 @@ public final class RequestLog {
         }
     }
 
-    public RecordedRequests requests(List<DependencyTraffic> dependencies) {
-        return new RecordedRequests(attempts, transactions, defersWrites, dependencies);
+    public RecordedRequests snapshot(List<DependencyTraffic> dependencies) {
+        return new RecordedRequests(attempts, transactions, hasDeferredWrites, dependencies);
     }
 }

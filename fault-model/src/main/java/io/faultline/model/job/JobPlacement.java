@@ -20,7 +20,8 @@ final class JobPlacement {
     private final Jobs settings;
     private final List<PartitionId> partitions;
     private final Map<Job, PartitionId> assignments = new HashMap<>(); // looked up, never iterated
-    private final Map<PartitionId, Long> freeAt = new HashMap<>(); // looked up, never iterated
+    private final Map<PartitionId, Long> nextFreeTime =
+            new HashMap<>(); // looked up, never iterated
 
     JobPlacement(Jobs settings, List<PartitionId> partitions) {
         this.settings = settings;
@@ -57,7 +58,9 @@ final class JobPlacement {
                     .min(shardPreference(now))
                     .ifPresent(partition -> {
                         assignments.put(job, partition);
-                        freeAt.put(partition, freeAt(partition, now) + settings.start().toNanos());
+                        nextFreeTime.put(
+                                partition,
+                                nextFreeTime(partition, now) + settings.start().toNanos());
                         found.put(job, partition);
                     });
         }
@@ -67,18 +70,18 @@ final class JobPlacement {
     private Comparator<PartitionId> shardPreference(long now) {
         return switch (settings.to()) {
             case LEAST_LOADED -> {
-                var loads = loads();
+                var loads = loadByShard();
                 yield Comparator.comparing(partition -> loads.getOrDefault(partition, 0));
             }
-            case FIRST_FREE -> Comparator.comparing(partition -> freeAt(partition, now));
+            case FIRST_FREE -> Comparator.comparing(partition -> nextFreeTime(partition, now));
         };
     }
 
-    private long freeAt(PartitionId partition, long now) {
-        return Math.max(now, freeAt.getOrDefault(partition, now));
+    private long nextFreeTime(PartitionId partition, long now) {
+        return Math.max(now, nextFreeTime.getOrDefault(partition, now));
     }
 
-    private Map<PartitionId, Integer> loads() {
+    private Map<PartitionId, Integer> loadByShard() {
         var loads = new TreeMap<PartitionId, Integer>();
         for (var job : settings.list()) {
             shardOf(job).ifPresent(place -> loads.merge(place, job.load(), Integer::sum));

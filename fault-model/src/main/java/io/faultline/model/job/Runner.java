@@ -25,8 +25,8 @@ public class Runner extends Actor {
     private final PartitionId partition;
     private final Jobs settings;
     private final Scheduler scheduler;
-    private final SortedSet<String> running = new TreeSet<>();
-    private final Queue<String> toBeStarted = new ArrayDeque<>();
+    private final SortedSet<String> runningJobs = new TreeSet<>();
+    private final Queue<String> pendingJobs = new ArrayDeque<>();
 
     Runner(PartitionId partition, Node host, Jobs settings, Scheduler scheduler) {
         super(partition + ".jobs", host);
@@ -36,22 +36,22 @@ public class Runner extends Actor {
         settings.list().stream()
                 .filter(job -> job.on().equals(partition))
                 .map(Job::name)
-                .forEach(running::add);
+                .forEach(runningJobs::add);
     }
 
     @Override
     protected void handle(Message message) {
         switch (message) {
             case JobMessage.Start(_, var job) -> {
-                if (!running.contains(job) && !toBeStarted.contains(job)) {
-                    toBeStarted.add(job);
-                    if (toBeStarted.size() == 1) {
-                        startNext();
+                if (!runningJobs.contains(job) && !pendingJobs.contains(job)) {
+                    pendingJobs.add(job);
+                    if (pendingJobs.size() == 1) {
+                        startNextJob();
                     }
                 }
             }
             case JobMessage.Stop(_, var job) -> {
-                if (running.remove(job)) {
+                if (runningJobs.remove(job)) {
                     Kronos.observe(new JobStopped(job, partition));
                 }
             }
@@ -59,7 +59,7 @@ public class Runner extends Actor {
         }
     }
 
-    private void startNext() {
+    private void startNextJob() {
         host().work(
                         settings.start().toNanos(),
                         Turn.DELIVERY.of(partition),
@@ -67,20 +67,20 @@ public class Runner extends Actor {
     }
 
     private void onJobStarted() {
-        var job = toBeStarted.remove();
-        running.add(job);
+        var job = pendingJobs.remove();
+        runningJobs.add(job);
         Kronos.observe(new JobStarted(job, partition));
-        if (!toBeStarted.isEmpty()) {
-            startNext();
+        if (!pendingJobs.isEmpty()) {
+            startNextJob();
         }
     }
 
     @Override
     @NonEvent
     public void nodeCrashed() {
-        running.forEach(job -> Kronos.observe(new JobStopped(job, partition)));
-        running.clear();
-        toBeStarted.clear();
+        runningJobs.forEach(job -> Kronos.observe(new JobStopped(job, partition)));
+        runningJobs.clear();
+        pendingJobs.clear();
     }
 
     @Override

@@ -28,8 +28,8 @@ import java.util.Set;
 @Entity
 public class Scheduler extends Actor implements StatusListener {
 
-    private final JobPlacement plan;
-    private final Set<PartitionId> unhealthy = new HashSet<>(); // asked for members
+    private final JobPlacement placement;
+    private final Set<PartitionId> unhealthyShards = new HashSet<>(); // asked for members
     private final List<Job> unplacedJobs = new ArrayList<>();
     private final Jobs settings;
     private List<Runner> runners = List.of();
@@ -37,7 +37,7 @@ public class Scheduler extends Actor implements StatusListener {
     Scheduler(Node host, Jobs settings, List<PartitionId> partitions) {
         super("scheduler", host);
         this.settings = settings;
-        this.plan = new JobPlacement(settings, partitions);
+        this.placement = new JobPlacement(settings, partitions);
     }
 
     /// Sets the job runners, in rank order.
@@ -48,13 +48,13 @@ public class Scheduler extends Actor implements StatusListener {
     @Override
     protected void handle(Message message) {
         if (message instanceof JobMessage.Ask(var partition)) {
-            plan.jobsOn(partition).forEach(job -> start(job, partition));
+            placement.jobsOn(partition).forEach(job -> startJob(job, partition));
         } else {
             super.handle(message);
         }
     }
 
-    private void start(Job job, PartitionId on) {
+    private void startJob(Job job, PartitionId on) {
         send(runners.get(on.rank()), new JobMessage.Start(on, job.name()));
     }
 
@@ -65,21 +65,21 @@ public class Scheduler extends Actor implements StatusListener {
         }
         var partition = change.partition();
         if (change.to() == PartitionStatus.HEALTHY) {
-            unhealthy.remove(partition);
+            unhealthyShards.remove(partition);
             if (change.from() == PartitionStatus.FAILED) {
                 onShardReturned(partition);
             }
         } else {
-            unhealthy.add(partition);
+            unhealthyShards.add(partition);
             if (change.to() == PartitionStatus.FAILED) {
-                assign(plan.jobsOn(partition));
+                assign(placement.jobsOn(partition));
             }
         }
     }
 
     private void onShardReturned(PartitionId partition) {
         for (var job : settings.list()) {
-            if (!plan.shardOf(job).filter(partition::equals).isPresent()) {
+            if (!placement.shardOf(job).filter(partition::equals).isPresent()) {
                 send(runners.get(partition.rank()), new JobMessage.Stop(partition, job.name()));
             }
         }
@@ -89,10 +89,11 @@ public class Scheduler extends Actor implements StatusListener {
     }
 
     private void assign(List<Job> jobs) {
-        var found = plan.assign(jobs, it -> !unhealthy.contains(it), Kronos.currentTime());
+        var found =
+                placement.assign(jobs, it -> !unhealthyShards.contains(it), Kronos.currentTime());
         found.forEach((job, to) -> {
             Kronos.observe(new JobMoved(job.name(), to));
-            start(job, to);
+            startJob(job, to);
         });
         for (var job : jobs) {
             if (!found.containsKey(job)) {
@@ -106,7 +107,8 @@ public class Scheduler extends Actor implements StatusListener {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        settings.list().forEach(job -> plan.shardOf(job).ifPresent(place -> start(job, place)));
+        settings.list()
+                .forEach(job -> placement.shardOf(job).ifPresent(place -> startJob(job, place)));
     }
 
     @Override

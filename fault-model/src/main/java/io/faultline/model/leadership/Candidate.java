@@ -39,19 +39,19 @@ abstract class Candidate extends Actor {
     private final ElectionGroup group;
     private final PartitionId rank;
 
-    private Optional<Reign> reign = Optional.empty();
-    private Optional<LeaderFollowed> followed = Optional.empty();
+    private Optional<Reign> currentLeadership = Optional.empty();
+    private Optional<LeaderFollowed> followedLeader = Optional.empty();
     private Optional<Coordinator> followedCoordinator = Optional.empty();
     private boolean hasStateCopy;
 
     /// The state of one term as leader.
     private static final class Reign {
         final long term;
-        final long since = Kronos.currentTime();
+        final long startedAt = Kronos.currentTime();
         final Coordinator controller;
         final Set<NodeId> awaitedMembers = new TreeSet<>();
         Optional<Timer> handoverTimer = Optional.empty();
-        boolean isReady;
+        boolean isHandoverComplete;
 
         Reign(long term, Coordinator controller) {
             this.term = term;
@@ -63,7 +63,7 @@ abstract class Candidate extends Actor {
         super("member " + host, host);
         this.group = group;
         this.rank = new PartitionId(host.index());
-        this.hasStateCopy = group.handover().state() != State.REBUILT;
+        this.hasStateCopy = group.handoverSettings().state() != State.REBUILT;
     }
 
     /// Called at the start of the run.
@@ -89,16 +89,16 @@ abstract class Candidate extends Actor {
     }
 
     /// Sends a message to all other members, after the work already queued on the node.
-    final void tellOthers(LeadershipMessage message) {
-        host().enqueue(0, in(Turn.DELIVERY), whileUp(() -> sendToOthers(message)));
+    final void broadcastAfterQueuedWork(LeadershipMessage message) {
+        host().enqueue(0, in(Turn.DELIVERY), whileUp(() -> broadcastNow(message)));
     }
 
     /// Sends a message to another actor, after the work already queued on the node.
-    final void tell(Actor other, LeadershipMessage message) {
+    final void sendAfterQueuedWork(Actor other, LeadershipMessage message) {
         host().enqueue(0, in(Turn.DELIVERY), whileUp(() -> send(other, message)));
     }
 
-    private void sendToOthers(LeadershipMessage message) {
+    private void broadcastNow(LeadershipMessage message) {
         for (var other : group.members()) {
             if (other != this) {
                 send(other, message);
@@ -109,23 +109,23 @@ abstract class Candidate extends Actor {
     // Leadership.
 
     final boolean isLeading() {
-        return reign.isPresent();
+        return currentLeadership.isPresent();
     }
 
     /// The term in which this member leads.
     final long leadingTerm() {
-        return reign.orElseThrow().term;
+        return currentLeadership.orElseThrow().term;
     }
 
     /// Makes this member the leader, and begins the state handover.
-    final void lead(long term) {
+    final void becomeLeader(long term) {
         Kronos.observe(new LeaderElected(id(), term));
         var begun = new Reign(term, group.createCoordinator(this));
-        reign = Optional.of(begun);
-        followed = Optional.empty();
+        currentLeadership = Optional.of(begun);
+        followedLeader = Optional.empty();
         followCoordinator(begun.controller);
         if (hasStateCopy) {
-            takeOver(begun, Optional.empty());
+            completeTakeover(begun, Optional.empty());
         } else {
             requestState(begun);
         }
@@ -136,22 +136,24 @@ abstract class Candidate extends Actor {
                 .filter(other -> other != this)
                 .forEach(other -> begun.awaitedMembers.add(other.id()));
         if (begun.awaitedMembers.isEmpty()) {
-            takeOver(begun, Optional.of(Set.of()));
+            completeTakeover(begun, Optional.of(Set.of()));
             return;
         }
-        tellOthers(new StateRequest(id(), begun.term));
+        broadcastAfterQueuedWork(new StateRequest(id(), begun.term));
         begun.handoverTimer =
                 Optional.of(
                         timer(
-                                group.handover().answerTimeout().toNanos(),
+                                group.handoverSettings().answerTimeout().toNanos(),
                                 in(Turn.TIMER),
                                 () -> this.patienceOver(begun.term)));
     }
 
     /// Handles the handover timeout: takes over without the members that have not responded.
     public void patienceOver(long term) {
-        reign.filter(current -> current.term == term)
-                .ifPresent(current -> takeOver(current, Optional.of(unresponsiveShards(current))));
+        currentLeadership
+                .filter(current -> current.term == term)
+                .ifPresent(current ->
+                        completeTakeover(current, Optional.of(unresponsiveShards(current))));
     }
 
     private Set<PartitionId> unresponsiveShards(Reign current) {
@@ -160,22 +162,22 @@ abstract class Candidate extends Actor {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private void takeOver(Reign begun, Optional<Set<PartitionId>> silent) {
+    private void completeTakeover(Reign begun, Optional<Set<PartitionId>> silent) {
         begun.handoverTimer.ifPresent(Timer::cancel);
-        begun.isReady = true;
-        hasStateCopy = group.handover().state() != State.REBUILT;
+        begun.isHandoverComplete = true;
+        hasStateCopy = group.handoverSettings().state() != State.REBUILT;
         var controller = begun.controller;
         long term = begun.term;
         Kronos.after(0, in(Turn.DELIVERY), () -> controller.takeOver(term, silent));
-        var took = Duration.ofNanos(Kronos.currentTime() - begun.since);
+        var took = Duration.ofNanos(Kronos.currentTime() - begun.startedAt);
         Kronos.observe(new LeaderReady(id(), term, took));
     }
 
     /// Steps down if this member is the leader.
     final void stepDown(StepDownCause cause) {
-        reign.ifPresent(over -> {
+        currentLeadership.ifPresent(over -> {
             Kronos.observe(new LeaderSteppedDown(id(), over.term, cause));
-            leaveOffice(over);
+            endLeadership(over);
         });
     }
 
@@ -183,7 +185,7 @@ abstract class Candidate extends Actor {
     @Override
     @NonEvent
     public void stepDown(SelfStopCause cause) {
-        resign(
+        abandonLeadershipAndCandidacy(
                 switch (cause) {
                     case DECLARED_FAILED, CHECKS_FAILED -> StepDownCause.DECLARED_FAILED;
                     case NO_QUORUM -> StepDownCause.NO_MAJORITY;
@@ -192,25 +194,27 @@ abstract class Candidate extends Actor {
     }
 
     /// Gives up both leadership and any candidacy.
-    void resign(StepDownCause cause) {
+    void abandonLeadershipAndCandidacy(StepDownCause cause) {
         stepDown(cause);
     }
 
-    private void leaveOffice(Reign over) {
+    private void endLeadership(Reign over) {
         over.handoverTimer.ifPresent(Timer::cancel);
         over.controller.leaveOffice();
-        reign = Optional.empty();
+        currentLeadership = Optional.empty();
     }
 
     /// Accepts another member as the leader of a term.
     final void follow(NodeId leader, long term) {
         var heard = new LeaderFollowed(id(), leader, term);
-        if (!followed.equals(Optional.of(heard))) {
-            followed = Optional.of(heard);
+        if (!followedLeader.equals(Optional.of(heard))) {
+            followedLeader = Optional.of(heard);
             Kronos.observe(heard);
         }
-        group.member(leader).reign.ifPresent(current -> followCoordinator(current.controller));
-        hasStateCopy = group.handover().state() != State.REBUILT;
+        group.member(leader)
+                .currentLeadership
+                .ifPresent(current -> followCoordinator(current.controller));
+        hasStateCopy = group.handoverSettings().state() != State.REBUILT;
     }
 
     private void followCoordinator(Coordinator controller) {
@@ -224,12 +228,13 @@ abstract class Candidate extends Actor {
     protected final void handle(Message message) {
         switch (message) {
             case StateRequest(var leader, var term) ->
-                    tell(group.member(leader), new StateReply(id(), term));
+                    sendAfterQueuedWork(group.member(leader), new StateReply(id(), term));
             case StateReply(var member, var term) ->
-                    reign.filter(current -> current.term == term && !current.isReady)
+                    currentLeadership
+                            .filter(current -> current.term == term && !current.isHandoverComplete)
                             .filter(current -> current.awaitedMembers.remove(member))
                             .filter(current -> current.awaitedMembers.isEmpty())
-                            .ifPresent(current -> takeOver(current, Optional.of(Set.of())));
+                            .ifPresent(current -> completeTakeover(current, Optional.of(Set.of())));
             case LeadershipMessage other -> onMessage(other);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
@@ -242,9 +247,9 @@ abstract class Candidate extends Actor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        reign.ifPresent(this::leaveOffice);
-        followed = Optional.empty();
+        currentLeadership.ifPresent(this::endLeadership);
+        followedLeader = Optional.empty();
         followedCoordinator = Optional.empty();
-        hasStateCopy = group.handover().state() == State.DURABLE;
+        hasStateCopy = group.handoverSettings().state() == State.DURABLE;
     }
 }

@@ -34,13 +34,13 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
 
     private final Committee settings;
     private final List<Delegate> allDelegates;
-    private final SortedMap<Long, Asked> polls = new TreeMap<>();
+    private final SortedMap<Long, Asked> pendingProposals = new TreeMap<>();
     private long proposalCount;
     private Optional<Lie> lie = Optional.empty();
 
-    private record Asked(VoteTally poll, Duration executionDelay, Timer timeoutTimer) {}
+    private record Asked(VoteTally tally, Duration executionDelay, Timer timeoutTimer) {}
 
-    private record Lie(int times, Runnable onEffect) {}
+    private record Lie(int votesPerProposal, Runnable onEffect) {}
 
     /// @param allDelegates the delegates in member order; complete by the start of the run
     Delegate(Node host, Committee settings, List<Delegate> allDelegates) {
@@ -78,7 +78,8 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
                         settings.timeout().toNanos(),
                         Turn.TIMER.of(rank()),
                         () -> this.timeOver(number));
-        polls.put(number, new Asked(new VoteTally(view.number(), committee, needed), later, end));
+        pendingProposals.put(
+                number, new Asked(new VoteTally(view.number(), committee, needed), later, end));
         for (int member : committee) {
             send(
                     allDelegates.get(member),
@@ -88,41 +89,43 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
 
     /// Ends a poll that reached no quorum in time.
     public void timeOver(long number) {
-        decide(number, Outcome.TIMED_OUT);
+        decideProposal(number, Outcome.TIMED_OUT);
     }
 
-    private void decide(long number, Outcome outcome) {
-        var asked = polls.remove(number);
+    private void decideProposal(long number, Outcome outcome) {
+        var asked = pendingProposals.remove(number);
         if (asked == null) {
             return;
         }
         asked.timeoutTimer().cancel();
-        observe(number, asked.poll(), outcome);
+        recordDecision(number, asked.tally(), outcome);
         if (outcome == Outcome.APPROVED) {
             timer(
                     asked.executionDelay().toNanos(),
                     Turn.TIMER.of(rank()),
-                    () -> this.act(number, asked.poll()));
+                    () -> this.act(number, asked.tally()));
         }
     }
 
     /// Executes an approved proposal, unless the view has changed.
     public void act(long number, VoteTally poll) {
         if (host().isUp()) {
-            boolean isValid = view().number() == poll.view();
-            observe(number, poll, isValid ? Outcome.DONE : Outcome.OUTDATED);
+            boolean isValid = view().number() == poll.viewNumber();
+            recordDecision(number, poll, isValid ? Outcome.DONE : Outcome.OUTDATED);
         }
     }
 
-    private void observe(long number, VoteTally poll, Outcome outcome) {
+    private void recordDecision(long number, VoteTally poll, Outcome outcome) {
         Kronos.observe(
-                new ProposalDecided(host().id(), number, poll.view(), outcome, poll.votes()));
+                new ProposalDecided(
+                        host().id(), number, poll.viewNumber(), outcome, poll.voteCount()));
     }
 
     @Override
     @NonEvent
     public void installed(MembershipView before, MembershipView view, boolean isMember) {
-        List.copyOf(polls.keySet()).forEach(number -> decide(number, Outcome.ABORTED));
+        List.copyOf(pendingProposals.keySet())
+                .forEach(number -> decideProposal(number, Outcome.ABORTED));
     }
 
     // Voting.
@@ -134,7 +137,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
                 if (view == view().number()) {
                     var vote = new Ballot(host().id(), number, view, isSound == lie.isEmpty());
                     var asker = allDelegates.get(indexOf(member.name()));
-                    int times = lie.map(Lie::times).orElse(1);
+                    int times = lie.map(Lie::votesPerProposal).orElse(1);
                     lie.ifPresent(it -> it.onEffect().run());
                     for (int i = 0; i < times; i++) {
                         send(asker, vote);
@@ -142,12 +145,13 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
                 }
             }
             case Ballot(var member, var number, var view, var isYes) -> {
-                var asked = polls.get(number);
+                var asked = pendingProposals.get(number);
                 if (asked != null) {
-                    asked.poll()
-                            .vote(indexOf(member.name()), view, isYes)
+                    asked.tally()
+                            .recordVote(indexOf(member.name()), view, isYes)
                             .ifPresent(yes ->
-                                    decide(number, yes ? Outcome.APPROVED : Outcome.REJECTED));
+                                    decideProposal(
+                                            number, yes ? Outcome.APPROVED : Outcome.REJECTED));
                 }
             }
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
@@ -172,6 +176,6 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
     @Override
     @NonEvent
     public void nodeCrashed() {
-        polls.clear();
+        pendingProposals.clear();
     }
 }

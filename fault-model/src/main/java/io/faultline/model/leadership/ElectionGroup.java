@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class ElectionGroup {
 
     private final PartContext context;
-    private final Handover handover;
+    private final Handover handoverSettings;
     private final Optional<NodeId> first;
     private final List<Candidate> members;
 
@@ -26,11 +26,11 @@ final class ElectionGroup {
     /// @param admit creates the member on a node
     ElectionGroup(
             PartContext context,
-            Handover handover,
+            Handover handoverSettings,
             Optional<NodeId> first,
             BiFunction<Node, ElectionGroup, ? extends Candidate> admit) {
         this.context = context;
-        this.handover = handover;
+        this.handoverSettings = handoverSettings;
         this.first = first;
         this.members =
                 context.members().stream()
@@ -43,13 +43,13 @@ final class ElectionGroup {
 
     private void start() {
         var leading = first.map(this::member).stream();
-        var others = members.stream().filter(member -> !isFirst(member));
+        var others = members.stream().filter(member -> !startsFirst(member));
         Stream.concat(leading, others)
                 .forEach(member -> Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> member.start()));
     }
 
     /// Whether a member starts before the others.
-    boolean isFirst(Candidate member) {
+    boolean startsFirst(Candidate member) {
         return first.filter(member.host().id()::equals).isPresent();
     }
 
@@ -57,8 +57,8 @@ final class ElectionGroup {
         return first;
     }
 
-    Handover handover() {
-        return handover;
+    Handover handoverSettings() {
+        return handoverSettings;
     }
 
     int size() {
@@ -66,7 +66,7 @@ final class ElectionGroup {
     }
 
     /// The size of a strict majority.
-    int majority() {
+    int majoritySize() {
         return size() / 2 + 1;
     }
 

@@ -38,10 +38,10 @@ final class Elector extends Candidate {
     private final Election settings;
     private VoterState voterState = new VoterState();
     private VoterState persistedState = voterState; // on the disk, if it takes its time
-    private int disk = 1;
+    private int diskGeneration = 1;
     private final Optional<Journal> journal;
-    private final UncommittedEntries entries;
-    private final BitSet votes = new BitSet();
+    private final UncommittedEntries uncommittedEntries;
+    private final BitSet grantedVotes = new BitSet();
     private final LastHeard followerAcks;
 
     private Role role = Role.FOLLOWER;
@@ -65,7 +65,7 @@ final class Elector extends Candidate {
         super(host, council);
         this.settings = settings;
         this.journal = settings.flush().map(flush -> new Journal(this + ".election", host, flush));
-        this.entries = new UncommittedEntries(council.majority());
+        this.uncommittedEntries = new UncommittedEntries(council.majoritySize());
         this.followerAcks = new LastHeard(council.size());
     }
 
@@ -77,9 +77,9 @@ final class Elector extends Candidate {
         }
         if (group().first().isEmpty()) {
             resetElectionTimer(settings.timeout());
-        } else if (group().isFirst(this)) {
+        } else if (group().startsFirst(this)) {
             voterState.startCandidacy(id());
-            win();
+            winElection();
         } else {
             onLeaderHeard(group().first().get(), 1);
         }
@@ -91,11 +91,11 @@ final class Elector extends Candidate {
     private void resetElectionTimer(Distribution span) {
         cancel(electionTimer);
         long drawn = span.sampleNanos(Kronos.random("election.timeout/" + host()));
-        long nanos = ticks().nanosUntilExpiry(drawn, host().clock().counted());
+        long nanos = tickClock().nanosUntilExpiry(drawn, host().clock().counted());
         electionTimer = Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.waitedEnough()));
     }
 
-    private TickClock ticks() {
+    private TickClock tickClock() {
         return TickClock.of(host(), settings.tick());
     }
 
@@ -105,7 +105,10 @@ final class Elector extends Candidate {
         if (role == Role.CANDIDATE) {
             Kronos.observe(
                     new ElectionFailed(
-                            id(), voterState.term(), votes.cardinality(), group().majority()));
+                            id(),
+                            voterState.term(),
+                            grantedVotes.cardinality(),
+                            group().majoritySize()));
         }
         if (!host().mayLead() || !canParticipate()) {
             role = Role.FOLLOWER;
@@ -115,7 +118,7 @@ final class Elector extends Candidate {
         resetElectionTimer(settings.voteTimeout());
         if (settings.preVote()) {
             role = Role.ASKING;
-            askForVotes(voterState.term() + 1, true);
+            requestVotes(voterState.term() + 1, true);
             countVote(index());
         } else {
             startElection();
@@ -127,39 +130,39 @@ final class Elector extends Candidate {
         role = Role.CANDIDATE;
         long term = voterState.term();
         if (settings.overlap()) {
-            askForVotes(term, false);
+            requestVotes(term, false);
         }
-        persistState(() -> ownVoteWritten(term));
+        persistState(() -> onOwnVotePersisted(term));
     }
 
     /// Continues a candidacy after the member's own vote is persisted.
-    private void ownVoteWritten(long term) {
+    private void onOwnVotePersisted(long term) {
         if (role != Role.CANDIDATE || voterState.term() != term) {
             return;
         }
         if (!settings.overlap()) {
-            askForVotes(term, false);
+            requestVotes(term, false);
         }
         Kronos.observe(new VoteGiven(id(), id(), term));
         countVote(index());
     }
 
-    private void askForVotes(long term, boolean trial) {
-        votes.clear();
+    private void requestVotes(long term, boolean trial) {
+        grantedVotes.clear();
         Kronos.observe(new VoteAsked(id(), term, trial));
-        tellOthers(new VoteRequest(id(), term, trial));
+        broadcastAfterQueuedWork(new VoteRequest(id(), term, trial));
     }
 
     private void countVote(int voter) {
-        votes.set(voter);
-        if (votes.cardinality() < group().majority()) {
+        grantedVotes.set(voter);
+        if (grantedVotes.cardinality() < group().majoritySize()) {
             return;
         }
         if (role == Role.ASKING) {
             resetElectionTimer(settings.voteTimeout());
             startElection();
         } else {
-            win();
+            winElection();
         }
     }
 
@@ -199,33 +202,33 @@ final class Elector extends Candidate {
 
     /// Resigns after a failed write, since a member must not act on state that a crash would lose.
     private void onWriteFailed() {
-        resign(StepDownCause.DISK_ERROR);
+        abandonLeadershipAndCandidacy(StepDownCause.DISK_ERROR);
     }
 
     // Leading.
 
-    private void win() {
+    private void winElection() {
         role = Role.LEADER;
         cancel(electionTimer);
-        lead(voterState.term());
+        becomeLeader(voterState.term());
         if (voterState.term() > 1 || group().first().isEmpty()) {
-            tellOthers(new LeaderHeartbeat(id(), voterState.term()));
+            broadcastAfterQueuedWork(new LeaderHeartbeat(id(), voterState.term()));
         }
-        heartbeatTimer = Optional.of(nextHeartbeat());
+        heartbeatTimer = Optional.of(scheduleHeartbeat());
         followerAcks.markAllHeard(host().clock().counted());
         scheduleQuorumCheck(settings.resign().map(span -> span.toNanos()).orElse(NEVER));
-        entries.clear();
+        uncommittedEntries.clear();
         scheduleAppend();
     }
 
-    private Timer nextHeartbeat() {
+    private Timer scheduleHeartbeat() {
         return whileUp(settings.heartbeat().toNanos(), in(Turn.TIMER), () -> this.beat());
     }
 
     /// Sends the leader's periodic heartbeat.
     public void beat() {
-        tellOthers(new LeaderHeartbeat(id(), voterState.term()));
-        heartbeatTimer = Optional.of(nextHeartbeat());
+        broadcastAfterQueuedWork(new LeaderHeartbeat(id(), voterState.term()));
+        heartbeatTimer = Optional.of(scheduleHeartbeat());
     }
 
     private void scheduleAppend() {
@@ -240,34 +243,35 @@ final class Elector extends Candidate {
 
     /// Appends the next log entry and replicates it.
     public void append() {
-        long number = entries.add();
+        long number = uncommittedEntries.add();
         long term = voterState.term();
         if (settings.overlap()) {
-            tellOthers(new LogEntry(id(), term, number));
+            broadcastAfterQueuedWork(new LogEntry(id(), term, number));
         }
-        persistState(() -> ownEntryStored(term, number));
+        persistState(() -> onOwnEntryPersisted(term, number));
         scheduleAppend();
     }
 
     /// Continues after the leader has persisted its own copy of an entry.
-    private void ownEntryStored(long term, long number) {
+    private void onOwnEntryPersisted(long term, long number) {
         if (role != Role.LEADER || voterState.term() != term) {
             return;
         }
         if (!settings.overlap()) {
-            tellOthers(new LogEntry(id(), term, number));
+            broadcastAfterQueuedWork(new LogEntry(id(), term, number));
         }
         onEntryStored(number, index());
     }
 
     private void onEntryStored(long number, int member) {
-        entries.recordAck(number, member)
+        uncommittedEntries
+                .recordAck(number, member)
                 .ifPresent(took ->
                         Kronos.observe(new EntryCommitted(id(), voterState.term(), number, took)));
     }
 
     private void scheduleQuorumCheck(long nanos) {
-        if (nanos != NEVER && group().majority() > 1) {
+        if (nanos != NEVER && group().majoritySize() > 1) {
             quorumCheckTimer =
                     Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.checkMajority()));
         }
@@ -277,7 +281,7 @@ final class Elector extends Candidate {
     public void checkMajority() {
         long now = host().clock().counted();
         followerAcks.markHeard(index(), now);
-        long silence = followerAcks.timeSinceHeardFrom(group().majority(), now);
+        long silence = followerAcks.timeSinceHeardFrom(group().majoritySize(), now);
         long left = settings.resign().orElseThrow().toNanos() - silence;
         if (left > 0) {
             scheduleQuorumCheck(left);
@@ -295,7 +299,7 @@ final class Elector extends Candidate {
     }
 
     @Override
-    void resign(StepDownCause cause) {
+    void abandonLeadershipAndCandidacy(StepDownCause cause) {
         if (role == Role.LEADER) {
             becomeFollower(cause);
         }
@@ -320,7 +324,8 @@ final class Elector extends Candidate {
                     onLeaderHeard(leader, term);
                 }
                 if (mayVote) {
-                    tell(group().member(leader), new LeaderAck(id(), voterState.term()));
+                    sendAfterQueuedWork(
+                            group().member(leader), new LeaderAck(id(), voterState.term()));
                 }
             }
             case LeaderAck(var member, var term) -> {
@@ -333,7 +338,8 @@ final class Elector extends Candidate {
                     onLeaderHeard(added.member(), added.term());
                     if (canParticipate()) {
                         var stored = new LogAck(id(), added.term(), added.number());
-                        persistState(() -> tell(group().member(added.member()), stored));
+                        persistState(
+                                () -> sendAfterQueuedWork(group().member(added.member()), stored));
                     }
                 }
             }
@@ -368,34 +374,34 @@ final class Elector extends Candidate {
     private void onVoteRequest(VoteRequest request) {
         long asked = request.term();
         if (hasRecentLeader() || !canParticipate()) {
-            refuse(request);
+            refuseVote(request);
         } else if (request.trial()) {
             sendVote(request, asked > voterState.term() && isLogUpToDate(request.member()));
         } else {
             onTermSeen(asked);
             if (asked < voterState.term()
                     || !isLogUpToDate(request.member())
-                    || !voterState.voteFor(request.member())) {
-                refuse(request);
+                    || !voterState.tryVoteFor(request.member())) {
+                refuseVote(request);
                 return;
             }
             resetElectionTimer(settings.timeout());
-            persistState(() -> voteWritten(request));
+            persistState(() -> onVotePersisted(request));
         }
     }
 
-    private void refuse(VoteRequest request) {
+    private void refuseVote(VoteRequest request) {
         sendVote(request, false);
     }
 
     private void sendVote(VoteRequest request, boolean granted) {
-        tell(
+        sendAfterQueuedWork(
                 group().member(request.member()),
                 new Vote(id(), voterState.term(), request.term(), request.trial(), granted));
     }
 
     /// Sends a vote for another member after it is persisted.
-    private void voteWritten(VoteRequest request) {
+    private void onVotePersisted(VoteRequest request) {
         Kronos.observe(new VoteGiven(id(), request.member(), request.term()));
         sendVote(request, true);
     }
@@ -406,7 +412,8 @@ final class Elector extends Candidate {
                 .filter(_ -> role == Role.LEADER || leaderHeardAt != NEVER)
                 .filter(span ->
                         role == Role.LEADER
-                                || !ticks().hasElapsed(
+                                || !tickClock()
+                                        .hasElapsed(
                                                 span.toNanos(),
                                                 leaderHeardAt,
                                                 host().clock().counted()))
@@ -446,8 +453,8 @@ final class Elector extends Candidate {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        if (disk != host().disk()) {
-            disk = host().disk();
+        if (diskGeneration != host().disk()) {
+            diskGeneration = host().disk();
             voterState = new VoterState();
             persistedState = voterState.copy();
         }

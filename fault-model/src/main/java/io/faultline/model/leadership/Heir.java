@@ -57,7 +57,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         var member = ViewMember.on(host());
         member.tell(this);
         evaluateLeadership(member.view(), member.isMember());
-        registerAll();
+        registerLocalShards();
     }
 
     @Override
@@ -78,11 +78,13 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         if (!host().isUp() || view != ViewMember.on(host()).view()) {
             return;
         }
-        unregister(view);
+        unregisterDepartedNodes(view);
         evaluateLeadership(view, isMember);
-        boolean isNew = view.change().joined().stream().anyMatch(join -> join.member() == index());
+        boolean isNew =
+                view.changeFromPrevious().joined().stream()
+                        .anyMatch(join -> join.member() == index());
         if (isMember && isNew) {
-            registerAll();
+            registerLocalShards();
         }
         broadcastIfDue();
     }
@@ -106,13 +108,14 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
         if (first.isEmpty() || first.get().member() != index()) {
             stepDown(StepDownCause.ANOTHER_LEADS);
-            first.ifPresent(it -> follow(group().members().get(it.member()).id(), it.since()));
+            first.ifPresent(
+                    it -> follow(group().members().get(it.member()).id(), it.sinceViewNumber()));
         } else if (isCutOff || !host().mayLead()) {
             stepDown(StepDownCause.NO_MAJORITY);
-        } else if (!isLeading() || leadingTerm() < first.get().since()) {
+        } else if (!isLeading() || leadingTerm() < first.get().sinceViewNumber()) {
             stepDown(StepDownCause.LATER_TERM);
-            lead(first.get().since());
-            tellOthers(new LeaderAnnounced(id(), first.get().since()));
+            becomeLeader(first.get().sinceViewNumber());
+            broadcastAfterQueuedWork(new LeaderAnnounced(id(), first.get().sinceViewNumber()));
             isBroadcastForced = view.number() > 1;
         }
     }
@@ -164,7 +167,10 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
                 }
                 // Followers know the leader from their view; now they can obey its coordinator.
                 if (!isLeading()
-                        && leaderRule.lastLeader().filter(it -> it.since() == term).isPresent()) {
+                        && leaderRule
+                                .lastLeader()
+                                .filter(it -> it.sinceViewNumber() == term)
+                                .isPresent()) {
                     follow(leader, term);
                 }
             }
@@ -176,7 +182,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
 
     // The process registry.
 
-    private void registerAll() {
+    private void registerLocalShards() {
         boolean doesSo =
                 settings.registry()
                         .filter(it -> it.registers() == Registry.Content.PARTITIONS)
@@ -210,7 +216,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         });
     }
 
-    private void unregister(MembershipView view) {
+    private void unregisterDepartedNodes(MembershipView view) {
         registry.ifPresent(entries ->
                 entries.remove(node -> !view.contains(group().member(node).index()))
                         .forEach(gone -> Kronos.observe(new ProcessUnregistered(id(), gone))));
@@ -238,8 +244,8 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
         isBroadcastForced = false;
         long number = entries.recordBroadcast(host().clock().counted());
-        Kronos.observe(new TopologyBroadcast(id(), number, entries.size()));
-        var update = new TopologyUpdate(id(), number, host().clock().read(), entries.copy());
+        Kronos.observe(new TopologyBroadcast(id(), number, entries.unitCount()));
+        var update = new TopologyUpdate(id(), number, host().clock().read(), entries.snapshot());
         var view = ViewMember.on(host()).view();
         group().members().stream()
                 .filter(other -> other != this && view.contains(other.index()))
@@ -249,7 +255,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     private void receive(TopologyUpdate update) {
         registry.ifPresent(entries -> {
             var own = entries.unitsOf(id());
-            entries.receive(
+            entries.applyBroadcast(
                             update.member(),
                             update.number(),
                             update.sent(),

@@ -49,7 +49,7 @@ public record Lease(
     }
 
     /// How long the holder considers the lease valid.
-    Duration validity() {
+    Duration validityForHolder() {
         return valid.orElse(lasts);
     }
 

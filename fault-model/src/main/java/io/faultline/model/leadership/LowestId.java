@@ -28,6 +28,6 @@ public record LowestId(
                 context,
                 handover,
                 Optional.empty(),
-                (node, council) -> new Ranked(node, presence, Ranked.Order::lowest, council));
+                (node, council) -> new Ranked(node, presence, Ranked.Order::lowestIndex, council));
     }
 }

@@ -21,95 +21,98 @@ import java.util.function.Predicate;
 /// Times are in nanoseconds on the member's clock.
 final class ProcessRegistry {
 
-    private final long tick;
-    private final long cooldown;
+    private final long tickNanos;
+    private final long cooldownNanos;
     private final long maxAgeNanos;
     private final Map<NodeId, Long> lastNumberBySender =
             new HashMap<>(); // looked up, never iterated
 
-    private SortedMap<NodeId, List<String>> entries = new TreeMap<>();
+    private SortedMap<NodeId, List<String>> unitsByNode = new TreeMap<>();
     private SortedSet<String> lastBroadcastUnits = new TreeSet<>();
-    private Optional<Long> sentAt;
+    private Optional<Long> lastBroadcastAt;
     private long broadcastNumber;
 
     ProcessRegistry(Registry settings) {
-        this.tick = settings.tick().toNanos();
-        this.cooldown = settings.cooldown().toNanos();
+        this.tickNanos = settings.tick().toNanos();
+        this.cooldownNanos = settings.cooldown().toNanos();
         this.maxAgeNanos = settings.late().toNanos();
-        this.sentAt =
+        this.lastBroadcastAt =
                 settings.first() == Registry.First.AT_ONCE ? Optional.empty() : Optional.of(0L);
     }
 
     /// Replaces the entry of a node.
     void put(NodeId node, Collection<String> units) {
-        entries.put(node, units.stream().sorted().distinct().toList());
+        unitsByNode.put(node, units.stream().sorted().distinct().toList());
     }
 
     /// Returns the entry of a node, if it has one.
     Optional<List<String>> unitsOf(NodeId node) {
-        return Optional.ofNullable(entries.get(node));
+        return Optional.ofNullable(unitsByNode.get(node));
     }
 
     /// Removes the entries of departed nodes.
     ///
     /// @return the removed nodes
     List<NodeId> remove(Predicate<NodeId> isGone) {
-        var gone = entries.keySet().stream().filter(isGone).toList();
-        gone.forEach(entries::remove);
+        var gone = unitsByNode.keySet().stream().filter(isGone).toList();
+        gone.forEach(unitsByNode::remove);
         return gone;
     }
 
-    private SortedSet<String> units() {
+    private SortedSet<String> registeredUnits() {
         var units = new TreeSet<String>();
-        entries.values().forEach(units::addAll);
+        unitsByNode.values().forEach(units::addAll);
         return units;
     }
 
     /// The number of distinct registered units.
-    int size() {
-        return units().size();
+    int unitCount() {
+        return registeredUnits().size();
     }
 
     /// Whether the registered units have changed since the last broadcast.
     boolean hasChanged() {
-        return !units().equals(lastBroadcastUnits);
+        return !registeredUnits().equals(lastBroadcastUnits);
     }
 
     /// Returns the next tick at which a broadcast may be sent.
     ///
     /// @param isForced whether to ignore the cooldown
     long nextBroadcastTime(long now, boolean isForced) {
-        long from = isForced ? now : Math.max(now, sentAt.map(at -> at + cooldown).orElse(now));
-        return Math.ceilDiv(from, tick) * tick;
+        long from =
+                isForced
+                        ? now
+                        : Math.max(now, lastBroadcastAt.map(at -> at + cooldownNanos).orElse(now));
+        return Math.ceilDiv(from, tickNanos) * tickNanos;
     }
 
     /// Records that a broadcast is sent now.
     ///
     /// @return its sequence number, from 1
     long recordBroadcast(long now) {
-        sentAt = Optional.of(now);
-        lastBroadcastUnits = units();
+        lastBroadcastAt = Optional.of(now);
+        lastBroadcastUnits = registeredUnits();
         return ++broadcastNumber;
     }
 
     /// Returns a snapshot of all entries.
-    SortedMap<NodeId, List<String>> copy() {
-        return Collections.unmodifiableSortedMap(new TreeMap<>(entries));
+    SortedMap<NodeId, List<String>> snapshot() {
+        return Collections.unmodifiableSortedMap(new TreeMap<>(unitsByNode));
     }
 
     /// Replaces all entries with those of a broadcast, unless it is stale or a duplicate.
     ///
     /// @param sent the send time
     /// @return the anomaly of the broadcast, if any
-    Optional<Flaw> receive(
+    Optional<Flaw> applyBroadcast(
             NodeId from, long number, long sent, SortedMap<NodeId, List<String>> all, long now) {
         long last = lastNumberBySender.getOrDefault(from, 0L);
         if (number <= last) {
             return Optional.of(Flaw.REPEATED);
         }
         lastNumberBySender.put(from, number);
-        entries = new TreeMap<>(all);
-        this.lastBroadcastUnits = units();
+        unitsByNode = new TreeMap<>(all);
+        this.lastBroadcastUnits = registeredUnits();
         if (last > 0 && number > last + 1) {
             return Optional.of(Flaw.GAP);
         }
@@ -118,7 +121,7 @@ final class ProcessRegistry {
 
     /// Clears the registry after a crash. The broadcast counter is kept.
     void clear() {
-        entries.clear();
+        unitsByNode.clear();
         lastNumberBySender.clear();
         lastBroadcastUnits.clear();
     }

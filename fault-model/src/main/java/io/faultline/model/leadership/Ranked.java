@@ -35,8 +35,8 @@ final class Ranked extends Candidate {
     private final long[] leaderTerms;
 
     private long highestTerm;
-    private int outbids;
-    private Optional<Timer> heartbeat = Optional.empty();
+    private int termOutbidCount;
+    private Optional<Timer> heartbeatTimer = Optional.empty();
     private Optional<Timer> livenessTimer = Optional.empty();
 
     /// The order that determines the leader.
@@ -47,7 +47,7 @@ final class Ranked extends Candidate {
         int first(BitSet members);
 
         /// Returns the lowest index.
-        static int lowest(BitSet members) {
+        static int lowestIndex(BitSet members) {
             return members.nextSetBit(0);
         }
     }
@@ -66,12 +66,12 @@ final class Ranked extends Candidate {
     public void start() {
         if (host().isUp()) {
             liveMembers.set(0, leaderTerms.length);
-            begin();
+            startParticipating();
             staggerHeartbeat();
         }
     }
 
-    private void begin() {
+    private void startParticipating() {
         lastHeard.markAllHeard(clock().read());
         evaluateLeadership();
         sendHeartbeat();
@@ -82,21 +82,21 @@ final class Ranked extends Candidate {
     private void staggerHeartbeat() {
         long late = host().phase(settings.heartbeat());
         if (late > 0) {
-            heartbeat.ifPresent(next -> next.restart(late));
+            heartbeatTimer.ifPresent(next -> next.restart(late));
         }
     }
 
     /// Sends the periodic heartbeat.
     public void sayHello() {
-        outbids = 0;
+        termOutbidCount = 0;
         sendHeartbeat();
     }
 
     private void sendHeartbeat() {
-        heartbeat.ifPresent(Timer::cancel);
+        heartbeatTimer.ifPresent(Timer::cancel);
         long term = isLeading() ? leadingTerm() : highestTerm;
-        tellOthers(new MemberHeartbeat(id(), term, isLeading()));
-        heartbeat =
+        broadcastAfterQueuedWork(new MemberHeartbeat(id(), term, isLeading()));
+        heartbeatTimer =
                 Optional.of(
                         whileUp(
                                 settings.heartbeat().toNanos(),
@@ -144,7 +144,7 @@ final class Ranked extends Candidate {
         boolean enough =
                 host().mayLead()
                         && (!settings.majority()
-                                || liveMembers.cardinality() >= group().majority());
+                                || liveMembers.cardinality() >= group().majoritySize());
         if (first != index()) {
             stepDown(StepDownCause.ANOTHER_LEADS);
             if (leaderTerms[first] > 0) {
@@ -152,11 +152,12 @@ final class Ranked extends Candidate {
             }
         } else if (!enough) {
             stepDown(StepDownCause.NO_MAJORITY);
-        } else if (!isLeading() || leadingTerm() < highestTerm && outbids < leaderTerms.length) {
-            outbids = isLeading() ? outbids + 1 : 0;
+        } else if (!isLeading()
+                || leadingTerm() < highestTerm && termOutbidCount < leaderTerms.length) {
+            termOutbidCount = isLeading() ? termOutbidCount + 1 : 0;
             stepDown(StepDownCause.LATER_TERM);
             highestTerm = nextOwnTerm(highestTerm);
-            lead(highestTerm);
+            becomeLeader(highestTerm);
             sendHeartbeat();
         }
     }

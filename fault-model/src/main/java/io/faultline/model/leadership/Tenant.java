@@ -25,7 +25,7 @@ final class Tenant extends Candidate {
     private final LeaseStore store;
 
     private long requestCount;
-    private long askedAt;
+    private long leaseRequestedAt;
     private long expiresAt;
     private boolean isPhaseApplied;
     private long highestTerm;
@@ -44,7 +44,7 @@ final class Tenant extends Candidate {
         if (!host().isUp()) {
             return;
         }
-        if (group().first().isEmpty() || group().isFirst(this)) {
+        if (group().first().isEmpty() || group().startsFirst(this)) {
             ask();
         } else {
             scheduleRequest();
@@ -54,8 +54,8 @@ final class Tenant extends Candidate {
     /// Requests or renews the lease.
     public void ask() {
         if (host().mayLead()) {
-            askedAt = host().clock().read();
-            tell(store, new LeaseRequest(id(), ++requestCount));
+            leaseRequestedAt = host().clock().read();
+            sendAfterQueuedWork(store, new LeaseRequest(id(), ++requestCount));
         }
         scheduleRequest();
     }
@@ -99,17 +99,17 @@ final class Tenant extends Candidate {
     }
 
     private void onLeaseGranted(long term) {
-        expiresAt = askedAt + settings.validity().toNanos();
+        expiresAt = leaseRequestedAt + settings.validityForHolder().toNanos();
         if (isLeading() && leadingTerm() < term) {
             stepDown(StepDownCause.LATER_TERM);
         }
         highestTerm = term;
         scheduleExpiry();
         if (!isLeading() && host().mayLead() && host().clock().read() < expiresAt) {
-            lead(term);
+            becomeLeader(term);
             scheduleRequest();
         }
-        tellOthers(new LeaderHeartbeat(id(), term));
+        broadcastAfterQueuedWork(new LeaderHeartbeat(id(), term));
     }
 
     private void scheduleExpiry() {

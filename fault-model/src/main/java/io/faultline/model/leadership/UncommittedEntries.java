@@ -12,15 +12,15 @@ import java.util.Optional;
 /// acknowledgements, and reports each entry's commit latency.
 final class UncommittedEntries {
 
-    private final int majority;
+    private final int majoritySize;
     private final Map<Long, Entry> entries = new HashMap<>(); // never iterated
     private long lastNumber;
 
     /// @param storedBy the members that have stored the entry
     private record Entry(long appendedAt, BitSet storedBy) {}
 
-    UncommittedEntries(int majority) {
-        this.majority = majority;
+    UncommittedEntries(int majoritySize) {
+        this.majoritySize = majoritySize;
     }
 
     /// Resets the entries for a new term.
@@ -46,7 +46,7 @@ final class UncommittedEntries {
             return Optional.empty();
         }
         entry.storedBy().set(member);
-        if (entry.storedBy().cardinality() < majority) {
+        if (entry.storedBy().cardinality() < majoritySize) {
             return Optional.empty();
         }
         entries.remove(number);

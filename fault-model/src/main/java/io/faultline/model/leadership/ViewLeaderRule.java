@@ -72,8 +72,8 @@ sealed interface ViewLeaderRule {
     /// Whether a leader is still in a view, and has not rejoined in that view.
     private static boolean isStillMember(Lead lead, MembershipView view) {
         return view.contains(lead.member())
-                && (lead.since() == view.number()
-                        || view.change().joined().stream()
+                && (lead.sinceViewNumber() == view.number()
+                        || view.changeFromPrevious().joined().stream()
                                 .noneMatch(join -> join.member() == lead.member()));
     }
 

@@ -9,12 +9,12 @@ import java.util.Optional;
 final class VoterState {
 
     private long term;
-    private Optional<NodeId> vote = Optional.empty();
+    private Optional<NodeId> votedFor = Optional.empty();
 
     VoterState copy() {
         var copy = new VoterState();
         copy.term = term;
-        copy.vote = vote;
+        copy.votedFor = votedFor;
         return copy;
     }
 
@@ -30,23 +30,23 @@ final class VoterState {
             return false;
         }
         term = heard;
-        vote = Optional.empty();
+        votedFor = Optional.empty();
         return true;
     }
 
     /// Starts the next term and votes for this member.
     void startCandidacy(NodeId self) {
         advanceTerm(term + 1);
-        vote = Optional.of(self);
+        votedFor = Optional.of(self);
     }
 
     /// Votes for a candidate, unless this term's vote has gone to another.
     ///
     /// @return whether the candidate has the vote
-    boolean voteFor(NodeId candidate) {
-        if (vote.isEmpty()) {
-            vote = Optional.of(candidate);
+    boolean tryVoteFor(NodeId candidate) {
+        if (votedFor.isEmpty()) {
+            votedFor = Optional.of(candidate);
         }
-        return vote.get().equals(candidate);
+        return votedFor.get().equals(candidate);
     }
 }

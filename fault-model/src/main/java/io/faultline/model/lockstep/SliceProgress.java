@@ -12,7 +12,7 @@ import java.util.TreeSet;
 final class SliceProgress {
 
     private final SortedMap<PartitionId, Long> completedSlices = new TreeMap<>();
-    private long slice = 1;
+    private long currentSlice = 1;
 
     /// @param reach the number of neighbours on each side of the ring
     SliceProgress(PartitionId partition, int partitions, int reach) {
@@ -35,8 +35,8 @@ final class SliceProgress {
     }
 
     /// The slice that the shard is working on or waiting after, from 1.
-    long slice() {
-        return slice;
+    long currentSlice() {
+        return currentSlice;
     }
 
     /// Records that a neighbour has completed all slices up to the given one.
@@ -47,21 +47,21 @@ final class SliceProgress {
     /// The neighbours that have not completed the current slice.
     List<PartitionId> laggingNeighbours() {
         return completedSlices.entrySet().stream()
-                .filter(neighbour -> neighbour.getValue() < slice)
+                .filter(neighbour -> neighbour.getValue() < currentSlice)
                 .map(java.util.Map.Entry::getKey)
                 .toList();
     }
 
     /// Advances to the next slice.
     void advance() {
-        slice++;
+        currentSlice++;
     }
 
     /// After a crash, skips the slices that all neighbours have completed.
     void catchUp() {
-        slice =
+        currentSlice =
                 Math.max(
-                        slice,
+                        currentSlice,
                         1
                                 + completedSlices.values().stream()
                                         .mapToLong(each -> each)

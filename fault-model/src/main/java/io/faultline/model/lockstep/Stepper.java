@@ -43,11 +43,11 @@ final class Stepper extends Actor {
     /// Starts the first slice.
     public void start() {
         if (host().isUp()) {
-            begin();
+            beginSlice();
         }
     }
 
-    private void begin() {
+    private void beginSlice() {
         waitingSince = Optional.empty();
         long nanos = settings.slice().toNanos();
         timer = Optional.of(host().work(nanos, Turn.DELIVERY.of(id), () -> this.sliceDone()));
@@ -56,7 +56,9 @@ final class Stepper extends Actor {
     /// Notifies the neighbours of a completed slice, and waits for them.
     public void sliceDone() {
         for (var neighbour : progress.neighbours()) {
-            send(allSteppers.get(neighbour.rank()), new Message.SliceDone(id, progress.slice()));
+            send(
+                    allSteppers.get(neighbour.rank()),
+                    new Message.SliceDone(id, progress.currentSlice()));
         }
         waitingSince = Optional.of(Kronos.currentTime());
         long nanos = settings.patience().toNanos();
@@ -91,12 +93,12 @@ final class Stepper extends Actor {
             Kronos.observe(
                     new SliceAwaited(
                             id,
-                            progress.slice(),
+                            progress.currentSlice(),
                             Duration.ofNanos(waited),
                             progress.laggingNeighbours()));
         }
         progress.advance();
-        begin();
+        beginSlice();
     }
 
     @Override
@@ -110,6 +112,6 @@ final class Stepper extends Actor {
     @NonEvent
     public void nodeRestarted() {
         progress.catchUp();
-        begin();
+        beginSlice();
     }
 }

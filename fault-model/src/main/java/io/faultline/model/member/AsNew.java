@@ -11,7 +11,7 @@ import io.faultline.model.observation.MemberObserved.Comeback;
                 + " assigned it new ones")
 public record AsNew() implements Returning {
     @Override
-    public Comeback comeback() {
+    public Comeback rejoinKind() {
         return Comeback.AS_NEW;
     }
 }

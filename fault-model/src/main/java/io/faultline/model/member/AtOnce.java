@@ -7,7 +7,7 @@ import io.faultline.model.observation.MemberObserved.Comeback;
 @Definition("immediately")
 public record AtOnce() implements Returning {
     @Override
-    public Comeback comeback() {
+    public Comeback rejoinKind() {
         return Comeback.AT_ONCE;
     }
 }

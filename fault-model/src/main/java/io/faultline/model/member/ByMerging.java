@@ -20,7 +20,7 @@ public record ByMerging(
     }
 
     @Override
-    public Comeback comeback() {
+    public Comeback rejoinKind() {
         return Comeback.BY_MERGING;
     }
 

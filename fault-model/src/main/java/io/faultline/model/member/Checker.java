@@ -26,7 +26,7 @@ public class Checker {
     private final HealthChecks settings;
     private int probeCount;
     private boolean isProbePending;
-    private int failures;
+    private int consecutiveFailures;
     private long since;
     private long killedAt = NEVER;
 
@@ -44,7 +44,7 @@ public class Checker {
 
     /// Schedules the first probe for the end of the grace period.
     public void nodeStarted() {
-        failures = 0;
+        consecutiveFailures = 0;
         observeReturn();
         Kronos.after(settings.grace().toNanos(), Turn.TIMER.ofNobody(), () -> this.check());
     }
@@ -62,13 +62,13 @@ public class Checker {
         // The grace period also follows a start by a recovery, an operator or the end of a fault.
         long graceEnds = answerer.startedAt() + settings.grace().toNanos();
         if (graceEnds > Kronos.currentTime()) {
-            failures = 0;
+            consecutiveFailures = 0;
             Kronos.after(
                     graceEnds - Kronos.currentTime(), Turn.TIMER.ofNobody(), () -> this.check());
             return;
         }
         if (answerer.startedAt() > since) {
-            failures = 0;
+            consecutiveFailures = 0;
         }
         int number = ++probeCount;
         isProbePending = true;
@@ -84,7 +84,7 @@ public class Checker {
     /// Handles a response to a probe.
     public void answered(int number) {
         if (isProbePending && number == probeCount) {
-            failures = 0;
+            consecutiveFailures = 0;
             scheduleNextProbe();
         }
     }
@@ -95,11 +95,11 @@ public class Checker {
             return;
         }
         boolean hasRestarted = answerer.startedAt() > since;
-        if (hasRestarted || ++failures < settings.failures()) {
+        if (hasRestarted || ++consecutiveFailures < settings.failures()) {
             scheduleNextProbe();
         } else {
             isProbePending = false;
-            kill();
+            killNode();
         }
     }
 
@@ -110,7 +110,7 @@ public class Checker {
         Kronos.after(Math.max(0, left), Turn.TIMER.ofNobody(), () -> this.check());
     }
 
-    private void kill() {
+    private void killNode() {
         if (node.isUp()) {
             killedAt = Kronos.currentTime();
             Kronos.observe(new SelfStopped(node.id(), SelfStopCause.CHECKS_FAILED, Reaction.EXIT));

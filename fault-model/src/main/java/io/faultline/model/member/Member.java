@@ -51,31 +51,32 @@ public class Member extends Actor {
     private List<Member> allMembers = List.of();
     private List<Partition> allShards = List.of();
     private List<Partition> localShards = List.of();
-    private PartitionId self;
-    private LastHeard peers = new LastHeard(0);
+    private PartitionId ownShard;
+    private LastHeard lastHeardFromPeers = new LastHeard(0);
 
     // The last reported status of each shard, and the last report forwarded to the shard's member.
-    private final Map<PartitionId, Message.Standing> standings = new HashMap<>(); // never iterated
+    private final Map<PartitionId, Message.Standing> statusByShard =
+            new HashMap<>(); // never iterated
     private final Map<PartitionId, Long> forwardedStatusNumbers = new HashMap<>(); // never iterated
 
     // The current causes for stopping, and the reaction to each.
     private final Map<SelfStopCause, Reaction> stopCauses = new EnumMap<>(SelfStopCause.class);
     private final Queue<Long> stopTimes = new ArrayDeque<>();
     private long stoppedAt = NEVER;
-    private Refusal fence = Refusal.NOTHING; // as the trace shows it
+    private Refusal fenceLevel = Refusal.NOTHING; // as the trace shows it
 
     // State for rejoining: the entities owned at the stop, the shards whose entities others have
     // since taken over, and the shards that wait for an assignment.
     private long entitiesToMerge;
-    private final Set<PartitionId> replaced = new HashSet<>(); // never iterated
-    private final Set<PartitionId> joining = new HashSet<>(); // never iterated
+    private final Set<PartitionId> replacedShards = new HashSet<>(); // never iterated
+    private final Set<PartitionId> joiningShards = new HashSet<>(); // never iterated
     private int rejoinCount;
-    private int announcements;
+    private int rejoinAnnouncementCount;
 
-    private boolean isOutdated;
+    private boolean holdsFencedData;
     private boolean started;
-    private long leasedAt;
-    private Optional<Timer> leaseEnd = Optional.empty();
+    private long leaseRenewedAt;
+    private Optional<Timer> leaseExpiryTimer = Optional.empty();
 
     Member(Node host, MemberSettings settings, Registrar registrar) {
         super(host + "/member", host);
@@ -89,8 +90,8 @@ public class Member extends Actor {
         this.allMembers = allMembers;
         this.allShards = all;
         localShards = host().partitions().stream().map(id -> all.get(id.rank())).toList();
-        self = host().partitions().getFirst();
-        peers = new LastHeard(allMembers.size());
+        ownShard = host().partitions().getFirst();
+        lastHeardFromPeers = new LastHeard(allMembers.size());
     }
 
     // Heartbeats and leases.
@@ -107,12 +108,12 @@ public class Member extends Actor {
     private void startPeriodicTasks(boolean isFirst) {
         settings.noQuorum()
                 .ifPresent(contact -> {
-                    peers.markAllHeard(host().clock().read());
+                    lastHeardFromPeers.markAllHeard(host().clock().read());
                     long late = isFirst ? host().phase(contact.heartbeat()) : 0;
                     if (late == 0) {
                         giveSign();
                     } else {
-                        whileUp(late, Turn.DELIVERY.of(self), this::giveSign);
+                        whileUp(late, Turn.DELIVERY.of(ownShard), this::giveSign);
                     }
                 });
         settings.leaseOver()
@@ -130,24 +131,27 @@ public class Member extends Actor {
     /// Sends the periodic heartbeat, and schedules the quorum check.
     public void giveSign() {
         var period = settings.noQuorum().orElseThrow().heartbeat();
-        whileUp(period.toNanos(), Turn.DELIVERY.of(self), () -> this.giveSign());
+        whileUp(period.toNanos(), Turn.DELIVERY.of(ownShard), () -> this.giveSign());
         enqueueSend(this::sendHeartbeats);
-        Kronos.after(0, Turn.TIMER.of(self), whileUp(this::checkQuorum));
+        Kronos.after(0, Turn.TIMER.of(ownShard), whileUp(this::checkQuorum));
     }
 
     /// Checks the quorum, after the heartbeats of this instant have been sent.
     private void checkQuorum() {
         var contact = settings.noQuorum().orElseThrow();
         long now = host().clock().read();
-        peers.markHeard(host().index(), now);
-        int heard = peers.countHeardWithin(contact.silence().toNanos(), now);
+        lastHeardFromPeers.markHeard(host().index(), now);
+        int heard = lastHeardFromPeers.countHeardWithin(contact.silence().toNanos(), now);
         boolean isOut = stopCauses.containsKey(SelfStopCause.NO_QUORUM);
         // When the controller lifts its fence, the new assignment is still on its way.
-        boolean wasOutdated = isOutdated;
-        isOutdated = fence != Refusal.NOTHING && localShards.stream().anyMatch(this::isOutdated);
-        boolean waits = isOutdated || wasOutdated && localShards.stream().anyMatch(this::hasData);
+        boolean wasOutdated = holdsFencedData;
+        holdsFencedData =
+                fenceLevel != Refusal.NOTHING
+                        && localShards.stream().anyMatch(this::holdsFencedData);
+        boolean waits =
+                holdsFencedData || wasOutdated && localShards.stream().anyMatch(this::hasData);
         if (!contact.hasQuorum(heard, allMembers.size(), isOut)) {
-            stop(SelfStopCause.NO_QUORUM);
+            selfFence(SelfStopCause.NO_QUORUM);
             if (waits && isOut) {
                 applyStrictestReaction();
             }
@@ -160,7 +164,7 @@ public class Member extends Actor {
 
     /// Whether a partition still holds buckets of an epoch that a failover has ended. The quorum
     /// that the member hears again knows the newer epoch, and does not readmit it with them.
-    private boolean isOutdated(Partition partition) {
+    private boolean holdsFencedData(Partition partition) {
         return hasData(partition) && registrar.isFenced(partition.id());
     }
 
@@ -169,30 +173,30 @@ public class Member extends Actor {
     }
 
     private void sendHeartbeats() {
-        var sign = new Message.SignOfLife(self);
+        var sign = new Message.SignOfLife(ownShard);
         allMembers.stream().filter(other -> other != this).forEach(other -> send(other, sign));
     }
 
     /// Requests a renewal of the lease.
     public void renew() {
         schedule(settings.leaseOver().orElseThrow().renew(), () -> this.renew());
-        enqueueSend(() -> send(registrar, new Message.Renewal(self, host().clock().counted())));
+        enqueueSend(() -> send(registrar, new Message.Renewal(ownShard, host().clock().counted())));
     }
 
     private void startLease(long asked, MemberLease lease) {
-        leasedAt = asked;
-        leaseEnd.ifPresent(Timer::cancel);
+        leaseRenewedAt = asked;
+        leaseExpiryTimer.ifPresent(Timer::cancel);
         var left = Duration.ofNanos(asked + lease.lasts().toNanos() - host().clock().counted());
-        leaseEnd = schedule(left, () -> this.leaseOver());
+        leaseExpiryTimer = schedule(left, () -> this.leaseOver());
     }
 
     /// Stops the member because its lease has expired.
     public void leaseOver() {
-        stop(SelfStopCause.LEASE_OVER);
+        selfFence(SelfStopCause.LEASE_OVER);
     }
 
     private Optional<Timer> schedule(Duration span, Runnable call) {
-        return Optional.of(whileUp(span.toNanos(), Turn.TIMER.of(self), call));
+        return Optional.of(whileUp(span.toNanos(), Turn.TIMER.of(ownShard), call));
     }
 
     /// Runs a send after the node's queued work, or immediately if the node is paused.
@@ -201,7 +205,7 @@ public class Member extends Actor {
         if (host().isPaused()) {
             call.run();
         } else {
-            host().enqueue(0, Turn.DELIVERY.of(self), call);
+            host().enqueue(0, Turn.DELIVERY.of(ownShard), call);
         }
     }
 
@@ -221,22 +225,22 @@ public class Member extends Actor {
         switch (message) {
             case Message.SignOfLife(var partition) -> {
                 var speaker = allShards.get(partition.rank()).host();
-                peers.markHeard(speaker.index(), host().clock().read());
+                lastHeardFromPeers.markHeard(speaker.index(), host().clock().read());
                 speaker.partitions().forEach(this::forwardFailedStatus);
             }
             case Message.Renewed(_, var asked) -> {
                 var lease = settings.leaseOver().orElseThrow();
                 long end = asked + lease.lasts().toNanos();
-                if (asked > leasedAt && end > host().clock().counted()) {
+                if (asked > leaseRenewedAt && end > host().clock().counted()) {
                     startLease(asked, lease);
                     clearStopCause(SelfStopCause.LEASE_OVER);
                 }
             }
             case Message.Standing standing -> {
                 var partition = standing.partition();
-                var known = standings.get(partition);
+                var known = statusByShard.get(partition);
                 if (known == null || known.number() < standing.number()) {
-                    standings.put(partition, standing);
+                    statusByShard.put(partition, standing);
                     if (host().partitions().contains(partition)) {
                         onStatusReceived(partition, standing.status());
                     }
@@ -249,7 +253,7 @@ public class Member extends Actor {
     /// Tells a member that is still heard that its shard was declared failed.
     private void forwardFailedStatus(PartitionId partition) {
         if (isFailed(partition)) {
-            var standing = standings.get(partition);
+            var standing = statusByShard.get(partition);
             var before = forwardedStatusNumbers.put(partition, standing.number());
             if (before == null || before < standing.number()) {
                 send(allMembers.get(allShards.get(partition.rank()).host().index()), standing);
@@ -258,40 +262,40 @@ public class Member extends Actor {
     }
 
     private boolean isFailed(PartitionId partition) {
-        var standing = standings.get(partition);
+        var standing = statusByShard.get(partition);
         return standing != null && standing.status() == PartitionStatus.FAILED;
     }
 
     private void onStatusReceived(PartitionId partition, PartitionStatus status) {
         switch (status) {
-            case SUSPECTED -> refute(partition);
+            case SUSPECTED -> refuteFailure(partition);
             case FAILED -> {
-                if (settings.declaredFailed().isPresent() && !joining.contains(partition)) {
-                    stop(SelfStopCause.DECLARED_FAILED);
+                if (settings.declaredFailed().isPresent() && !joiningShards.contains(partition)) {
+                    selfFence(SelfStopCause.DECLARED_FAILED);
                     if (stopCauses.get(SelfStopCause.DECLARED_FAILED) == Reaction.REFUTE) {
-                        refute(partition);
+                        refuteFailure(partition);
                     }
                 }
             }
             case HEALTHY -> {
-                replaced.add(partition);
+                replacedShards.add(partition);
                 if (host().partitions().stream().noneMatch(this::isFailed)) {
                     clearStopCause(SelfStopCause.DECLARED_FAILED);
                 }
-                if (joining.remove(partition) && joining.isEmpty()) {
+                if (joiningShards.remove(partition) && joiningShards.isEmpty()) {
                     onRejoined();
                 }
             }
         }
     }
 
-    private void refute(PartitionId partition) {
+    private void refuteFailure(PartitionId partition) {
         send(registrar, new Message.Refutation(partition));
     }
 
     // Stopping.
 
-    private void stop(SelfStopCause cause) {
+    private void selfFence(SelfStopCause cause) {
         if (stopCauses.containsKey(cause)) {
             return;
         }
@@ -312,7 +316,7 @@ public class Member extends Actor {
             host().stepDown(cause);
         }
         if (reaction == Reaction.EXIT) {
-            exit(staysAway);
+            exitProcess(staysAway);
         } else {
             applyStrictestReaction();
         }
@@ -337,10 +341,11 @@ public class Member extends Actor {
         var strictest = Collections.max(stopCauses.values());
         var refusal = strictest.refusal();
         host().refuse(refusal);
-        if (refusal.compareTo(fence) < 0 && host().residents(Keeper.class).findAny().isPresent()) {
+        if (refusal.compareTo(fenceLevel) < 0
+                && host().residents(Keeper.class).findAny().isPresent()) {
             Kronos.observe(new RefusalEased(host().id(), refusal));
         }
-        fence = refusal;
+        fenceLevel = refusal;
         if (strictest == Reaction.PAUSE) {
             host().putToSleep(this);
         } else {
@@ -348,7 +353,7 @@ public class Member extends Actor {
         }
     }
 
-    private void exit(boolean staysAway) {
+    private void exitProcess(boolean staysAway) {
         var node = host();
         Runnable exits = () -> {};
         var down = staysAway ? settings.patience().orElseThrow().away() : settings.restart();
@@ -368,7 +373,10 @@ public class Member extends Actor {
         switch (settings.returns()) {
             case AtOnce() -> onRejoined();
             case OnProbation(var well) ->
-                    timer(well.toNanos(), Turn.TIMER.of(self), () -> this.returnAfterAll(number));
+                    timer(
+                            well.toNanos(),
+                            Turn.TIMER.of(ownShard),
+                            () -> this.returnAfterAll(number));
             case AsNew() -> {
                 refuseAllOperations();
                 rejoinAsNewMember();
@@ -377,7 +385,7 @@ public class Member extends Actor {
                 refuseAllOperations();
                 host().enqueue(
                                 entitiesToMerge * entity.toNanos(),
-                                Turn.DELIVERY.of(self),
+                                Turn.DELIVERY.of(ownShard),
                                 () -> this.returnAfterAll(number));
             }
         }
@@ -393,14 +401,16 @@ public class Member extends Actor {
     private void rejoinAsNewMember() {
         for (var partition : host().partitions()) {
             if (isFailed(partition)) {
-                joining.add(partition);
-            } else if (!replaced.contains(partition)) {
-                joining.add(partition);
+                joiningShards.add(partition);
+            } else if (!replacedShards.contains(partition)) {
+                joiningShards.add(partition);
                 int incarnation = host().incarnation();
-                send(registrar, new Message.Anew(partition, incarnation, ++announcements));
+                send(
+                        registrar,
+                        new Message.Anew(partition, incarnation, ++rejoinAnnouncementCount));
             }
         }
-        if (joining.isEmpty()) {
+        if (joiningShards.isEmpty()) {
             onRejoined();
         }
     }
@@ -414,18 +424,18 @@ public class Member extends Actor {
 
     private void cancelRejoin() {
         rejoinCount++;
-        joining.clear();
+        joiningShards.clear();
     }
 
     private void onRejoined() {
         host().refuse(Refusal.NOTHING);
-        fence = Refusal.NOTHING;
+        fenceLevel = Refusal.NOTHING;
         host().allowToLead();
         host().wake();
         var after = Duration.ofNanos(Kronos.currentTime() - stoppedAt);
         stoppedAt = NEVER;
-        replaced.clear();
-        Kronos.observe(new MemberReturned(host().id(), settings.returns().comeback(), after));
+        replacedShards.clear();
+        Kronos.observe(new MemberReturned(host().id(), settings.returns().rejoinKind(), after));
     }
 
     // Node lifecycle.
@@ -433,7 +443,7 @@ public class Member extends Actor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        announcements = 0;
+        rejoinAnnouncementCount = 0;
         cancelRejoin();
     }
 

@@ -20,7 +20,7 @@ public record OnProbation(
     }
 
     @Override
-    public Comeback comeback() {
+    public Comeback rejoinKind() {
         return Comeback.ON_PROBATION;
     }
 

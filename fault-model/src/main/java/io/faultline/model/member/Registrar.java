@@ -34,7 +34,7 @@ public class Registrar extends Actor implements StatusListener {
     private final Message.Standing[] lastSentStatuses;
     private final Repeats rejoinDeduplicator;
     private final boolean fencesByEpoch;
-    private final Map<Node, Member> members = new HashMap<>(); // looked up, never iterated
+    private final Map<Node, Member> membersByNode = new HashMap<>(); // looked up, never iterated
 
     private List<Member> allMembers = List.of();
     private List<Partition> partitions = List.of();
@@ -57,7 +57,7 @@ public class Registrar extends Actor implements StatusListener {
     public void meet(List<Member> members, List<Partition> partitions) {
         this.allMembers = members;
         this.partitions = partitions;
-        members.forEach(member -> this.members.put(member.host(), member));
+        members.forEach(member -> this.membersByNode.put(member.host(), member));
     }
 
     /// Notifies members of changes to or from failed, and of suspicions if members refute them.
@@ -79,7 +79,7 @@ public class Registrar extends Actor implements StatusListener {
         if (settings.noQuorum().isPresent()) {
             allMembers.forEach(member -> send(member, standing));
         } else {
-            send(members.get(partitions.get(standing.partition().rank()).host()), standing);
+            send(membersByNode.get(partitions.get(standing.partition().rank()).host()), standing);
         }
     }
 
@@ -92,8 +92,8 @@ public class Registrar extends Actor implements StatusListener {
         switch (message) {
             case Message.Renewal(var partition, var sent) -> {
                 var node = partitions.get(partition.rank()).host();
-                if (node.partitions().stream().noneMatch(this::hasFailed)) {
-                    send(members.get(node), new Message.Renewed(partition, sent));
+                if (node.partitions().stream().noneMatch(this::isDeclaredFailed)) {
+                    send(membersByNode.get(node), new Message.Renewed(partition, sent));
                 }
             }
             case Message.Refutation(var partition) ->
@@ -113,10 +113,10 @@ public class Registrar extends Actor implements StatusListener {
     /// Whether a failover has fenced a shard with a newer epoch.
     @NonEvent
     boolean isFenced(PartitionId partition) {
-        return fencesByEpoch && hasFailed(partition);
+        return fencesByEpoch && isDeclaredFailed(partition);
     }
 
-    private boolean hasFailed(PartitionId partition) {
+    private boolean isDeclaredFailed(PartitionId partition) {
         return controller.status(partition) == PartitionStatus.FAILED;
     }
 

@@ -8,7 +8,7 @@ import java.time.Duration;
 public sealed interface Returning permits AtOnce, OnProbation, AsNew, ByMerging {
 
     /// The policy's name in observations.
-    Comeback comeback();
+    Comeback rejoinKind();
 
     /// The time that rejoining itself takes.
     ///

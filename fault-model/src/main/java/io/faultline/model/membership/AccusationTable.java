@@ -21,22 +21,26 @@ public final class AccusationTable {
 
     private final MonitoringRings rings;
     private final int committeeSize;
-    private final Optional<Cut> cut;
+    private final Optional<Cut> removalThresholds;
     private final Map<Integer, Long> noteNumbers = new HashMap<>(); // looked up, never iterated
     private final Map<Integer, Long> disabledRingMasks =
             new HashMap<>(); // looked up, never iterated
-    private final TreeMap<Integer, TreeMap<Integer, Accusation>> accused = new TreeMap<>();
-    private final TreeMap<Integer, Join> joining = new TreeMap<>();
+    private final TreeMap<Integer, TreeMap<Integer, Accusation>> accusationsByMemberAndRing =
+            new TreeMap<>();
+    private final TreeMap<Integer, Join> joinRequests = new TreeMap<>();
     private final TreeMap<Long, Map<Integer, ViewChange>> votes = new TreeMap<>();
     private MembershipView view;
 
     /// @param committeeSize how many members vote on the next view
-    /// @param cut how many accusations remove a member; one if empty
+    /// @param removalThresholds how many accusations remove a member; one if empty
     public AccusationTable(
-            MonitoringRings rings, int committeeSize, Optional<Cut> cut, MembershipView view) {
+            MonitoringRings rings,
+            int committeeSize,
+            Optional<Cut> removalThresholds,
+            MembershipView view) {
         this.rings = rings;
         this.committeeSize = committeeSize;
-        this.cut = cut;
+        this.removalThresholds = removalThresholds;
         this.view = view;
     }
 
@@ -45,23 +49,23 @@ public final class AccusationTable {
     /// @return whether the event was new and should be forwarded
     public boolean apply(MembershipGossip news) {
         return switch (news) {
-            case Accusation accusation -> accuse(accusation);
+            case Accusation accusation -> recordAccusation(accusation);
             case Note(var member, var number, var rings) -> {
-                if (!isNew(member, number)) {
+                if (!isNewerNote(member, number)) {
                     yield false;
                 }
                 noteNumbers.put(member, number);
                 disabledRingMasks.put(member, rings);
-                accused.remove(member);
+                accusationsByMemberAndRing.remove(member);
                 yield true;
             }
             case Join join -> {
-                if (!isNew(join.member(), join.note())) {
+                if (!isNewerNote(join.member(), join.note())) {
                     yield false;
                 }
                 noteNumbers.put(join.member(), join.note());
-                accused.remove(join.member());
-                joining.put(join.member(), join);
+                accusationsByMemberAndRing.remove(join.member());
+                joinRequests.put(join.member(), join);
                 yield true;
             }
             case Vote(var member, var number, var round, var change) ->
@@ -73,27 +77,27 @@ public final class AccusationTable {
         };
     }
 
-    private boolean isNew(int member, long note) {
+    private boolean isNewerNote(int member, long note) {
         return note > latestNoteNumber(member);
     }
 
-    private boolean accuse(Accusation said) {
+    private boolean recordAccusation(Accusation said) {
         int member = said.member();
         boolean counts =
                 view.contains(member)
                         && said.note() == latestNoteNumber(member)
-                        && !isDisabled(member, said.ring())
+                        && !isRingDisabledFor(member, said.ring())
                         && rings.monitoredMember(said.ring(), said.by(), view) == member
                         && view.contains(said.by());
         boolean isKnown =
-                accusation(member, said.ring())
+                openAccusation(member, said.ring())
                         .filter(before -> before.round() <= said.round())
                         .isPresent();
         if (!counts || isKnown) {
             return false;
         }
-        var all = accused.computeIfAbsent(member, _ -> new TreeMap<>());
-        if (cut.isEmpty()) {
+        var all = accusationsByMemberAndRing.computeIfAbsent(member, _ -> new TreeMap<>());
+        if (removalThresholds.isEmpty()) {
             all.clear();
         }
         all.put(said.ring(), said);
@@ -106,54 +110,57 @@ public final class AccusationTable {
     }
 
     /// Whether a member cannot be accused on a ring.
-    public boolean isDisabled(int member, int ring) {
+    public boolean isRingDisabledFor(int member, int ring) {
         return (disabledRingMasks.getOrDefault(member, 0L) >> ring & 1) != 0;
     }
 
     /// Whether a member has an accusation that it has not rebutted.
     public boolean isAccused(int member) {
-        return accused.containsKey(member);
+        return accusationsByMemberAndRing.containsKey(member);
     }
 
     /// Whether a member has asked to join the next view.
     public boolean isJoining(int member) {
-        return joining.containsKey(member);
+        return joinRequests.containsKey(member);
     }
 
     /// The open accusation against a member on a ring; on any ring if one accusation suffices.
-    public Optional<Accusation> accusation(int member, int ring) {
-        var all = accused.get(member);
+    public Optional<Accusation> openAccusation(int member, int ring) {
+        var all = accusationsByMemberAndRing.get(member);
         if (all == null) {
             return Optional.empty();
         }
-        return cut.isPresent()
+        return removalThresholds.isPresent()
                 ? Optional.ofNullable(all.get(ring))
                 : Optional.of(all.firstEntry().getValue());
     }
 
     /// The members whose accusations have gone unrebutted for `rebuttal` rounds.
     public List<Integer> unrebuttedMembers(long round, int rebuttal) {
-        if (accused.isEmpty()) {
+        if (accusationsByMemberAndRing.isEmpty()) {
             return List.of();
         }
         var lost = new TreeMap<Integer, Integer>();
-        accused.forEach((member, all) -> {
+        accusationsByMemberAndRing.forEach((member, all) -> {
             boolean isOver =
                     all.values().stream().anyMatch(said -> said.round() + rebuttal <= round);
             if (isOver) {
                 lost.put(member, all.size());
             }
         });
-        return cut.map(it -> it.membersToRemove(lost)).orElse(List.copyOf(lost.keySet()));
+        return removalThresholds
+                .map(it -> it.membersToRemove(lost))
+                .orElse(List.copyOf(lost.keySet()));
     }
 
     /// The view change that this member proposes: remove the members with expired accusations, and
     /// add those that asked to join.
     public ViewChange proposedChange(long round, int rebuttal) {
-        if (accused.isEmpty() && joining.isEmpty()) {
+        if (accusationsByMemberAndRing.isEmpty() && joinRequests.isEmpty()) {
             return ViewChange.NONE;
         }
-        return new ViewChange(unrebuttedMembers(round, rebuttal), List.copyOf(joining.values()));
+        return new ViewChange(
+                unrebuttedMembers(round, rebuttal), List.copyOf(joinRequests.values()));
     }
 
     /// The change for which a committee majority voted in one round, at least `finalise` rounds
@@ -176,20 +183,22 @@ public final class AccusationTable {
         view = next;
         votes.clear();
         disabledRingMasks.clear();
-        accused.keySet().removeIf(member -> !next.contains(member));
-        for (var joiner : next.change().joined()) {
+        accusationsByMemberAndRing.keySet().removeIf(member -> !next.contains(member));
+        for (var joiner : next.changeFromPrevious().joined()) {
             noteNumbers.merge(joiner.member(), joiner.note(), Math::max);
         }
-        joining.values()
+        joinRequests
+                .values()
                 .removeIf(join ->
-                        next.contains(join.member()) && next.change().joined().contains(join));
+                        next.contains(join.member())
+                                && next.changeFromPrevious().joined().contains(join));
     }
 
     /// Clears everything but the view, after a crash.
     public void clear() {
         noteNumbers.clear();
-        accused.clear();
-        joining.clear();
+        accusationsByMemberAndRing.clear();
+        joinRequests.clear();
         votes.clear();
         disabledRingMasks.clear();
     }

@@ -11,7 +11,7 @@ public final class GossipBuffer {
     private final List<Item> items = new ArrayList<>();
     private List<MembershipGossip> eventsToSend = List.of();
 
-    private record Item(MembershipGossip event, long until) {}
+    private record Item(MembershipGossip event, long expiryRound) {}
 
     /// @param members the size of the group
     public GossipBuffer(int members) {
@@ -27,7 +27,7 @@ public final class GossipBuffer {
 
     /// Starts a round, and drops the expired events.
     public void startRound(long round) {
-        if (!items.isEmpty() && items.removeIf(item -> item.until <= round)) {
+        if (!items.isEmpty() && items.removeIf(item -> item.expiryRound <= round)) {
             eventsToSend = items.stream().map(Item::event).toList();
         }
     }

@@ -6,34 +6,34 @@ import java.util.Arrays;
 /// timeouts and quorum checks.
 public final class LastHeard {
 
-    private final long[] times;
+    private final long[] lastHeardTimes;
 
     public LastHeard(int members) {
-        times = new long[members];
+        lastHeardTimes = new long[members];
     }
 
     /// Marks every member as heard now, which restarts all timeouts.
     public void markAllHeard(long now) {
-        Arrays.fill(times, now);
+        Arrays.fill(lastHeardTimes, now);
     }
 
     public void markHeard(int member, long now) {
-        times[member] = now;
+        lastHeardTimes[member] = now;
     }
 
     /// When a member was last heard.
     public long timeOf(int member) {
-        return times[member];
+        return lastHeardTimes[member];
     }
 
     /// Counts the members heard within the given time.
     public int countHeardWithin(long silence, long now) {
-        return (int) Arrays.stream(times).filter(last -> now - last <= silence).count();
+        return (int) Arrays.stream(lastHeardTimes).filter(last -> now - last <= silence).count();
     }
 
     /// The shortest period up to now in which the given number of members were heard.
     public long timeSinceHeardFrom(int members, long now) {
-        var sorted = times.clone();
+        var sorted = lastHeardTimes.clone();
         Arrays.sort(sorted);
         return now - sorted[sorted.length - members];
     }

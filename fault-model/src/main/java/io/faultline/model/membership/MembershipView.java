@@ -18,20 +18,20 @@ public final class MembershipView {
 
     private final long number;
     private final BitSet members;
-    private final ViewChange change;
+    private final ViewChange changeFromPrevious;
     private final Map<LeaderOrder, Lead> leadersByOrder = new EnumMap<>(LeaderOrder.class);
     private List<Integer> committee = List.of();
-    private MembershipView next;
+    private MembershipView successor;
 
     /// The leader of a view.
     ///
-    /// @param since the first of the consecutive views that this member has led
-    public record Lead(int member, long since) {}
+    /// @param sinceViewNumber the first of the consecutive views that this member has led
+    public record Lead(int member, long sinceViewNumber) {}
 
-    private MembershipView(long number, BitSet members, ViewChange change) {
+    private MembershipView(long number, BitSet members, ViewChange changeFromPrevious) {
         this.number = number;
         this.members = members;
-        this.change = change;
+        this.changeFromPrevious = changeFromPrevious;
     }
 
     /// Creates view 1, which contains the members 0 to `size - 1`.
@@ -46,11 +46,11 @@ public final class MembershipView {
     }
 
     /// Returns the successor view after a change. Removing a non-member has no effect.
-    public MembershipView next(ViewChange change) {
-        if (next == null || !next.change.equals(change)) {
-            next = createSuccessor(change);
+    public MembershipView successor(ViewChange change) {
+        if (successor == null || !successor.changeFromPrevious.equals(change)) {
+            successor = createSuccessor(change);
         }
-        return next;
+        return successor;
     }
 
     private MembershipView createSuccessor(ViewChange change) {
@@ -73,8 +73,8 @@ public final class MembershipView {
     }
 
     /// The difference from the previous view.
-    public ViewChange change() {
-        return change;
+    public ViewChange changeFromPrevious() {
+        return changeFromPrevious;
     }
 
     public int size() {

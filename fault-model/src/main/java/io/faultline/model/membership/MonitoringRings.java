@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 /// based on _Fireflies: A Secure and Scalable Membership and Gossip Service_.
 public final class MonitoringRings {
 
-    private final int[][] members;
+    private final int[][] memberOrderByRing;
     private final int[][] positions;
 
     /// @param size the number of possible members
     /// @param seed determines the permutations
     public MonitoringRings(int size, int rings, long seed) {
-        members = new int[rings][];
+        memberOrderByRing = new int[rings][];
         positions = new int[rings][size];
         for (int ring = 0; ring < rings; ring++) {
             long salt = Hash.of(seed, ring);
@@ -29,30 +29,30 @@ public final class MonitoringRings {
             order.sort(
                     Comparator.<Integer>comparingLong(member -> Hash.of(salt, member))
                             .thenComparing(Comparator.naturalOrder()));
-            members[ring] = order.stream().mapToInt(Integer::intValue).toArray();
+            memberOrderByRing[ring] = order.stream().mapToInt(Integer::intValue).toArray();
             for (int place = 0; place < size; place++) {
-                positions[ring][members[ring][place]] = place;
+                positions[ring][memberOrderByRing[ring][place]] = place;
             }
         }
     }
 
     /// The number of rings.
-    public int count() {
-        return members.length;
+    public int ringCount() {
+        return memberOrderByRing.length;
     }
 
     /// Returns the member that `by` monitors on a ring, or -1 if the view has no other member.
     public int monitoredMember(int ring, int by, MembershipView view) {
-        return next(ring, by, view, 1);
+        return nextMemberInView(ring, by, view, 1);
     }
 
     /// Returns the monitor of a member on a ring, or -1 if the view has no other member.
     public int monitorOf(int ring, int member, MembershipView view) {
-        return next(ring, member, view, members[ring].length - 1);
+        return nextMemberInView(ring, member, view, memberOrderByRing[ring].length - 1);
     }
 
-    private int next(int ring, int from, MembershipView view, int step) {
-        var order = members[ring];
+    private int nextMemberInView(int ring, int from, MembershipView view, int step) {
+        var order = memberOrderByRing[ring];
         int place = positions[ring][from];
         for (int passed = 1; passed < order.length; passed++) {
             place = (place + step) % order.length;

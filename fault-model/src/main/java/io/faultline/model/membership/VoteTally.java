@@ -11,17 +11,17 @@ import java.util.Set;
 /// view are ignored.
 public final class VoteTally {
 
-    private final long view;
+    private final long viewNumber;
     private final List<Integer> committee;
     private final int votesNeeded;
     private final Set<Integer> voters = new HashSet<>(); // counted, never iterated
     private int yesVotes;
 
-    /// @param view the number of the view in which the proposal was made
+    /// @param viewNumber the number of the view in which the proposal was made
     /// @param committee the members that may vote
     /// @param votesNeeded how many equal votes decide
-    public VoteTally(long view, List<Integer> committee, int votesNeeded) {
-        this.view = view;
+    public VoteTally(long viewNumber, List<Integer> committee, int votesNeeded) {
+        this.viewNumber = viewNumber;
         this.committee = committee;
         this.votesNeeded = votesNeeded;
     }
@@ -29,8 +29,8 @@ public final class VoteTally {
     /// Counts a vote.
     ///
     /// @return the decision, if one has been reached
-    public Optional<Boolean> vote(int member, long view, boolean isYes) {
-        if (view == this.view && committee.contains(member) && voters.add(member)) {
+    public Optional<Boolean> recordVote(int member, long view, boolean isYes) {
+        if (view == this.viewNumber && committee.contains(member) && voters.add(member)) {
             yesVotes += isYes ? 1 : 0;
         }
         return decision();
@@ -45,12 +45,12 @@ public final class VoteTally {
     }
 
     /// The number of valid votes.
-    public int votes() {
+    public int voteCount() {
         return voters.size();
     }
 
     /// The number of the view in which the proposal was made.
-    public long view() {
-        return view;
+    public long viewNumber() {
+        return viewNumber;
     }
 }

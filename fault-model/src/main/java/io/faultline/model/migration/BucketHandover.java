@@ -17,11 +17,11 @@ final class BucketHandover {
     final long startedAt;
     boolean isCommitted;
 
-    final SortedSet<PartitionId> awaited = new TreeSet<>();
+    final SortedSet<PartitionId> awaitedShards = new TreeSet<>();
     boolean isBeingDecided;
 
     /// Whether a timeout counts as success.
-    boolean isAssumedDone;
+    boolean isTimeoutSuccess;
 
     Optional<Timer> timeoutTimer = Optional.empty();
 
@@ -29,29 +29,29 @@ final class BucketHandover {
     BucketHandover(Proposal proposal, long startedAt) {
         this.proposal = proposal;
         this.startedAt = startedAt;
-        awaitAll();
+        awaitAllParticipants();
     }
 
     Bucket bucket() {
         return proposal.bucket();
     }
 
-    PartitionId to() {
+    PartitionId newOwner() {
         return proposal.bucket().owner();
     }
 
     /// Awaits a response from every other shard that will own or replicate the bucket.
-    void awaitAll() {
+    void awaitAllParticipants() {
         proposal.bucket()
                 .involvedShards()
                 .filter(it -> !it.equals(proposal.owner()))
-                .forEach(awaited::add);
+                .forEach(awaitedShards::add);
     }
 
-    void forgetAnswers() {
+    void clearAwaitedResponses() {
         timeoutTimer.ifPresent(Timer::cancel);
         timeoutTimer = Optional.empty();
         isBeingDecided = false;
-        awaited.clear();
+        awaitedShards.clear();
     }
 }

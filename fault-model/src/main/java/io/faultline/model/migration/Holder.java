@@ -71,7 +71,7 @@ public final class Holder extends Actor {
         this.settings = settings;
         this.allHolders = allHolders;
         this.shelf = new MigrationStore(id, buckets, copies);
-        shelf.owned().forEach(bucket -> servedEpochs.put(bucket.id(), bucket.epoch()));
+        shelf.ownedBuckets().forEach(bucket -> servedEpochs.put(bucket.id(), bucket.epoch()));
     }
 
     /// The shard whose buckets this actor stores.
@@ -89,7 +89,7 @@ public final class Holder extends Actor {
     /// Records the initial placement of the shard's buckets in the trace.
     @NonEvent
     public void place() {
-        for (var bucket : shelf.owned()) {
+        for (var bucket : shelf.ownedBuckets()) {
             Kronos.observe(new BucketPlaced(bucket.id(), id, bucket.replicas(), bucket.entities()));
         }
     }
@@ -127,57 +127,65 @@ public final class Holder extends Actor {
         if (host().isUp()) {
             handOver(bucket, to);
         } else {
-            refuse(bucket, to, MigrationRefusalCause.OWNER_DOWN);
+            refuseMigration(bucket, to, MigrationRefusalCause.OWNER_DOWN);
         }
     }
 
     private void handOver(int bucket, PartitionId to) {
-        lock(new Request(bucket, to, Kronos.currentTime(), 0));
+        tryLockAndMigrate(new Request(bucket, to, Kronos.currentTime(), 0));
     }
 
     /// A migration request, and how often it has found the bucket locked.
-    record Request(int bucket, PartitionId to, long requestedAt, int refusals) {}
+    record Request(int bucket, PartitionId newOwner, long requestedAt, int lockConflictCount) {}
 
-    private void lock(Request request) {
+    private void tryLockAndMigrate(Request request) {
         int bucket = request.bucket;
-        var owned = shelf.owned().stream().filter(it -> it.id() == bucket).findFirst();
+        var owned = shelf.ownedBuckets().stream().filter(it -> it.id() == bucket).findFirst();
         if (shelf.isLocked(bucket)) {
-            if (request.refusals == settings.retries()) {
-                refuse(bucket, request.to, MigrationRefusalCause.ALREADY_MIGRATING);
+            if (request.lockConflictCount == settings.retries()) {
+                refuseMigration(bucket, request.newOwner, MigrationRefusalCause.ALREADY_MIGRATING);
                 return;
             }
-            var next = new Request(bucket, request.to, request.requestedAt, request.refusals + 1);
-            timer(settings.retry().toNanos(), Turn.TIMER.of(id), whileUp(() -> lock(next)));
+            var next =
+                    new Request(
+                            bucket,
+                            request.newOwner,
+                            request.requestedAt,
+                            request.lockConflictCount + 1);
+            timer(
+                    settings.retry().toNanos(),
+                    Turn.TIMER.of(id),
+                    whileUp(() -> tryLockAndMigrate(next)));
         } else if (owned.isPresent()) {
-            begin(owned.get(), request);
+            beginMigration(owned.get(), request);
         } else {
             long now = host().clock().read();
             boolean isDone =
                     shelf.wasRecentlyMigrated(
-                            bucket, request.to, now, settings.remember().toNanos());
-            refuse(
+                            bucket, request.newOwner, now, settings.remember().toNanos());
+            refuseMigration(
                     bucket,
-                    request.to,
+                    request.newOwner,
                     isDone
                             ? MigrationRefusalCause.ALREADY_APPLIED
                             : MigrationRefusalCause.NOT_OWNER);
         }
     }
 
-    private void refuse(int bucket, PartitionId to, MigrationRefusalCause cause) {
+    private void refuseMigration(int bucket, PartitionId to, MigrationRefusalCause cause) {
         Kronos.observe(new MigrationRefused(bucket, id, to, cause));
     }
 
     // Outgoing migrations.
 
-    private void begin(Bucket bucket, Request request) {
-        var to = request.to;
+    private void beginMigration(Bucket bucket, Request request) {
+        var to = request.newOwner;
         var proposal = new Proposal(id, ++proposalCount, migratedBucket(bucket, to));
         var handover = new BucketHandover(proposal, request.requestedAt);
-        shelf.handovers.put(proposal.number(), handover);
+        shelf.outgoingMigrations.put(proposal.number(), handover);
         Kronos.observe(new MigrationBegun(bucket.id(), id, to, proposal.number()));
         if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
-            tellAll(handover, other -> new Prepare(other, proposal));
+            sendToAwaitedShards(handover, other -> new Prepare(other, proposal));
             long left = request.requestedAt + settings.total().toNanos() - Kronos.currentTime();
             startTimeout(handover, Math.min(settings.phase().toNanos(), Math.max(0, left)));
         } else {
@@ -207,13 +215,13 @@ public final class Holder extends Actor {
         Message messageFor(PartitionId other);
     }
 
-    private void tellAll(BucketHandover handover, Letter letter) {
-        for (var other : handover.awaited) {
-            tell(other, letter.messageFor(other));
+    private void sendToAwaitedShards(BucketHandover handover, Letter letter) {
+        for (var other : handover.awaitedShards) {
+            sendToShard(other, letter.messageFor(other));
         }
     }
 
-    private void tell(PartitionId other, Message message) {
+    private void sendToShard(PartitionId other, Message message) {
         send(allHolders.get(other.rank()), message);
     }
 
@@ -225,24 +233,24 @@ public final class Holder extends Actor {
 
     /// Handles a timeout while waiting for the participants.
     public void waitedEnough(long number) {
-        var handover = shelf.handovers.get(number);
-        if (handover.isAssumedDone) {
-            finish(handover);
+        var handover = shelf.outgoingMigrations.get(number);
+        if (handover.isTimeoutSuccess) {
+            finishMigration(handover);
         } else if (handover.isCommitted && settings.policy() == CommitPolicy.PRESUMED_ABORT) {
             sendCommit(handover);
         } else {
-            abort(handover, AbortCause.TIMEOUT);
+            abortMigration(handover, AbortCause.TIMEOUT);
         }
     }
 
     private void onYesVote(PartitionId by, long number) {
-        var handover = shelf.handovers.get(number);
+        var handover = shelf.outgoingMigrations.get(number);
         if (handover == null || handover.isCommitted || handover.isBeingDecided) {
             return;
         }
-        handover.awaited.remove(by);
-        if (handover.awaited.isEmpty()) {
-            handover.forgetAnswers();
+        handover.awaitedShards.remove(by);
+        if (handover.awaitedShards.isEmpty()) {
+            handover.clearAwaitedResponses();
             handover.isBeingDecided = true;
             long nanos = settings.write().sampleNanos(Kronos.random("migration.write/" + id));
             host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> onCommitPersisted(number)));
@@ -251,9 +259,10 @@ public final class Holder extends Actor {
 
     /// Continues after the commit decision is persisted.
     private void onCommitPersisted(long number) {
-        var handover = shelf.handovers.get(number);
-        Kronos.observe(new MigrationCommitted(handover.bucket().id(), id, handover.to(), number));
-        handover.awaitAll();
+        var handover = shelf.outgoingMigrations.get(number);
+        Kronos.observe(
+                new MigrationCommitted(handover.bucket().id(), id, handover.newOwner(), number));
+        handover.awaitAllParticipants();
         releaseOwnership(handover);
     }
 
@@ -264,20 +273,20 @@ public final class Holder extends Actor {
     }
 
     private void sendCommit(BucketHandover handover) {
-        tellAll(handover, other -> new Commit(other, handover.proposal));
+        sendToAwaitedShards(handover, other -> new Commit(other, handover.proposal));
         startTimeout(handover, settings.phase().toNanos());
     }
 
-    private void abort(BucketHandover handover, AbortCause cause) {
+    private void abortMigration(BucketHandover handover, AbortCause cause) {
         var proposal = handover.proposal;
-        handover.forgetAnswers();
-        shelf.handovers.remove(proposal.number());
+        handover.clearAwaitedResponses();
+        shelf.outgoingMigrations.remove(proposal.number());
         Kronos.observe(
                 new MigrationAborted(
-                        handover.bucket().id(), id, handover.to(), proposal.number(), cause));
+                        handover.bucket().id(), id, handover.newOwner(), proposal.number(), cause));
         if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
-            handover.awaitAll();
-            tellAll(handover, other -> new Abort(other, proposal));
+            handover.awaitAllParticipants();
+            sendToAwaitedShards(handover, other -> new Abort(other, proposal));
         } else {
             updateServedBuckets();
         }
@@ -285,23 +294,23 @@ public final class Holder extends Actor {
     }
 
     private void onCommitAck(PartitionId by, long number) {
-        var handover = shelf.handovers.get(number);
+        var handover = shelf.outgoingMigrations.get(number);
         if (handover != null && handover.isCommitted) {
-            handover.awaited.remove(by);
-            if (handover.awaited.isEmpty()) {
-                finish(handover);
+            handover.awaitedShards.remove(by);
+            if (handover.awaitedShards.isEmpty()) {
+                finishMigration(handover);
             }
         }
     }
 
-    private void finish(BucketHandover handover) {
-        handover.forgetAnswers();
+    private void finishMigration(BucketHandover handover) {
+        handover.clearAwaitedResponses();
         shelf.completeHandover(handover, host().clock().read());
         Kronos.observe(
                 new MigrationFinished(
                         handover.bucket().id(),
                         id,
-                        handover.to(),
+                        handover.newOwner(),
                         handover.proposal.number(),
                         Duration.ofNanos(Kronos.currentTime() - handover.startedAt)));
         stopIfLeaving();
@@ -315,7 +324,7 @@ public final class Holder extends Actor {
             throw new IllegalArgumentException(this + " does not expect " + message);
         }
         switch (said) {
-            case Prepare(_, var proposal) -> prepare(proposal);
+            case Prepare(_, var proposal) -> prepareMigration(proposal);
             case Promise(_, var by, var number) -> onYesVote(by, number);
             case Commit(_, var proposal) -> applyCommit(proposal);
             case Abort(_, var proposal) -> {
@@ -329,7 +338,7 @@ public final class Holder extends Actor {
         }
     }
 
-    private void prepare(Proposal proposal) {
+    private void prepareMigration(Proposal proposal) {
         long nanos = settings.prepare().sampleNanos(Kronos.random("migration.prepare/" + id));
         host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> onPreparePersisted(proposal)));
     }
@@ -337,7 +346,7 @@ public final class Holder extends Actor {
     /// Votes yes, after the bucket's copy and the vote are persisted.
     private void onPreparePersisted(Proposal proposal) {
         var bucket = proposal.bucket();
-        if (shelf.isKnown(bucket)) {
+        if (shelf.hasStoredEpochOf(bucket)) {
             return;
         }
         var before = Optional.ofNullable(shelf.preparedMigrations.get(bucket.id()));
@@ -350,12 +359,12 @@ public final class Holder extends Actor {
             Kronos.observe(new BucketCopied(bucket.id(), id));
         }
         Kronos.observe(new MigrationPromised(bucket.id(), id, proposal.owner(), proposal.number()));
-        tell(proposal.owner(), new Promise(proposal.owner(), id, proposal.number()));
+        sendToShard(proposal.owner(), new Promise(proposal.owner(), id, proposal.number()));
         awaitOutcome(pledge);
     }
 
     private void awaitOutcome(PreparedMigration pledge) {
-        pledge.inquiry =
+        pledge.inquiryTimer =
                 Optional.of(
                         whileUp(
                                 settings.phase().toNanos(),
@@ -370,28 +379,28 @@ public final class Holder extends Actor {
 
     private void sendInquiry(PreparedMigration pledge) {
         var owner = pledge.proposal.owner();
-        tell(owner, new Inquiry(owner, id, pledge.proposal));
+        sendToShard(owner, new Inquiry(owner, id, pledge.proposal));
         awaitOutcome(pledge);
     }
 
     /// Responds to an inquiry. A migration without a record is presumed aborted.
     private void answerInquiry(PartitionId by, Proposal proposal) {
-        var handover = shelf.handovers.get(proposal.number());
+        var handover = shelf.outgoingMigrations.get(proposal.number());
         if (handover == null) {
-            tell(by, new Abort(by, proposal));
+            sendToShard(by, new Abort(by, proposal));
         } else if (handover.isCommitted) {
-            tell(by, new Commit(by, proposal));
+            sendToShard(by, new Commit(by, proposal));
         }
     }
 
     private void abortPrepared(PreparedMigration pledge) {
-        shelf.release(pledge);
+        shelf.removePrepared(pledge);
         observeOutcome(pledge.proposal, pledge.preparedAt, MigrationOutcome.ABORTED);
     }
 
     private void applyCommit(Proposal proposal) {
         var bucket = proposal.bucket();
-        if (shelf.isKnown(bucket)) {
+        if (shelf.hasStoredEpochOf(bucket)) {
             Kronos.observe(
                     new CommitRepeated(bucket.id(), id, proposal.owner(), proposal.number()));
         } else {
@@ -399,14 +408,14 @@ public final class Holder extends Actor {
                     Optional.ofNullable(shelf.preparedMigrations.get(bucket.id()))
                             .filter(it -> it.proposal.equals(proposal));
             shelf.store(bucket);
-            pledge.ifPresent(shelf::release);
+            pledge.ifPresent(shelf::removePrepared);
             observeOutcome(
                     proposal,
                     pledge.map(it -> it.preparedAt).orElse(Kronos.currentTime()),
                     MigrationOutcome.COMMITTED);
             updateServedBuckets();
         }
-        tell(proposal.owner(), new Done(proposal.owner(), id, proposal.number()));
+        sendToShard(proposal.owner(), new Done(proposal.owner(), id, proposal.number()));
     }
 
     private void observeOutcome(Proposal proposal, long since, MigrationOutcome outcome) {
@@ -424,7 +433,7 @@ public final class Holder extends Actor {
 
     /// Serves exactly the buckets that the shard owns.
     private void updateServedBuckets() {
-        var owned = shelf.owned();
+        var owned = shelf.ownedBuckets();
         for (int bucket : List.copyOf(servedEpochs.keySet())) {
             if (owned.stream().noneMatch(own -> own.id() == bucket)) {
                 Kronos.observe(new BucketReleased(bucket, id, servedEpochs.remove(bucket)));
@@ -446,7 +455,7 @@ public final class Holder extends Actor {
     @NonEvent
     public void nodeCrashed() {
         servedEpochs.clear();
-        shelf.handovers.values().forEach(BucketHandover::forgetAnswers);
+        shelf.outgoingMigrations.values().forEach(BucketHandover::clearAwaitedResponses);
     }
 
     @Override
@@ -459,7 +468,7 @@ public final class Holder extends Actor {
     @Override
     @NonEvent
     public boolean isAtRest() {
-        return shelf.handovers.isEmpty();
+        return shelf.outgoingMigrations.isEmpty();
     }
 
     private void stopIfLeaving() {
@@ -473,15 +482,15 @@ public final class Holder extends Actor {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        for (var handover : List.copyOf(shelf.handovers.values())) {
+        for (var handover : List.copyOf(shelf.outgoingMigrations.values())) {
             if (!handover.isCommitted) {
-                abort(handover, AbortCause.CRASH);
+                abortMigration(handover, AbortCause.CRASH);
             } else if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
-                handover.awaitAll();
+                handover.awaitAllParticipants();
                 sendCommit(handover);
             } else {
-                handover.awaitAll();
-                handover.isAssumedDone = true;
+                handover.awaitAllParticipants();
+                handover.isTimeoutSuccess = true;
                 startTimeout(handover, settings.phase().toNanos());
             }
         }

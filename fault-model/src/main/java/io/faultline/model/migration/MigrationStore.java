@@ -15,33 +15,33 @@ import java.util.TreeMap;
 final class MigrationStore {
 
     private final PartitionId id;
-    private final BucketCopyCounter copies;
-    private final SortedMap<Integer, Bucket> stored = new TreeMap<>();
-    private final Map<Integer, Long> epochs = new HashMap<>(); // never iterated
+    private final BucketCopyCounter copyCounter;
+    private final SortedMap<Integer, Bucket> storedBuckets = new TreeMap<>();
+    private final Map<Integer, Long> latestEpochByBucket = new HashMap<>(); // never iterated
     private final Map<Integer, Gift> completedMigrations = new HashMap<>(); // never iterated
 
     /// The prepared incoming migrations, by bucket.
     final SortedMap<Integer, PreparedMigration> preparedMigrations = new TreeMap<>();
 
     /// The outgoing migrations, by proposal number.
-    final SortedMap<Long, BucketHandover> handovers = new TreeMap<>();
+    final SortedMap<Long, BucketHandover> outgoingMigrations = new TreeMap<>();
 
     /// The last completed migration of a bucket, kept to recognise duplicate requests.
-    private record Gift(PartitionId to, long at) {}
+    private record Gift(PartitionId newOwner, long completedAt) {}
 
-    MigrationStore(PartitionId id, List<Bucket> buckets, BucketCopyCounter copies) {
+    MigrationStore(PartitionId id, List<Bucket> buckets, BucketCopyCounter copyCounter) {
         this.id = id;
-        this.copies = copies;
+        this.copyCounter = copyCounter;
         buckets.forEach(this::store);
     }
 
     /// Stores a committed version of a bucket.
     void store(Bucket bucket) {
         if (!hasCopy(bucket.id())) {
-            copies.add(bucket.id());
+            copyCounter.recordCopyAdded(bucket.id());
         }
-        stored.put(bucket.id(), bucket);
-        epochs.put(bucket.id(), bucket.epoch());
+        storedBuckets.put(bucket.id(), bucket);
+        latestEpochByBucket.put(bucket.id(), bucket.epoch());
     }
 
     /// Stores the copy of a bucket for a prepared migration.
@@ -51,19 +51,19 @@ final class MigrationStore {
         int bucket = pledge.proposal.bucket().id();
         boolean isNew = !hasCopy(bucket);
         if (isNew) {
-            copies.add(bucket);
+            copyCounter.recordCopyAdded(bucket);
         }
         preparedMigrations.put(bucket, pledge);
         return isNew;
     }
 
     /// Removes a prepared migration, and the copy if it was kept only for that migration.
-    void release(PreparedMigration pledge) {
-        pledge.forgetTimer();
+    void removePrepared(PreparedMigration pledge) {
+        pledge.cancelInquiryTimer();
         int bucket = pledge.proposal.bucket().id();
         preparedMigrations.remove(bucket);
         if (!hasCopy(bucket)) {
-            copies.remove(bucket);
+            copyCounter.remove(bucket);
         }
     }
 
@@ -72,17 +72,17 @@ final class MigrationStore {
     /// @param at the time on the node's clock
     void completeHandover(BucketHandover handover, long at) {
         var bucket = handover.bucket();
-        handovers.remove(handover.proposal.number());
-        completedMigrations.put(bucket.id(), new Gift(handover.to(), at));
-        if (isKnown(bucket)) {
+        outgoingMigrations.remove(handover.proposal.number());
+        completedMigrations.put(bucket.id(), new Gift(handover.newOwner(), at));
+        if (hasStoredEpochOf(bucket)) {
             return;
         }
         if (bucket.replicas().contains(id)) {
             store(bucket);
         } else {
-            stored.remove(bucket.id());
+            storedBuckets.remove(bucket.id());
             if (!hasCopy(bucket.id())) {
-                copies.remove(bucket.id());
+                copyCounter.remove(bucket.id());
             }
         }
     }
@@ -90,17 +90,17 @@ final class MigrationStore {
     /// Whether the bucket's last migration went to the given shard, less than `span` ago.
     boolean wasRecentlyMigrated(int bucket, PartitionId to, long now, long span) {
         var gift = completedMigrations.get(bucket);
-        return gift != null && gift.to.equals(to) && now - gift.at < span;
+        return gift != null && gift.newOwner.equals(to) && now - gift.completedAt < span;
     }
 
     /// The buckets that the shard owns, by number, without those committed to another owner.
-    List<Bucket> owned() {
-        return stored.values().stream().filter(this::isOwn).toList();
+    List<Bucket> ownedBuckets() {
+        return storedBuckets.values().stream().filter(this::ownsBucket).toList();
     }
 
-    private boolean isOwn(Bucket bucket) {
+    private boolean ownsBucket(Bucket bucket) {
         return bucket.owner().equals(id)
-                && handovers.values().stream()
+                && outgoingMigrations.values().stream()
                         .noneMatch(handover ->
                                 handover.isCommitted
                                         && handover.bucket().id() == bucket.id()
@@ -109,27 +109,27 @@ final class MigrationStore {
 
     /// Whether a bucket has an outgoing migration in progress.
     boolean isLocked(int bucket) {
-        return handovers.values().stream().anyMatch(it -> it.bucket().id() == bucket);
+        return outgoingMigrations.values().stream().anyMatch(it -> it.bucket().id() == bucket);
     }
 
     /// Whether this epoch of the bucket, or a later one, has already been stored.
-    boolean isKnown(Bucket decided) {
-        return epochs.getOrDefault(decided.id(), 0L) >= decided.epoch();
+    boolean hasStoredEpochOf(Bucket decided) {
+        return latestEpochByBucket.getOrDefault(decided.id(), 0L) >= decided.epoch();
     }
 
     private boolean hasCopy(int bucket) {
-        return stored.containsKey(bucket) || preparedMigrations.containsKey(bucket);
+        return storedBuckets.containsKey(bucket) || preparedMigrations.containsKey(bucket);
     }
 
     /// Erases everything, when the disk is lost.
     void clear() {
-        var all = new TreeMap<Integer, Object>(stored);
+        var all = new TreeMap<Integer, Object>(storedBuckets);
         all.putAll(preparedMigrations);
-        stored.clear();
+        storedBuckets.clear();
         preparedMigrations.clear();
-        handovers.clear();
-        epochs.clear();
+        outgoingMigrations.clear();
+        latestEpochByBucket.clear();
         completedMigrations.clear();
-        all.keySet().forEach(copies::remove);
+        all.keySet().forEach(copyCounter::remove);
     }
 }

@@ -11,7 +11,7 @@ final class PreparedMigration {
 
     final Proposal proposal;
     final long preparedAt;
-    Optional<Timer> inquiry = Optional.empty();
+    Optional<Timer> inquiryTimer = Optional.empty();
 
     /// @param preparedAt the time of the vote, in nanoseconds of virtual time
     PreparedMigration(Proposal proposal, long preparedAt) {
@@ -27,8 +27,8 @@ final class PreparedMigration {
                 && other.number() > proposal.number();
     }
 
-    void forgetTimer() {
-        inquiry.ifPresent(Timer::cancel);
-        inquiry = Optional.empty();
+    void cancelInquiryTimer() {
+        inquiryTimer.ifPresent(Timer::cancel);
+        inquiryTimer = Optional.empty();
     }
 }

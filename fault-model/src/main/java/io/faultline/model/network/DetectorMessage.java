@@ -11,7 +11,7 @@ import java.util.List;
 public sealed interface DetectorMessage extends Message {
 
     /// A message and its next hop.
-    record Parcel(Endpoint to, Message message) {}
+    record Parcel(Endpoint nextHop, Message message) {}
 
     @Override
     default MessageKind kind() {
@@ -36,7 +36,7 @@ public sealed interface DetectorMessage extends Message {
         }
 
         /// The machine's response when the shard's process is not running.
-        public Parcel refusal() {
+        public Parcel responseIfProcessDown() {
             return routeResponse(partition, back, new Refused(partition, number));
         }
     }

@@ -27,7 +27,7 @@ public record OperationLog(List<Epoch> epochs, int length) {
     }
 
     /// The number of the last epoch; 0 if there is none.
-    public long epoch() {
+    public long lastEpochNumber() {
         return epochs.isEmpty() ? 0 : epochs.getLast().number();
     }
 

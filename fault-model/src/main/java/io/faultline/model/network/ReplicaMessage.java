@@ -20,7 +20,7 @@ public sealed interface ReplicaMessage extends Message {
         public static final Version NOTHING = new Version(-1, 0);
 
         /// Whether it is newer than another.
-        public boolean isAfter(Version other) {
+        public boolean isNewerThan(Version other) {
             return number > other.number;
         }
     }

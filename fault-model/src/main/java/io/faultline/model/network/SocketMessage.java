@@ -61,7 +61,7 @@ public sealed interface SocketMessage extends Message {
         }
 
         /// The sequence number after this segment. SYN and FIN each count as one byte.
-        public long end() {
+        public long endSequence() {
             return sequence + bytes.length + (flag == Flag.SYN || flag == Flag.FIN ? 1 : 0);
         }
 
@@ -77,7 +77,16 @@ public sealed interface SocketMessage extends Message {
 
         @Override
         public String toString() {
-            return "TCP " + fromPort + "->" + toPort + " " + flag + " " + sequence + ".." + end();
+            return "TCP "
+                    + fromPort
+                    + "->"
+                    + toPort
+                    + " "
+                    + flag
+                    + " "
+                    + sequence
+                    + ".."
+                    + endSequence();
         }
     }
 

@@ -16,10 +16,11 @@ public enum ForkChoice {
     /// Returns the peer whose log wins.
     ///
     /// @param logs the logs by peer index; the lowest index breaks ties
-    int choose(SortedMap<Integer, OperationLog> logs) {
+    int chooseWinningPeer(SortedMap<Integer, OperationLog> logs) {
         Comparator<Integer> byLength = Comparator.comparingInt(peer -> logs.get(peer).length());
         Comparator<Integer> byVotes =
-                Comparator.comparingLong(peer -> votes(logs, logs.get(peer).epoch()));
+                Comparator.comparingLong(
+                        peer -> votesForFork(logs, logs.get(peer).lastEpochNumber()));
         var order =
                 this == SEQUENCE_FIRST
                         ? byLength.thenComparing(byVotes)
@@ -30,7 +31,7 @@ public enum ForkChoice {
     }
 
     /// Logs that end in the same epoch count as the same fork, even if their lengths differ.
-    private static long votes(SortedMap<Integer, OperationLog> logs, long epoch) {
-        return logs.values().stream().filter(log -> log.epoch() == epoch).count();
+    private static long votesForFork(SortedMap<Integer, OperationLog> logs, long epoch) {
+        return logs.values().stream().filter(log -> log.lastEpochNumber() == epoch).count();
     }
 }

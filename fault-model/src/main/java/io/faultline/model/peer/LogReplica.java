@@ -42,7 +42,7 @@ public final class LogReplica extends Actor implements Voter {
 
     private final Peer peer;
     private final SharedLog settings;
-    private final int index;
+    private final int peerIndex;
     private List<LogReplica> allReplicas = List.of();
 
     // Durable state.
@@ -55,8 +55,8 @@ public final class LogReplica extends Actor implements Voter {
     private boolean isAppending;
     private boolean shouldRollBack;
     private final SortedMap<Integer, PeerSummary> summaries = new TreeMap<>();
-    private int source;
-    private long since;
+    private int catchUpSource;
+    private long catchUpStartedAt;
     private Optional<Timer> timeoutTimer = Optional.empty();
     private Optional<Runnable> lie = Optional.empty();
 
@@ -74,7 +74,7 @@ public final class LogReplica extends Actor implements Voter {
         super(peer.host() + ".log", peer.host());
         this.peer = peer;
         this.settings = settings;
-        this.index = peer.host().index();
+        this.peerIndex = peer.host().index();
     }
 
     @NonEvent
@@ -99,16 +99,16 @@ public final class LogReplica extends Actor implements Voter {
     }
 
     private int priority(Turn turn) {
-        return turn.of(new PartitionId(index));
+        return turn.of(new PartitionId(peerIndex));
     }
 
     private NodeId nodeId(int other) {
         return allReplicas.get(other).host().id();
     }
 
-    private void tellOthers(PeerMessage message) {
+    private void broadcast(PeerMessage message) {
         peer.group().stream()
-                .filter(other -> other != index)
+                .filter(other -> other != peerIndex)
                 .forEach(other -> send(allReplicas.get(other), message));
     }
 
@@ -125,19 +125,21 @@ public final class LogReplica extends Actor implements Voter {
         boolean addsNow = doing == Doing.WORK && peer.isFirst();
         if (addsNow) {
             if (!isAppending) {
-                log = log.withNewEpoch(++newestEpoch, index);
+                log = log.withNewEpoch(++newestEpoch, peerIndex);
             }
             log = log.extendedBy(1);
-            tellOthers(new PeerOperation(index, log));
+            broadcast(new PeerOperation(peerIndex, log));
         }
         isAppending = addsNow;
         scheduleAppend();
     }
 
-    private void follow(int other, OperationLog theirs) {
-        newestEpoch = Math.max(newestEpoch, theirs.epoch());
+    private void followAppendedLog(int other, OperationLog theirs) {
+        newestEpoch = Math.max(newestEpoch, theirs.lastEpochNumber());
         int common = log.commonPrefixLength(theirs);
-        if (doing != Doing.WORK || theirs.epoch() < log.epoch() || common == theirs.length()) {
+        if (doing != Doing.WORK
+                || theirs.lastEpochNumber() < log.lastEpochNumber()
+                || common == theirs.length()) {
             return;
         }
         isAppending = false;
@@ -145,7 +147,7 @@ public final class LogReplica extends Actor implements Voter {
             log = theirs;
         } else {
             summaries.clear();
-            since = Kronos.currentTime();
+            catchUpStartedAt = Kronos.currentTime();
             beginCatchUp(other);
         }
     }
@@ -156,11 +158,12 @@ public final class LogReplica extends Actor implements Voter {
     @NonEvent
     void compare() {
         if (doing != Doing.COMPARE) {
-            pause(Doing.COMPARE);
-            since = Kronos.currentTime();
+            pauseAppending(Doing.COMPARE);
+            catchUpStartedAt = Kronos.currentTime();
             summaries.clear();
-            summaries.put(index, new PeerSummary(index, log, rollbacks, peer.view(), false));
-            tellOthers(summary(true));
+            summaries.put(
+                    peerIndex, new PeerSummary(peerIndex, log, rollbacks, peer.view(), false));
+            broadcast(buildSummary(true));
             timeoutTimer =
                     Optional.of(
                             timer(
@@ -174,28 +177,28 @@ public final class LogReplica extends Actor implements Voter {
     @NonEvent
     void goBack() {
         shouldRollBack = true;
-        pause(Doing.WORK);
+        pauseAppending(Doing.WORK);
         compare();
     }
 
-    private void pause(Doing next) {
+    private void pauseAppending(Doing next) {
         timeoutTimer.ifPresent(Timer::cancel);
         timeoutTimer = Optional.empty();
         doing = next;
         isAppending = false;
     }
 
-    private PeerSummary summary(boolean asks) {
+    private PeerSummary buildSummary(boolean asks) {
         lie.ifPresent(Runnable::run);
         var said = lie.isPresent() ? log.extendedBy(FAKE_OPERATION_COUNT) : log;
-        return new PeerSummary(index, said, rollbacks, peer.view(), asks);
+        return new PeerSummary(peerIndex, said, rollbacks, peer.view(), asks);
     }
 
     private void compareWith(PeerSummary said) {
-        newestEpoch = Math.max(newestEpoch, said.log().epoch());
+        newestEpoch = Math.max(newestEpoch, said.log().lastEpochNumber());
         peer.merge(said.view());
         if (said.asks()) {
-            send(allReplicas.get(said.peer()), summary(false));
+            send(allReplicas.get(said.peer()), buildSummary(false));
             int common = log.commonPrefixLength(said.log());
             if (common < log.length() && common < said.log().length()) {
                 compare();
@@ -219,11 +222,11 @@ public final class LogReplica extends Actor implements Voter {
     private void chooseLog() {
         var logs = new TreeMap<Integer, OperationLog>();
         summaries.forEach((other, said) -> logs.put(other, said.log()));
-        int chosen = settings.choice().choose(logs);
+        int chosen = settings.choice().chooseWinningPeer(logs);
         var theirs = logs.get(chosen);
         Kronos.observe(new LogChosen(host().id(), nodeId(chosen), theirs.length(), logs.size()));
         if (log.commonPrefixLength(theirs) == theirs.length()) {
-            pause(Doing.WORK);
+            pauseAppending(Doing.WORK);
         } else {
             beginCatchUp(chosen);
         }
@@ -234,7 +237,7 @@ public final class LogReplica extends Actor implements Voter {
         summaries.values().forEach(said -> reached.add(log.commonPrefixLength(said.log())));
         reached.sort(null);
         boolean isPossible = reached.size() >= peer.needed();
-        pause(Doing.WORK);
+        pauseAppending(Doing.WORK);
         if (isPossible) {
             int agreed = reached.get(reached.size() - peer.needed());
             adoptLog(log.first(agreed - agreed % settings.checkpoint()));
@@ -247,8 +250,8 @@ public final class LogReplica extends Actor implements Voter {
     // Catching up.
 
     private void beginCatchUp(int other) {
-        pause(Doing.ASK);
-        source = other;
+        pauseAppending(Doing.ASK);
+        catchUpSource = other;
         sendLogRequest(1);
     }
 
@@ -259,10 +262,10 @@ public final class LogReplica extends Actor implements Voter {
 
     private void sendLogRequest(int attempt) {
         if (attempt > MAX_REQUEST_ATTEMPTS) {
-            pause(Doing.WORK);
+            pauseAppending(Doing.WORK);
             return;
         }
-        send(allReplicas.get(source), new PeerLogRequest(index));
+        send(allReplicas.get(catchUpSource), new PeerLogRequest(peerIndex));
         timeoutTimer =
                 Optional.of(
                         timer(
@@ -272,40 +275,40 @@ public final class LogReplica extends Actor implements Voter {
     }
 
     private void onLogReceived(PeerLog sent) {
-        if (doing != Doing.ASK || sent.peer() != source) {
+        if (doing != Doing.ASK || sent.peer() != catchUpSource) {
             return;
         }
-        var said = summaries.remove(source);
+        var said = summaries.remove(catchUpSource);
         boolean isLie =
                 said != null
                         && said.retreats() == sent.retreats()
-                        && said.log().epoch() == sent.log().epoch()
+                        && said.log().lastEpochNumber() == sent.log().lastEpochNumber()
                         && said.log().length() > sent.log().length();
         if (isLie) {
-            peer.accuse(source);
+            peer.accuse(catchUpSource);
             chooseLog();
             return;
         }
         if (log.commonPrefixLength(sent.log()) == sent.log().length()) {
-            pause(Doing.WORK);
+            pauseAppending(Doing.WORK);
             return;
         }
-        pause(Doing.CATCH_UP);
+        pauseAppending(Doing.CATCH_UP);
         var way = CatchUp.between(log, sent.log(), settings);
         timeoutTimer =
                 Optional.of(
                         host().work(
                                         way.transferredItems() * settings.apply().toNanos(),
                                         priority(Turn.DELIVERY),
-                                        whileUp(() -> caughtUp(sent, way))));
+                                        whileUp(() -> finishCatchUp(sent, way))));
     }
 
     /// Adopts the received log, after the time needed to apply it.
-    private void caughtUp(PeerLog sent, CatchUp way) {
+    private void finishCatchUp(PeerLog sent, CatchUp way) {
         if (doing != Doing.CATCH_UP) {
             return;
         }
-        pause(Doing.WORK);
+        pauseAppending(Doing.WORK);
         adoptLog(sent.log());
         Kronos.observe(
                 new LogCaughtUp(
@@ -314,7 +317,7 @@ public final class LogReplica extends Actor implements Voter {
                         way.method(),
                         way.missedOperations(),
                         way.transferredItems(),
-                        Duration.ofNanos(Kronos.currentTime() - since)));
+                        Duration.ofNanos(Kronos.currentTime() - catchUpStartedAt)));
     }
 
     private void adoptLog(OperationLog next) {
@@ -333,7 +336,7 @@ public final class LogReplica extends Actor implements Voter {
             }
         }
         log = next;
-        newestEpoch = Math.max(newestEpoch, next.epoch());
+        newestEpoch = Math.max(newestEpoch, next.lastEpochNumber());
     }
 
     // Incoming messages.
@@ -347,10 +350,10 @@ public final class LogReplica extends Actor implements Voter {
             return;
         }
         switch (said) {
-            case PeerOperation(var other, var theirs) -> follow(other, theirs);
+            case PeerOperation(var other, var theirs) -> followAppendedLog(other, theirs);
             case PeerSummary summary -> compareWith(summary);
             case PeerLogRequest(var other) ->
-                    send(allReplicas.get(other), new PeerLog(index, log, rollbacks));
+                    send(allReplicas.get(other), new PeerLog(peerIndex, log, rollbacks));
             case PeerLog sent -> onLogReceived(sent);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
@@ -373,7 +376,7 @@ public final class LogReplica extends Actor implements Voter {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        pause(Doing.WORK);
+        pauseAppending(Doing.WORK);
         shouldRollBack = false;
         summaries.clear();
     }

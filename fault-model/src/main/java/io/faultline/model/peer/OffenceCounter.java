@@ -9,21 +9,22 @@ import java.util.Map;
 /// is excluded.
 final class OffenceCounter {
 
-    private final Map<Integer, List<Long>> times = new HashMap<>(); // never iterated but to forget
+    private final Map<Integer, List<Long>> strikeTimesByPeer =
+            new HashMap<>(); // never iterated but to forget
 
     /// Records a strike, and returns the accused peer's total.
-    int add(int accused, long now) {
-        var those = times.computeIfAbsent(accused, _ -> new ArrayList<>());
+    int recordStrike(int accused, long now) {
+        var those = strikeTimesByPeer.computeIfAbsent(accused, _ -> new ArrayList<>());
         those.add(now);
         return those.size();
     }
 
     /// Drops the strikes older than the given time.
     void expireBefore(long before) {
-        times.values().forEach(those -> those.removeIf(time -> time < before));
+        strikeTimesByPeer.values().forEach(those -> those.removeIf(time -> time < before));
     }
 
     void clear() {
-        times.clear();
+        strikeTimesByPeer.clear();
     }
 }

@@ -59,7 +59,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
 
     // Durable state: the membership view, and the peers excluded permanently.
     private NetworkView view;
-    private final BitSet banished = new BitSet();
+    private final BitSet banishedPeers = new BitSet();
     private long accusationCount;
 
     // Volatile state: the groups excluded for now, the groups given up on, and the open incidents.
@@ -70,7 +70,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     private final Map<Integer, Long> lastAccusationNumbers = new HashMap<>(); // never iterated
     private long incidentCount;
 
-    private Optional<LogReplica> log = Optional.empty();
+    private Optional<LogReplica> logReplica = Optional.empty();
     private Set<Integer> impersonatedPeers = Set.of();
     private Runnable onImpersonation = () -> {};
 
@@ -96,7 +96,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     /// Attaches this peer's replica of the shared log.
     @NonEvent
     void keep(LogReplica log) {
-        this.log = Optional.of(log);
+        this.logReplica = Optional.of(log);
     }
 
     /// Starts the periodic tasks.
@@ -135,7 +135,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         whileUp(period - late, priority(turn), call);
     }
 
-    private void tell(int peer, Message message) {
+    private void sendToPeer(int peer, Message message) {
         send(allPeers.get(peer), message);
     }
 
@@ -150,7 +150,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     /// The peers in the view that are not excluded, including this one.
     private BitSet participants() {
         var those = view.members();
-        those.andNot(banished);
+        those.andNot(banishedPeers);
         separatedGroups.forEach(those::andNot);
         those.set(index);
         return those;
@@ -171,14 +171,14 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     /// Merges another peer's view into this one.
     @NonEvent
     void merge(NetworkView other) {
-        learn(view.merge(other, settings.merge()));
+        adoptView(view.merge(other, settings.merge()));
     }
 
     /// The peers in the view that are not permanently excluded.
     @NonEvent
     BitSet group() {
         var those = view.members();
-        those.andNot(banished);
+        those.andNot(banishedPeers);
         return those;
     }
 
@@ -207,8 +207,8 @@ public final class Peer extends Actor implements CorruptibleMonitor {
 
     private void sendHeartbeat() {
         view.members().stream()
-                .filter(peer -> peer != index && !banished.get(peer))
-                .forEach(peer -> tell(peer, new PeerHeartbeat(index)));
+                .filter(peer -> peer != index && !banishedPeers.get(peer))
+                .forEach(peer -> sendToPeer(peer, new PeerHeartbeat(index)));
         impersonatedPeers.stream()
                 .sorted()
                 .filter(other -> other != index)
@@ -220,7 +220,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         onImpersonation.run();
         view.members().stream()
                 .filter(peer -> peer != index && peer != other)
-                .forEach(peer -> tell(peer, new PeerHeartbeat(other)));
+                .forEach(peer -> sendToPeer(peer, new PeerHeartbeat(other)));
     }
 
     private void scheduleHeartbeat() {
@@ -242,7 +242,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
 
     private void sendGossip() {
         if (allPeers.size() > 1) {
-            tell((index + 1) % allPeers.size(), new PeerGossip(index, view));
+            sendToPeer((index + 1) % allPeers.size(), new PeerGossip(index, view));
         }
     }
 
@@ -259,7 +259,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         }
         int active = participants().cardinality() - silent.cardinality();
         boolean isKnown =
-                incidents.stream().anyMatch(incident -> incident.affected.intersects(silent))
+                incidents.stream().anyMatch(incident -> incident.affectedPeers.intersects(silent))
                         || abandonedGroups.stream().anyMatch(silent::intersects);
         if (active < needed() && !silent.isEmpty() && !isKnown) {
             openIncident(Trouble.NETWORK_SPLIT, silent, false);
@@ -330,18 +330,20 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         Kronos.observe(
                 new RemedyChosen(
                         host().id(), incident.number, remedy, incident.failedRemedies + 1));
-        if (incident.isStuck) {
+        if (incident.remediesHang) {
             return;
         }
         switch (remedy) {
             case WAIT_FOR_HEAL, SPLIT_BRAIN_RESOLUTION -> {}
-            case ACTIVE_RECONNECTION -> scheduleProbe(incident, incident.affected.nextSetBit(0), 1);
+            case ACTIVE_RECONNECTION ->
+                    scheduleProbe(incident, incident.affectedPeers.nextSetBit(0), 1);
             case MAJORITY_RULE, EXCLUSION -> {
-                exclude(incident.affected, remedy);
+                exclude(incident.affectedPeers, remedy);
                 incident.outcome = Outcome.SUCCEEDED;
             }
             case EMERGENCY_ROLLBACK ->
-                    log.ifPresentOrElse(LogReplica::goBack, () -> wentBack(hearsFromQuorum()));
+                    logReplica.ifPresentOrElse(
+                            LogReplica::goBack, () -> wentBack(hearsFromQuorum()));
         }
     }
 
@@ -349,7 +351,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     @NonEvent
     void wentBack(boolean successfully) {
         for (var incident : incidents) {
-            if (incident.remedy == Remedy.EMERGENCY_ROLLBACK && !incident.isStuck) {
+            if (incident.remedy == Remedy.EMERGENCY_ROLLBACK && !incident.remediesHang) {
                 incident.outcome = successfully ? Outcome.SUCCEEDED : Outcome.FAILED;
             }
         }
@@ -361,7 +363,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
 
     private void exclude(BitSet peers, Remedy remedy) {
         if (remedy == Remedy.EXCLUSION) {
-            banished.or(peers);
+            banishedPeers.or(peers);
         } else {
             separatedGroups.add(peers);
         }
@@ -387,8 +389,8 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         if (incident.remedy != Remedy.ACTIVE_RECONNECTION || incident.outcome != Outcome.OPEN) {
             return;
         }
-        tell(peer, new PeerProbe(index));
-        int next = incident.affected.nextSetBit(peer + 1);
+        sendToPeer(peer, new PeerProbe(index));
+        int next = incident.affectedPeers.nextSetBit(peer + 1);
         if (attempt < PROBES_PER_PEER) {
             scheduleProbe(incident, peer, attempt + 1);
         } else if (next >= 0) {
@@ -418,7 +420,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
                 begin(incident);
             } else {
                 incidents.remove(incident);
-                abandonedGroups.add(incident.affected);
+                abandonedGroups.add(incident.affectedPeers);
                 Kronos.observe(new IncidentGivenUp(host().id(), incident.number));
             }
         }
@@ -432,13 +434,13 @@ public final class Peer extends Actor implements CorruptibleMonitor {
             throw new IllegalArgumentException(this + " does not expect " + message);
         }
         int peer = said.peer();
-        if (banished.get(peer)) {
+        if (banishedPeers.get(peer)) {
             return;
         }
         markHeard(peer, !(said instanceof PeerGossip));
         switch (said) {
             case PeerHeartbeat _ -> {}
-            case PeerProbe _ -> tell(peer, new PeerHeartbeat(index));
+            case PeerProbe _ -> sendToPeer(peer, new PeerHeartbeat(index));
             case PeerGossip(_, var other) -> merge(other);
             case PeerStrike(_, var accused, var number) -> {
                 if (lastAccusationNumbers.getOrDefault(peer, 0L) < number) {
@@ -455,10 +457,10 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     /// @return false if the peer is permanently excluded
     @NonEvent
     boolean hears(int peer) {
-        if (!banished.get(peer)) {
+        if (!banishedPeers.get(peer)) {
             markHeard(peer, true);
         }
-        return !banished.get(peer);
+        return !banishedPeers.get(peer);
     }
 
     /// @param takesPart whether to add an unknown sender to the view; false for gossip, which
@@ -467,17 +469,17 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         boolean wasApart = abandonedGroups.removeIf(group -> group.get(peer)) | isSilent(peer);
         lastHeard.markHeard(peer, now());
         if (takesPart && !view.entries().containsKey(peer)) {
-            learn(view.with(peer, new NetworkView.Entry(1, false)));
+            adoptView(view.with(peer, new NetworkView.Entry(1, false)));
         }
         for (var incident : incidents) {
-            if (incident.affected.get(peer)
-                    && !incident.isStuck
-                    && RemedyEscalation.awaitsContact(incident.remedy)) {
+            if (incident.affectedPeers.get(peer)
+                    && !incident.remediesHang
+                    && RemedyEscalation.succeedsOnContact(incident.remedy)) {
                 wasApart |=
                         incident.outcome != Outcome.SUCCEEDED
                                 && incident.remedy == Remedy.SPLIT_BRAIN_RESOLUTION;
                 incident.outcome = Outcome.SUCCEEDED;
-                markGroupHeard(incident.affected);
+                markGroupHeard(incident.affectedPeers);
             }
         }
         for (var group : List.copyOf(separatedGroups)) {
@@ -489,7 +491,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
             }
         }
         if (wasApart) {
-            log.ifPresent(LogReplica::compare);
+            logReplica.ifPresent(LogReplica::compare);
         }
     }
 
@@ -498,7 +500,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         group.stream().forEach(peer -> lastHeard.markHeard(peer, now()));
     }
 
-    private void learn(NetworkView newer) {
+    private void adoptView(NetworkView newer) {
         var before = view.members();
         view = newer;
         var members = view.members();
@@ -516,7 +518,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
             accusationCount++;
             for (int peer = 0; peer < allPeers.size(); peer++) {
                 if (peer != index && peer != accused) {
-                    tell(peer, new PeerStrike(index, accused, accusationCount));
+                    sendToPeer(peer, new PeerStrike(index, accused, accusationCount));
                 }
             }
             recordStrike(accused);
@@ -524,10 +526,10 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     }
 
     private void recordStrike(int accused) {
-        if (banished.get(accused) || accused == index) {
+        if (banishedPeers.get(accused) || accused == index) {
             return;
         }
-        int count = strikes.add(accused, now());
+        int count = strikes.recordStrike(accused, now());
         Kronos.observe(new PeerStruck(host().id(), nodeId(accused), count));
         if (count >= settings.strikes()) {
             var alone = new BitSet();
@@ -564,20 +566,20 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     @Override
     @NonEvent
     public void nodeLeaves() {
-        view = view.with(index, new NetworkView.Entry(version(), true));
+        view = view.with(index, new NetworkView.Entry(ownEntryVersion(), true));
         if (settings.gossip().isPresent()) {
             sendGossip();
         }
     }
 
-    private long version() {
+    private long ownEntryVersion() {
         return view.entries().get(index).version();
     }
 
     @Override
     @NonEvent
     public void nodeRestarted() {
-        view = view.with(index, new NetworkView.Entry(version() + 1, false));
+        view = view.with(index, new NetworkView.Entry(ownEntryVersion() + 1, false));
         Kronos.after(0, priority(Turn.DELIVERY), () -> this.start());
     }
 }

@@ -11,8 +11,8 @@ final class PeerIncident {
 
     final long number;
     final Trouble trouble;
-    final BitSet affected;
-    final boolean isStuck;
+    final BitSet affectedPeers;
+    final boolean remediesHang;
     final long detectedAt;
     Remedy remedy;
     int failedRemedies;
@@ -28,21 +28,21 @@ final class PeerIncident {
     }
 
     /// @param number the sequence number among the peer's incidents
-    /// @param isStuck whether every remedy hangs until its timeout
+    /// @param remediesHang whether every remedy hangs until its timeout
     /// @param detectedAt the detection time; all times are in nanoseconds on the node's monotonic
     ///   clock
     PeerIncident(
             long number,
             Trouble trouble,
-            BitSet affected,
+            BitSet affectedPeers,
             Remedy remedy,
-            boolean isStuck,
+            boolean remediesHang,
             long detectedAt) {
         this.number = number;
         this.trouble = trouble;
-        this.affected = affected;
+        this.affectedPeers = affectedPeers;
         this.remedy = remedy;
-        this.isStuck = isStuck;
+        this.remediesHang = remediesHang;
         this.detectedAt = detectedAt;
     }
 }

@@ -38,7 +38,7 @@ final class RemedyEscalation {
     }
 
     /// Whether the remedy succeeds as soon as any affected peer is heard from.
-    static boolean awaitsContact(Remedy remedy) {
+    static boolean succeedsOnContact(Remedy remedy) {
         return switch (remedy) {
             case WAIT_FOR_HEAL, ACTIVE_RECONNECTION, SPLIT_BRAIN_RESOLUTION -> true;
             case MAJORITY_RULE, EMERGENCY_ROLLBACK, EXCLUSION -> false;

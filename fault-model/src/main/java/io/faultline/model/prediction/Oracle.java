@@ -15,7 +15,7 @@ public final class Oracle {
     private final List<Omen> predictions = new ArrayList<>();
     private final List<Omen> actualFailures =
             new ArrayList<>(); // that are planned, foreseen or not
-    private int failures;
+    private int plannedFailureCount;
     private long lastFailureAt;
     private boolean hasStarted;
 
@@ -48,7 +48,7 @@ public final class Oracle {
         for (var node : victims) {
             actualFailures.add(
                     new Omen(node, Math.max(0, at - settings.horizon().toNanos()), at, failure));
-            failures++;
+            plannedFailureCount++;
             if (Kronos.random("prediction/recall").nextBoolean(settings.recall().value())) {
                 predictions.add(new Omen(node, Math.max(0, at - sampleLeadTime()), at, failure));
             }
@@ -66,7 +66,7 @@ public final class Oracle {
         hasStarted = true;
         var chance = Kronos.random("prediction/false");
         double each = settings.falseAlarmsPerFailure();
-        for (int failure = 0; failure < failures; failure++) {
+        for (int failure = 0; failure < plannedFailureCount; failure++) {
             int alarms = (int) each + (chance.nextBoolean(each - (int) each) ? 1 : 0);
             for (int i = 0; i < alarms; i++) {
                 long from = (long) (chance.nextUniform() * lastFailureAt);

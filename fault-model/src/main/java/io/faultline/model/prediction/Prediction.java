@@ -73,7 +73,7 @@ public record Prediction(
     }
 
     /// Whether the oracle's score exceeds the threshold, so that its predictions cause moves.
-    boolean isActedOn() {
+    boolean triggersMoves() {
         return score.value() > threshold.value();
     }
 

@@ -41,12 +41,12 @@ public class Relocator extends Actor {
         }
         if (customPredictor.isPresent()) {
             if (isAtRisk(customPredictor.get())) {
-                move(oracle.failuresWithinHorizon(host()));
+                moveToAnotherMachine(oracle.failuresWithinHorizon(host()));
             }
-        } else if (settings.isActedOn()) {
+        } else if (settings.triggersMoves()) {
             var foreseen = oracle.predictedFailures(host());
             if (!foreseen.isEmpty()) {
-                move(foreseen);
+                moveToAnotherMachine(foreseen);
             }
         }
     }
@@ -60,7 +60,7 @@ public class Relocator extends Actor {
                 .isPresent();
     }
 
-    private void move(List<UpcomingFailure> foreseen) {
+    private void moveToAnotherMachine(List<UpcomingFailure> foreseen) {
         Kronos.observe(new MoveBegun(host().id()));
         host().move(true);
         long takes =

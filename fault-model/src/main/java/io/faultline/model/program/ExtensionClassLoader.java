@@ -16,7 +16,7 @@ public class ExtensionClassLoader extends URLClassLoader {
 
     /// @param places jars and directories
     public ExtensionClassLoader(List<Path> places, ClassLoader parent) {
-        super(ProgramLoader.urls(places), parent);
+        super(ProgramLoader.toUrls(places), parent);
     }
 
     @Override

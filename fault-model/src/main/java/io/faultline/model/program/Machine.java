@@ -37,8 +37,8 @@ public final class Machine {
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Set<String> roles = new HashSet<>();
     private final Map<Integer, Object[]> staticFields = new HashMap<>();
-    private volatile BiConsumer<String, Object> receiver;
-    private volatile long taskNanos;
+    private volatile BiConsumer<String, Object> messageHandler;
+    private volatile long nanosPerTask;
 
     Machine(Process process, MachineDisk disk, Random random) {
         this.process = process;
@@ -51,7 +51,7 @@ public final class Machine {
     /// Runs the program on its main thread.
     void run(Program program) {
         Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> process.fail(thrown));
-        threads("network").newThread(this::receive).start();
+        threadFactory("network").newThread(this::runDeliveryLoop).start();
         try {
             program.main(this);
         } catch (Exception e) {
@@ -65,7 +65,7 @@ public final class Machine {
     }
 
     /// Delivers incoming messages one at a time.
-    private void receive() {
+    private void runDeliveryLoop() {
         try {
             while (true) {
                 inbox.take().run();
@@ -75,7 +75,7 @@ public final class Machine {
         }
     }
 
-    private static ThreadFactory threads(String name) {
+    private static ThreadFactory threadFactory(String name) {
         return Thread.ofPlatform().name(name).factory();
     }
 
@@ -117,7 +117,7 @@ public final class Machine {
     ///
     /// @param name the name of the threads
     public ScheduledExecutorService newThreads(String name, int count) {
-        return new ScheduledThreadPoolExecutor(count, threads(name)) {
+        return new ScheduledThreadPoolExecutor(count, threadFactory(name)) {
             @Override
             protected void beforeExecute(Thread thread, Runnable task) {
                 spendServiceTime();
@@ -127,7 +127,7 @@ public final class Machine {
 
     /// Returns an executor that starts a thread for each task.
     public Executor executor() {
-        var threads = threads("task");
+        var threads = threadFactory("task");
         return task ->
                 threads.newThread(
                                 () -> {
@@ -153,7 +153,7 @@ public final class Machine {
     /// Sets the message handler, which is called on a dedicated thread with the sender's name and
     /// the message. Messages that arrive before a handler is set are lost.
     public void onMessage(BiConsumer<String, Object> receiver) {
-        this.receiver = receiver;
+        this.messageHandler = receiver;
     }
 
     /// Returns field storage that, like the program's static fields, is fresh at each start.
@@ -169,7 +169,7 @@ public final class Machine {
         if (time.isNegative()) {
             throw new IllegalArgumentException("a task cannot take " + time);
         }
-        taskNanos = time.toNanos();
+        nanosPerTask = time.toNanos();
     }
 
     /// Declares whether the program has a role, until its node crashes. Faults can target the role
@@ -210,7 +210,7 @@ public final class Machine {
 
     /// Queues an incoming message for the handler.
     void enqueueMessage(String from, Object what) {
-        var by = receiver;
+        var by = messageHandler;
         if (by != null) {
             inbox.add(() -> {
                 spendServiceTime();
@@ -221,16 +221,16 @@ public final class Machine {
 
     /// Blocks for the service time of a task, if there is one.
     private void spendServiceTime() {
-        if (taskNanos > 0 || host().laboursOverMessages()) {
+        if (nanosPerTask > 0 || host().laboursOverMessages()) {
             var turn = Turn.DELIVERY.ofNobody();
-            await(done -> host().enqueue(taskNanos, turn, done));
+            awaitOperation(done -> host().enqueue(nanosPerTask, turn, done));
         }
     }
 
     /// Blocks the calling thread until a simulated operation completes.
     ///
     /// @param begins starts the operation, and is given the call that posts its completion event
-    void await(Consumer<Runnable> begins) {
+    void awaitOperation(Consumer<Runnable> begins) {
         var over = new CountDownLatch(1);
         process.outside(() -> begins.accept(() -> process.act(this, over::countDown)));
         boolean wasInterrupted = false;

@@ -22,14 +22,14 @@ public final class MachineDisk {
 
     private final Process process;
     private final SortedMap<String, Object> values = new TreeMap<>();
-    private final List<Change> unflushed = new ArrayList<>();
-    private final Set<String> unreadable = new TreeSet<>();
+    private final List<Change> unflushedChanges = new ArrayList<>();
+    private final Set<String> unreadableKeys = new TreeSet<>();
 
     /// How many changes have been flushed or lost.
     private long settledChangeCount;
 
-    /// @param before the previous value; null if there was none
-    private record Change(String name, Object before) {}
+    /// @param previousValue the previous value; null if there was none
+    private record Change(String key, Object previousValue) {}
 
     MachineDisk(Process process) {
         this.process = process;
@@ -40,14 +40,14 @@ public final class MachineDisk {
         if (value == null) {
             throw new IllegalArgumentException("'" + name + "' needs a value; remove it instead");
         }
-        unflushed.add(new Change(name, values.put(name, value)));
-        unreadable.remove(name);
+        unflushedChanges.add(new Change(name, values.put(name, value)));
+        unreadableKeys.remove(name);
     }
 
     /// Removes a value, if there is one of that name.
     public void remove(String name) {
         if (values.containsKey(name)) {
-            unflushed.add(new Change(name, values.remove(name)));
+            unflushedChanges.add(new Change(name, values.remove(name)));
         }
     }
 
@@ -57,7 +57,7 @@ public final class MachineDisk {
     /// @throws UncheckedIOException if the disk has corrupted the value
     @SuppressWarnings("unchecked") // The caller has stored it.
     public <T> T get(String name, T otherwise) {
-        if (unreadable.contains(name)) {
+        if (unreadableKeys.contains(name)) {
             throw new UncheckedIOException(
                     new IOException(process.host() + " cannot read '" + name + "' from its disk"));
         }
@@ -73,12 +73,12 @@ public final class MachineDisk {
 
     /// Makes all changes so far durable, in no virtual time.
     public void flush() {
-        settle(settledChangeCount + unflushed.size());
+        markDurableUpTo(settledChangeCount + unflushedChanges.size());
     }
 
-    private void settle(long until) {
+    private void markDurableUpTo(long until) {
         if (until > settledChangeCount) {
-            unflushed.subList(0, (int) (until - settledChangeCount)).clear();
+            unflushedChanges.subList(0, (int) (until - settledChangeCount)).clear();
             settledChangeCount = until;
         }
     }
@@ -89,11 +89,11 @@ public final class MachineDisk {
     /// @param takes the duration of the write, unless a fault slows the disk
     /// @throws IOException if the disk fails; nothing is lost as long as the node is up
     public void flush(Duration takes) throws IOException {
-        long until = settledChangeCount + unflushed.size();
-        var changed = unflushed.stream().map(Change::name).toList();
+        long until = settledChangeCount + unflushedChanges.size();
+        var changed = unflushedChanges.stream().map(Change::key).toList();
         var transfer = new NodeDisk.Transfer(true);
         process.machine()
-                .await(done ->
+                .awaitOperation(done ->
                         process.host()
                                 .storage()
                                 .enqueue(
@@ -101,18 +101,18 @@ public final class MachineDisk {
         if (transfer.hasFailed()) {
             throw new IOException("the disk of " + process.host() + " has failed");
         }
-        settle(until);
+        markDurableUpTo(until);
         if (transfer.isCorrupt()) {
-            unreadable.addAll(changed);
+            unreadableKeys.addAll(changed);
         }
     }
 
     void crash() {
-        for (var change : unflushed.reversed()) {
-            if (change.before == null) {
-                values.remove(change.name);
+        for (var change : unflushedChanges.reversed()) {
+            if (change.previousValue == null) {
+                values.remove(change.key);
             } else {
-                values.put(change.name, change.before);
+                values.put(change.key, change.previousValue);
             }
         }
         flush();
@@ -121,7 +121,7 @@ public final class MachineDisk {
     void wipe() {
         values.clear();
         flush();
-        unreadable.clear();
+        unreadableKeys.clear();
     }
 
     @Override

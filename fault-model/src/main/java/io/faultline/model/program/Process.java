@@ -66,7 +66,9 @@ class Process extends Guest {
             return;
         }
         machine = new Machine(this, disk, random);
-        loader = new ProgramLoader(program.getClass().getClassLoader(), ProgramCalls::replace);
+        loader =
+                new ProgramLoader(
+                        program.getClass().getClassLoader(), ProgramCalls::tryReplaceCall);
         var command =
                 new ProcessSpec(
                         host().id(),
@@ -80,14 +82,14 @@ class Process extends Guest {
                         Optional.empty());
         jvm =
                 GuestJvm.start(
-                        new NodePlatform(this, command, network, output::add, this::exited),
+                        new NodePlatform(this, command, network, output::addOutput, this::exited),
                         loader,
                         () -> machine.run((Program) here(program)));
     }
 
     @NonEvent
     private void exited(int code) {
-        output.end();
+        output.flushUnfinishedLines();
         Kronos.observe(new ProgramExited(code));
     }
 
@@ -162,7 +164,7 @@ class Process extends Guest {
         }
         if (jvm != null) {
             jvm.kill();
-            output.end();
+            output.flushUnfinishedLines();
         }
         if (host().hasStopped()) {
             disk.flush();

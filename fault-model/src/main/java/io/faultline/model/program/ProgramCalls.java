@@ -25,7 +25,7 @@ final class ProgramCalls {
     private ProgramCalls() {}
 
     /// @return whether the call was replaced
-    static boolean replace(CodeBuilder to, InvokeInstruction call) {
+    static boolean tryReplaceCall(CodeBuilder to, InvokeInstruction call) {
         var owner = call.owner().asInternalName();
         var name = call.name().stringValue();
         var type = call.typeSymbol();

@@ -28,7 +28,8 @@ public final class StrayThreadDetector {
                         + "|java/util/concurrent/Executors\\.new\\w+"
                         + "|java/util/(concurrent/(Scheduled)?ThreadPoolExecutor|Timer)\\.<init>");
 
-    private static final ClassDesc SELF = ClassDesc.of(StrayThreadDetector.class.getName());
+    private static final ClassDesc DETECTOR_CLASS =
+            ClassDesc.of(StrayThreadDetector.class.getName());
 
     private StrayThreadDetector() {}
 
@@ -62,7 +63,7 @@ public final class StrayThreadDetector {
 
     private static void instrumentElement(CodeBuilder to, CodeElement element) {
         if (element instanceof InvokeInstruction call && startsThread(call.method())) {
-            to.invokestatic(SELF, "noteThread", ConstantDescs.MTD_void);
+            to.invokestatic(DETECTOR_CLASS, "noteThread", ConstantDescs.MTD_void);
         }
         to.with(element);
     }

@@ -24,13 +24,15 @@ public final class TraceLoggers {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{}");
 
     /// Identity hashes and addresses, as in `Object.toString`, which differ between JVMs.
-    private static final Pattern ADDRESS = Pattern.compile("(@|/0x)[0-9a-f]{1,16}\\b");
+    private static final Pattern IDENTITY_HASH_OR_ADDRESS =
+            Pattern.compile("(@|/0x)[0-9a-f]{1,16}\\b");
 
     private TraceLoggers() {}
 
-    private static void write(String level, String logger, Object text, Throwable thrown) {
+    private static void writeToTrace(String level, String logger, Object text, Throwable thrown) {
         var line = text + (thrown == null ? "" : " (" + thrown + ")");
-        KronosStandIn.observe(new Logged(level, logger, ADDRESS.matcher(line).replaceAll("")));
+        KronosStandIn.observe(
+                new Logged(level, logger, IDENTITY_HASH_OR_ADDRESS.matcher(line).replaceAll("")));
     }
 
     /// Wraps an SLF4J logger. The wrapper is a proxy, because the interface is loaded with the
@@ -41,7 +43,7 @@ public final class TraceLoggers {
     public static Object traced(Object name, Object logger) {
         var loader = logger.getClass().getClassLoader();
         try {
-            return proxy(
+            return createLoggerProxy(
                     name instanceof Class<?> type ? type.getName() : name.toString(),
                     logger,
                     Class.forName("org.slf4j.Logger", false, loader));
@@ -50,7 +52,7 @@ public final class TraceLoggers {
         }
     }
 
-    private static Object proxy(String name, Object logger, Class<?> type) {
+    private static Object createLoggerProxy(String name, Object logger, Class<?> type) {
         return Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -66,7 +68,7 @@ public final class TraceLoggers {
                         return isWritten;
                     }
                     if (isWritten && method.getReturnType() == void.class) {
-                        write(level.equals("WARN") ? "WARNING" : level, name, arguments);
+                        writeToTrace(level.equals("WARN") ? "WARNING" : level, name, arguments);
                     }
                     return method.getReturnType() == void.class
                             ? null
@@ -83,7 +85,7 @@ public final class TraceLoggers {
     }
 
     /// Formats the arguments of an SLF4J call: an optional marker, a pattern and its values.
-    private static void write(String level, String logger, Object... arguments) {
+    private static void writeToTrace(String level, String logger, Object... arguments) {
         int at = arguments[0] instanceof String || arguments.length == 1 ? 0 : 1;
         var values = new ArrayDeque<Object>();
         for (int i = at + 1; i < arguments.length; i++) {
@@ -101,7 +103,7 @@ public final class TraceLoggers {
                         .replaceAll(hole ->
                                 Matcher.quoteReplacement(
                                         values.isEmpty() ? "{}" : values.remove().toString()));
-        write(level, logger, text, values.peekLast() instanceof Throwable e ? e : null);
+        writeToTrace(level, logger, text, values.peekLast() instanceof Throwable e ? e : null);
     }
 
     /// Returns a `System.Logger` that writes into the trace.
@@ -127,7 +129,7 @@ public final class TraceLoggers {
             if (GuestJvm.here() == null) {
                 delegate.log(level, texts, text, thrown);
             } else if (isLoggable(level)) {
-                write(level.getName(), name, text, thrown);
+                writeToTrace(level.getName(), name, text, thrown);
             }
         }
 
@@ -140,7 +142,7 @@ public final class TraceLoggers {
                         values == null || values.length == 0
                                 ? format
                                 : new MessageFormat(format, Locale.ROOT).format(values);
-                write(level.getName(), name, text, null);
+                writeToTrace(level.getName(), name, text, null);
             }
         }
     }
@@ -175,7 +177,7 @@ public final class TraceLoggers {
                         values == null || values.length == 0
                                 ? line.getMessage()
                                 : new MessageFormat(line.getMessage(), Locale.ROOT).format(values);
-                write(line.getLevel().getName(), getName(), text, line.getThrown());
+                writeToTrace(line.getLevel().getName(), getName(), text, line.getThrown());
             }
         }
     }

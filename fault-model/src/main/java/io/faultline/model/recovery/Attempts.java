@@ -225,11 +225,11 @@ final class Attempts {
     ///
     /// @return whether it is over
     boolean retryDue(PartitionId partition) {
-        if (contacts.isOverdue(partition)) {
+        if (contacts.isResponseOverdue(partition)) {
             awaitingNode.set(partition.rank());
             var callback =
                     new Callback("go on with", partition, () -> recoveries.nodeAnswered(partition));
-            contacts.onceHeard(partition, () -> context.call(callback));
+            contacts.setResponseCallback(partition, () -> context.call(callback));
             return false;
         }
         pendingRetries--;
@@ -250,7 +250,7 @@ final class Attempts {
         if (retries.cancel(partition)) {
             pendingRetries--;
         } else if (nodeAnswered(partition)) {
-            contacts.stopWaiting(partition);
+            contacts.clearResponseCallback(partition);
             pendingRetries--;
         }
     }

@@ -44,13 +44,13 @@ public record BrakeSettings(
     /// The time until the rate limit has admitted the given number of waiting recoveries.
     public Duration timeToAdmit(int recoveries) {
         return rate.map(often ->
-                        Duration.ofNanos(interval(often))
+                        Duration.ofNanos(startIntervalNanos(often))
                                 .multipliedBy(Math.max(0, recoveries - burst)))
                 .orElse(Duration.ZERO);
     }
 
     /// The interval between two starts at the given rate, in nanoseconds.
-    static long interval(Rate rate) {
+    static long startIntervalNanos(Rate rate) {
         return Math.round(NANOS_PER_SECOND / rate.perSecond());
     }
 }

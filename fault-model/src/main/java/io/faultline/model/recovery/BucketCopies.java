@@ -27,8 +27,10 @@ final class BucketCopies {
     private final CoordinatorContext context;
     private final IntFunction<Bucket> currentAssignment;
     private final SequencedMap<Long, Copy> pendingCopies = new LinkedHashMap<>();
-    private final Map<Integer, SequencedSet<Copy>> byBucket = new HashMap<>(); // never iterated
-    private final Map<PartitionId, SequencedSet<Copy>> byReceiver = new HashMap<>(); // nor is this
+    private final Map<Integer, SequencedSet<Copy>> transfersByBucket =
+            new HashMap<>(); // never iterated
+    private final Map<PartitionId, SequencedSet<Copy>> transfersByReceiver =
+            new HashMap<>(); // nor is this
     private final LongSupplier orderNumbers;
     private List<Mover> movers = List.of();
 
@@ -71,8 +73,8 @@ final class BucketCopies {
         copy.missingEntities = bucket.entities();
         long order = orderNumbers.getAsLong();
         pendingCopies.put(order, copy);
-        byBucket.computeIfAbsent(copy.bucket, _ -> new LinkedHashSet<>()).add(copy);
-        byReceiver.computeIfAbsent(copy.to, _ -> new LinkedHashSet<>()).add(copy);
+        transfersByBucket.computeIfAbsent(copy.bucket, _ -> new LinkedHashSet<>()).add(copy);
+        transfersByReceiver.computeIfAbsent(copy.to, _ -> new LinkedHashSet<>()).add(copy);
         context.send(
                 movers.get(bucket.owner().rank()),
                 new Message.TransferOrder(
@@ -96,7 +98,7 @@ final class BucketCopies {
             return Optional.empty();
         }
         pendingCopies.remove(batch.order());
-        forget(copy);
+        removeTransfer(copy);
         return Optional.of(copy);
     }
 
@@ -116,13 +118,13 @@ final class BucketCopies {
     List<Copy> cancel(Predicate<Copy> which) {
         var cancelled = pendingCopies.values().stream().filter(which).toList();
         pendingCopies.values().removeIf(which);
-        cancelled.forEach(this::forget);
+        cancelled.forEach(this::removeTransfer);
         return cancelled;
     }
 
-    private void forget(Copy copy) {
-        byBucket.get(copy.bucket).remove(copy);
-        byReceiver.get(copy.to).remove(copy);
+    private void removeTransfer(Copy copy) {
+        transfersByBucket.get(copy.bucket).remove(copy);
+        transfersByReceiver.get(copy.to).remove(copy);
     }
 
     /// The transfers that create replicas.
@@ -132,19 +134,19 @@ final class BucketCopies {
 
     /// Whether a bucket has a transfer in progress.
     boolean isInTransfer(int bucket) {
-        return !receivers(bucket).isEmpty();
+        return !receiversOf(bucket).isEmpty();
     }
 
     /// The shards to which a bucket is being transferred.
-    List<PartitionId> receivers(int bucket) {
-        return byBucket.getOrDefault(bucket, new LinkedHashSet<>()).stream()
+    List<PartitionId> receiversOf(int bucket) {
+        return transfersByBucket.getOrDefault(bucket, new LinkedHashSet<>()).stream()
                 .map(copy -> copy.to)
                 .toList();
     }
 
     /// The buckets that are being transferred to a shard.
     Stream<Bucket> bucketsInTransferTo(PartitionId partition) {
-        return byReceiver.getOrDefault(partition, new LinkedHashSet<>()).stream()
+        return transfersByReceiver.getOrDefault(partition, new LinkedHashSet<>()).stream()
                 .map(copy -> currentAssignment.apply(copy.bucket));
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.IntConsumer;
 /// becomes the owner once it has received copies of all the buckets.
 final class BucketPlan {
 
-    final PartitionId to;
+    final PartitionId targetShard;
     final Optional<IntConsumer> balancingCallback;
     final long startedAt = Kronos.currentTime();
     final SortedSet<Integer> buckets = new TreeSet<>();
@@ -23,12 +23,12 @@ final class BucketPlan {
 
     /// @param balancingCallback for load balancing, receives the number of entities moved; empty
     ///   for a recovery
-    BucketPlan(PartitionId to, Optional<IntConsumer> balancingCallback) {
-        this.to = to;
+    BucketPlan(PartitionId targetShard, Optional<IntConsumer> balancingCallback) {
+        this.targetShard = targetShard;
         this.balancingCallback = balancingCallback;
     }
 
-    void withdraw(int bucket) {
+    void removeBucket(int bucket) {
         buckets.remove(bucket);
         missingBuckets.remove(bucket);
     }

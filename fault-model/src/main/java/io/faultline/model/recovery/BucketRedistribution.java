@@ -43,59 +43,59 @@ import java.util.stream.Stream;
 final class BucketRedistribution implements Redistribution {
 
     private final TransferSettings costs;
-    private final boolean hasSpread;
-    private final Predicate<PartitionId> healthy;
+    private final boolean isSpreadLimited;
+    private final Predicate<PartitionId> isHealthy;
     private final Survivors survivors;
     private final CoordinatorContext context;
-    private final BucketMap map;
-    private final BucketCopies copies;
-    private final ReplicaRebuilder replicas;
+    private final BucketMap bucketMap;
+    private final BucketCopies transfers;
+    private final ReplicaRebuilder replicaRebuilder;
     private final boolean isFirstTerm;
     private final FailoverTracker failovers;
 
-    private final SequencedMap<PartitionId, BucketPlan> recoveries = new LinkedHashMap<>();
+    private final SequencedMap<PartitionId, BucketPlan> recoveryPlans = new LinkedHashMap<>();
     private final List<BucketPlan> balancingPlans = new ArrayList<>();
-    private final SortedSet<Integer> orphans = new TreeSet<>();
+    private final SortedSet<Integer> orphanedBuckets = new TreeSet<>();
     private final SortedSet<PartitionId> shardsToNotify = new TreeSet<>();
     private final Map<PartitionId, Long> sentVersions = new HashMap<>(); // never iterated
     // What a new leader has yet to learn: the shards that have not reported, and the buckets that
     // no shard has mentioned. It sends the former no assignments, and does not reassign the latter.
     private final Set<PartitionId> unreportedShards = new HashSet<>(); // never iterated
     private final BitSet unknownBuckets = new BitSet();
-    private final Set<PartitionId> takenOver = new HashSet<>(); // never iterated
+    private final Set<PartitionId> takenOverShards = new HashSet<>(); // never iterated
     private List<Keeper> keepers = List.of();
-    private long version;
+    private long messageVersion;
 
-    /// @param healthy whether the coordinator considers a shard healthy
+    /// @param isHealthy whether the coordinator considers a shard healthy
     /// @param earlier an upper bound on the decision numbers of earlier terms
     BucketRedistribution(
             RecoverySettings settings,
             Topology topology,
-            Predicate<PartitionId> healthy,
+            Predicate<PartitionId> isHealthy,
             CoordinatorContext context,
             long earlier) {
         int total = topology.partitions();
         this.costs = settings.transfer().orElse(TransferSettings.NOTHING);
-        this.hasSpread = settings.spread().isPresent();
+        this.isSpreadLimited = settings.spread().isPresent();
         this.failovers = new FailoverTracker(settings);
-        this.healthy =
+        this.isHealthy =
                 failovers.isTakeoverPermanent()
-                        ? healthy.and(partition -> !failovers.isReplacedWithoutFencing(partition))
-                        : healthy;
-        this.survivors = new Survivors(total, this.healthy);
+                        ? isHealthy.and(partition -> !failovers.isReplacedWithoutFencing(partition))
+                        : isHealthy;
+        this.survivors = new Survivors(total, this.isHealthy);
         this.context = context;
-        this.map = new BucketMap(topology, settings.spread(), earlier);
-        this.copies = new BucketCopies(context, map::get, () -> ++version);
-        this.replicas =
+        this.bucketMap = new BucketMap(topology, settings.spread(), earlier);
+        this.transfers = new BucketCopies(context, bucketMap::get, () -> ++messageVersion);
+        this.replicaRebuilder =
                 new ReplicaRebuilder(
-                        map,
-                        copies,
-                        this.healthy,
+                        bucketMap,
+                        transfers,
+                        this.isHealthy,
                         topology.buckets().orElseThrow().rebuildAfter(),
                         total,
                         context);
         this.isFirstTerm = earlier == 0;
-        this.version = earlier;
+        this.messageVersion = earlier;
         if (!isFirstTerm) {
             unreportedShards.addAll(topology.partitionIds());
             unknownBuckets.set(0, topology.buckets().orElseThrow().count());
@@ -112,8 +112,8 @@ final class BucketRedistribution implements Redistribution {
     @Override
     public void inherit(Redistribution before) {
         if (before instanceof BucketRedistribution buckets) {
-            map.adoptAll(buckets.map);
-            replicas.inherit(buckets.replicas);
+            bucketMap.adoptAll(buckets.bucketMap);
+            replicaRebuilder.inheritStateFrom(buckets.replicaRebuilder);
         }
     }
 
@@ -121,7 +121,7 @@ final class BucketRedistribution implements Redistribution {
     @Override
     public void meet(List<Partition> partitions, List<Mover> movers) {
         keepers = partitions.stream().flatMap(each -> each.keeper().stream()).toList();
-        copies.setMovers(movers);
+        transfers.setMovers(movers);
         if (!isFirstTerm) {
             partitions.forEach(partition -> requestBuckets(partition.id()));
         }
@@ -137,16 +137,16 @@ final class BucketRedistribution implements Redistribution {
     public void phaseBegun(PartitionId recovered, RecoveryPhase phase, boolean isUp) {
         if (phase == RecoveryPhase.REBALANCING) {
             var plan = new BucketPlan(recovered, Optional.empty());
-            recoveries.put(recovered, plan);
+            recoveryPlans.put(recovered, plan);
             if (isUp || failovers.completesWithoutFailedShard()) {
-                begin(plan);
+                beginPlan(plan);
             }
         }
     }
 
     @Override
     public boolean isComplete(PartitionId recovered, Runnable whenComplete) {
-        var plan = recoveries.get(recovered);
+        var plan = recoveryPlans.get(recovered);
         if (plan == null || plan.isComplete) {
             return true;
         }
@@ -157,41 +157,44 @@ final class BucketRedistribution implements Redistribution {
     @Override
     public void phaseDone(PartitionId recovered, RecoveryPhase phase) {
         if (phase == RecoveryPhase.REDISTRIBUTING) {
-            takenOver.add(recovered);
-            takeOver(map.ownedBy(recovered));
+            takenOverShards.add(recovered);
+            promoteReplicas(bucketMap.ownedBy(recovered));
         } else if (phase == RecoveryPhase.REBALANCING) {
-            handOver(recoveries.remove(recovered));
+            transferOwnership(recoveryPlans.remove(recovered));
         }
         sendAssignments();
     }
 
     @Override
     public void attemptOver(PartitionId recovered) {
-        var plan = recoveries.remove(recovered);
+        var plan = recoveryPlans.remove(recovered);
         if (plan != null) {
-            copies.cancel(copy -> copy.plan.filter(plan::equals).isPresent());
+            transfers.cancel(copy -> copy.plan.filter(plan::equals).isPresent());
         }
     }
 
-    private void begin(BucketPlan plan) {
+    private void beginPlan(BucketPlan plan) {
         if (failovers.isTakeoverPermanent()) {
-            begin(plan, List.of());
+            beginPlan(plan, List.of());
             return;
         }
         var group =
-                hasSpread
-                        ? map.successorsOf(plan.to).stream().filter(healthy).toList()
-                        : survivors.without(plan.to, OptionalInt.empty());
-        begin(plan, map.chooseBucketsToRebalance(plan.to, group, this::isMovable));
+                isSpreadLimited
+                        ? bucketMap.successorsOf(plan.targetShard).stream()
+                                .filter(isHealthy)
+                                .toList()
+                        : survivors.without(plan.targetShard, OptionalInt.empty());
+        beginPlan(
+                plan, bucketMap.chooseBucketsToRebalance(plan.targetShard, group, this::isMovable));
     }
 
-    private void begin(BucketPlan plan, List<Bucket> buckets) {
+    private void beginPlan(BucketPlan plan, List<Bucket> buckets) {
         plan.hasBegun = true;
         for (var bucket : buckets) {
             plan.buckets.add(bucket.id());
-            if (!bucket.replicas().contains(plan.to)) {
+            if (!bucket.replicas().contains(plan.targetShard)) {
                 plan.missingBuckets.add(bucket.id());
-                copies.requestCopy(new Copy(bucket.id(), plan.to, Optional.of(plan)));
+                transfers.requestCopy(new Copy(bucket.id(), plan.targetShard, Optional.of(plan)));
             }
         }
         completeIfNothingIsMissing(plan);
@@ -201,12 +204,12 @@ final class BucketRedistribution implements Redistribution {
     private boolean isMovable(Bucket bucket) {
         return bucket.from().isEmpty()
                 && !unknownBuckets.get(bucket.id())
-                && !map.hasOwnerLostData(bucket.id())
+                && !bucketMap.hasOwnerLostData(bucket.id())
                 && allPlans().noneMatch(plan -> plan.buckets.contains(bucket.id()));
     }
 
     private Stream<BucketPlan> allPlans() {
-        return Stream.concat(recoveries.values().stream(), balancingPlans.stream());
+        return Stream.concat(recoveryPlans.values().stream(), balancingPlans.stream());
     }
 
     private void completeIfNothingIsMissing(BucketPlan plan) {
@@ -214,19 +217,20 @@ final class BucketRedistribution implements Redistribution {
             return;
         }
         plan.isComplete = true;
-        int entities = plan.buckets.stream().mapToInt(id -> map.get(id).entities()).sum();
+        int entities = plan.buckets.stream().mapToInt(id -> bucketMap.get(id).entities()).sum();
         if (plan.balancingCallback.isPresent()) {
             balancingPlans.remove(plan);
-            handOver(plan);
+            transferOwnership(plan);
             plan.balancingCallback.get().accept(entities);
         } else {
             Kronos.observe(
                     new TransferCompleted(
-                            plan.to,
+                            plan.targetShard,
                             RecoveryPhase.REBALANCING,
                             entities,
                             Duration.ofNanos(Kronos.currentTime() - plan.startedAt)));
-            plan.whenComplete.ifPresent(call -> Kronos.after(0, Turn.DELIVERY.of(plan.to), call));
+            plan.whenComplete.ifPresent(
+                    call -> Kronos.after(0, Turn.DELIVERY.of(plan.targetShard), call));
         }
     }
 
@@ -234,11 +238,11 @@ final class BucketRedistribution implements Redistribution {
     public void balance(PartitionId from, PartitionId to, int entities, IntConsumer whenDone) {
         var buckets =
                 entities > 0
-                        ? map.chooseBucketsToMove(from, to, entities, this::isMovable)
+                        ? bucketMap.chooseBucketsToMove(from, to, entities, this::isMovable)
                         : List.<Bucket>of();
         var gift = new BucketPlan(to, Optional.of(whenDone));
         balancingPlans.add(gift);
-        begin(gift, buckets);
+        beginPlan(gift, buckets);
         sendAssignments();
     }
 
@@ -246,7 +250,7 @@ final class BucketRedistribution implements Redistribution {
     // copy on which the successor relies.
 
     /// Promotes a healthy copy of each bucket that its owner cannot serve, where there is one.
-    private void takeOver(List<Bucket> buckets) {
+    private void promoteReplicas(List<Bucket> buckets) {
         if (context.isSuperseded()) {
             return;
         }
@@ -255,61 +259,64 @@ final class BucketRedistribution implements Redistribution {
             var heir =
                     unknownBuckets.get(bucket.id())
                             ? Optional.<PartitionId>empty()
-                            : map.chooseSuccessor(bucket.id(), healthy)
-                                    .or(() -> bucket.from().filter(healthy));
+                            : bucketMap
+                                    .chooseSuccessor(bucket.id(), isHealthy)
+                                    .or(() -> bucket.from().filter(isHealthy));
             if (heir.isPresent()) {
-                orphans.remove(bucket.id());
+                orphanedBuckets.remove(bucket.id());
                 failovers.promoted(heir.get(), bucket.owner());
-                recordAssignment(bucket, map.promote(bucket.id(), heir.get()));
-                replicas.lost(bucket.owner(), List.of(bucket));
+                recordAssignment(bucket, bucketMap.promoteReplica(bucket.id(), heir.get()));
+                replicaRebuilder.lost(bucket.owner(), List.of(bucket));
                 moved.add(bucket, heir.get());
-                sendFromNewOwner(bucket.id());
+                restartTransfersFromNewOwner(bucket.id());
             } else {
-                orphans.add(bucket.id());
+                orphanedBuckets.add(bucket.id());
             }
         }
-        moved.observe();
-        replicas.rebuild();
+        moved.recordInTrace();
+        replicaRebuilder.rebuildOverdueReplicas();
     }
 
     /// Restarts a bucket's transfers from its new owner, and drops any transfer to that owner.
-    private void sendFromNewOwner(int bucket) {
-        var owner = map.get(bucket).owner();
-        if (copies.isInTransfer(bucket)) {
-            copies.cancel(copy -> copy.bucket == bucket).stream()
+    private void restartTransfersFromNewOwner(int bucket) {
+        var owner = bucketMap.get(bucket).owner();
+        if (transfers.isInTransfer(bucket)) {
+            transfers.cancel(copy -> copy.bucket == bucket).stream()
                     .filter(copy -> !copy.to.equals(owner))
-                    .forEach(copies::requestCopy);
+                    .forEach(transfers::requestCopy);
         }
-        for (var plan : allPlans().filter(each -> each.to.equals(owner)).toList()) {
-            plan.withdraw(bucket);
+        for (var plan : allPlans().filter(each -> each.targetShard.equals(owner)).toList()) {
+            plan.removeBucket(bucket);
             completeIfNothingIsMissing(plan);
         }
     }
 
-    private void handOver(BucketPlan plan) {
+    private void transferOwnership(BucketPlan plan) {
         if (context.isSuperseded()) {
             return;
         }
         var moved = new Moves();
         for (int id : plan.buckets) {
-            var bucket = map.get(id);
-            recordAssignment(bucket, map.handOver(id, plan.to));
-            moved.add(bucket, plan.to);
+            var bucket = bucketMap.get(id);
+            recordAssignment(bucket, bucketMap.handOver(id, plan.targetShard));
+            moved.add(bucket, plan.targetShard);
         }
-        moved.observe();
+        moved.recordInTrace();
     }
 
     /// The number of entities that have changed owner, by pair of shards.
     private static final class Moves {
-        private final TreeMap<PartitionId, TreeMap<PartitionId, Integer>> moves = new TreeMap<>();
+        private final TreeMap<PartitionId, TreeMap<PartitionId, Integer>>
+                entitiesBySourceAndTarget = new TreeMap<>();
 
         void add(Bucket bucket, PartitionId to) {
-            moves.computeIfAbsent(bucket.owner(), _ -> new TreeMap<>())
+            entitiesBySourceAndTarget
+                    .computeIfAbsent(bucket.owner(), _ -> new TreeMap<>())
                     .merge(to, bucket.entities(), Integer::sum);
         }
 
-        void observe() {
-            moves.forEach((from, gifts) ->
+        void recordInTrace() {
+            entitiesBySourceAndTarget.forEach((from, gifts) ->
                     gifts.forEach((to, sum) -> Kronos.observe(new EntitiesMoved(from, to, sum))));
         }
     }
@@ -334,8 +341,9 @@ final class BucketRedistribution implements Redistribution {
             return;
         }
         if (failovers.isFenced(partition)) {
-            sentVersions.put(partition, ++version);
-            context.send(keepers.get(partition.rank()), new Message.StepDown(partition, version));
+            sentVersions.put(partition, ++messageVersion);
+            context.send(
+                    keepers.get(partition.rank()), new Message.StepDown(partition, messageVersion));
             return;
         }
         if (unreportedShards.contains(partition)) {
@@ -344,38 +352,40 @@ final class BucketRedistribution implements Redistribution {
         }
         var buckets =
                 Stream.of(
-                                map.bucketsInvolving(partition).stream(),
-                                copies.bucketsInTransferTo(partition),
-                                plannedFor(partition))
+                                bucketMap.bucketsInvolving(partition).stream(),
+                                transfers.bucketsInTransferTo(partition),
+                                bucketsPlannedFor(partition))
                         .flatMap(some -> some)
                         .distinct()
                         .toList();
-        sentVersions.put(partition, ++version);
+        sentVersions.put(partition, ++messageVersion);
         context.send(
                 keepers.get(partition.rank()),
-                new Message.AssignBuckets(partition, buckets, version));
+                new Message.AssignBuckets(partition, buckets, messageVersion));
     }
 
-    private Stream<Bucket> plannedFor(PartitionId partition) {
+    private Stream<Bucket> bucketsPlannedFor(PartitionId partition) {
         return allPlans()
-                .filter(plan -> plan.to.equals(partition))
+                .filter(plan -> plan.targetShard.equals(partition))
                 .flatMap(plan -> plan.buckets.stream())
-                .map(map::get);
+                .map(bucketMap::get);
     }
 
     // Shard events.
 
     @Override
     public void transferred(Message.Transferred batch) {
-        copies.recordBatch(batch)
+        transfers
+                .recordBatch(batch)
                 .ifPresent(copy -> {
                     if (copy.plan.isPresent()) {
                         copy.plan.get().missingBuckets.remove(copy.bucket);
                         completeIfNothingIsMissing(copy.plan.get());
-                    } else if (map.missingReplicaCount(copy.bucket) > 0
+                    } else if (bucketMap.missingReplicaCount(copy.bucket) > 0
                             && !context.isSuperseded()) {
                         recordAssignment(
-                                map.get(copy.bucket), map.addReplica(copy.bucket, copy.to));
+                                bucketMap.get(copy.bucket),
+                                bucketMap.addReplica(copy.bucket, copy.to));
                     } else {
                         shardsToNotify.add(copy.to);
                     }
@@ -390,24 +400,24 @@ final class BucketRedistribution implements Redistribution {
         var ids = new TreeSet<Integer>();
         for (var bucket : stored.buckets()) {
             ids.add(bucket.id());
-            map.adoptIfNewer(bucket);
+            bucketMap.adoptIfNewer(bucket);
             unknownBuckets.clear(bucket.id());
-            if (isFirst && takenOver.contains(map.get(bucket.id()).owner())) {
-                orphans.add(bucket.id());
+            if (isFirst && takenOverShards.contains(bucketMap.get(bucket.id()).owner())) {
+                orphanedBuckets.add(bucket.id());
             }
             if (bucket.owner().equals(partition) && bucket.from().isEmpty()) {
                 onHandoverCompleted(bucket);
             }
         }
         if (isFirst) {
-            if (healthy.test(partition)) {
-                replicas.onShardReturned(partition);
+            if (isHealthy.test(partition)) {
+                replicaRebuilder.onShardReturned(partition);
             }
             resume();
         } else if (sentVersions.getOrDefault(partition, 0L) == stored.version()) {
             onBucketsLost(
                     partition,
-                    map.bucketsInvolving(partition).stream()
+                    bucketMap.bucketsInvolving(partition).stream()
                             .filter(it -> !ids.contains(it.id()))
                             .toList());
         }
@@ -415,11 +425,11 @@ final class BucketRedistribution implements Redistribution {
     }
 
     private void onHandoverCompleted(Bucket bucket) {
-        var known = map.get(bucket.id());
+        var known = bucketMap.get(bucket.id());
         if (known.epoch() == bucket.epoch()
                 && known.from().isPresent()
                 && !context.isSuperseded()) {
-            map.completeHandover(bucket.id());
+            bucketMap.completeHandover(bucket.id());
             shardsToNotify.add(known.from().get());
         }
     }
@@ -427,12 +437,12 @@ final class BucketRedistribution implements Redistribution {
     /// Handles a shard that has lost buckets that it should store.
     private void onBucketsLost(PartitionId partition, List<Bucket> buckets) {
         var own = buckets.stream().filter(it -> it.owner().equals(partition)).toList();
-        own.forEach(bucket -> map.recordOwnerDataLoss(bucket.id()));
-        takeOver(own);
+        own.forEach(bucket -> bucketMap.recordOwnerDataLoss(bucket.id()));
+        promoteReplicas(own);
         removeReplicas(partition, buckets);
         settleAbandonedHandovers(partition, buckets);
-        if (healthy.test(partition)) {
-            replicas.onShardReturned(partition);
+        if (isHealthy.test(partition)) {
+            replicaRebuilder.onShardReturned(partition);
         }
     }
 
@@ -441,15 +451,17 @@ final class BucketRedistribution implements Redistribution {
             return;
         }
         var lost = buckets.stream().filter(it -> it.replicas().contains(partition)).toList();
-        lost.forEach(bucket -> recordAssignment(bucket, map.removeReplica(bucket.id(), partition)));
-        replicas.lost(partition, lost);
+        lost.forEach(bucket ->
+                recordAssignment(bucket, bucketMap.removeReplica(bucket.id(), partition)));
+        replicaRebuilder.lost(partition, lost);
     }
 
     /// Settles the handovers that a shard can no longer complete.
     private void settleAbandonedHandovers(PartitionId partition, List<Bucket> buckets) {
         for (var bucket : buckets) {
             if (bucket.from().filter(partition::equals).isPresent() && !context.isSuperseded()) {
-                shardsToNotify.addAll(map.completeHandover(bucket.id()).involvedShards().toList());
+                shardsToNotify.addAll(
+                        bucketMap.completeHandover(bucket.id()).involvedShards().toList());
             }
         }
     }
@@ -461,23 +473,28 @@ final class BucketRedistribution implements Redistribution {
             requestBuckets(partition);
         }
         if (failovers.readmit(partition)) {
-            replicas.onShardReturned(partition);
+            replicaRebuilder.onShardReturned(partition);
             assign(partition);
         }
-        orphans.removeIf(bucket -> map.get(bucket).owner().equals(partition));
-        copies.restart(copies.involving(partition));
-        var plan = recoveries.get(partition);
+        orphanedBuckets.removeIf(bucket -> bucketMap.get(bucket).owner().equals(partition));
+        transfers.restart(transfers.involving(partition));
+        var plan = recoveryPlans.get(partition);
         if (plan != null && !plan.hasBegun) {
-            begin(plan);
+            beginPlan(plan);
         }
-        map.ownedBy(partition).forEach(bucket -> bucket.from().ifPresent(shardsToNotify::add));
+        bucketMap
+                .ownedBy(partition)
+                .forEach(bucket -> bucket.from().ifPresent(shardsToNotify::add));
         sendAssignments();
     }
 
     @Override
     public void restarted() {
-        copies.restart(_ -> true);
-        recoveries.values().stream().filter(plan -> !plan.hasBegun).toList().forEach(this::begin);
+        transfers.restart(_ -> true);
+        recoveryPlans.values().stream()
+                .filter(plan -> !plan.hasBegun)
+                .toList()
+                .forEach(this::beginPlan);
         sendAssignments();
     }
 
@@ -485,22 +502,22 @@ final class BucketRedistribution implements Redistribution {
     /// even if they are unreachable.
     @Override
     public void failed(PartitionId partition) {
-        var own = recoveries.get(partition);
+        var own = recoveryPlans.get(partition);
         Predicate<Copy> isOwn = copy -> own != null && copy.plan.filter(own::equals).isPresent();
-        for (var copy : copies.cancel(copies.involving(partition).and(isOwn.negate()))) {
+        for (var copy : transfers.cancel(transfers.involving(partition).and(isOwn.negate()))) {
             if (copy.plan.isEmpty()) {
-                replicas.lost(copy.to, List.of(map.get(copy.bucket)));
+                replicaRebuilder.lost(copy.to, List.of(bucketMap.get(copy.bucket)));
             }
         }
         for (var plan : allPlans().toList()) {
-            if (plan.balancingCallback.isPresent() && plan.to.equals(partition)) {
+            if (plan.balancingCallback.isPresent() && plan.targetShard.equals(partition)) {
                 plan.buckets.clear();
                 plan.missingBuckets.clear();
             }
-            map.ownedBy(partition).forEach(bucket -> plan.withdraw(bucket.id()));
+            bucketMap.ownedBy(partition).forEach(bucket -> plan.removeBucket(bucket.id()));
             completeIfNothingIsMissing(plan);
         }
-        var concerned = map.bucketsInvolving(partition);
+        var concerned = bucketMap.bucketsInvolving(partition);
         removeReplicas(partition, concerned.stream().filter(this::isServed).toList());
         settleAbandonedHandovers(partition, concerned);
         failovers.onShardFailed(partition);
@@ -512,28 +529,28 @@ final class BucketRedistribution implements Redistribution {
 
     @Override
     public boolean hasEstate(PartitionId partition) {
-        return !map.ownedBy(partition).isEmpty();
+        return !bucketMap.ownedBy(partition).isEmpty();
     }
 
     @Override
     public long cooldown(PartitionId partition) {
-        return failovers.cooldown(partition);
+        return failovers.remainingCooldownNanos(partition);
     }
 
     private boolean isServed(Bucket bucket) {
-        return healthy.test(bucket.owner())
+        return isHealthy.test(bucket.owner())
                 && !unknownBuckets.get(bucket.id())
-                && !map.hasOwnerLostData(bucket.id());
+                && !bucketMap.hasOwnerLostData(bucket.id());
     }
 
     @Override
     public void returned(PartitionId partition) {
-        takenOver.remove(partition);
+        takenOverShards.remove(partition);
         if (failovers.liftFence(partition)) {
             shardsToNotify.add(partition);
         }
         if (!failovers.isReplacedWithoutFencing(partition)) {
-            replicas.onShardReturned(partition);
+            replicaRebuilder.onShardReturned(partition);
         }
         resume();
     }
@@ -541,8 +558,8 @@ final class BucketRedistribution implements Redistribution {
     /// Retries the orphaned buckets: a shard that is healthy again may hold their only replicas.
     @Override
     public void resume() {
-        orphans.removeIf(bucket -> isServed(map.get(bucket)));
-        takeOver(orphans.stream().map(map::get).toList());
+        orphanedBuckets.removeIf(bucket -> isServed(bucketMap.get(bucket)));
+        promoteReplicas(orphanedBuckets.stream().map(bucketMap::get).toList());
         sendAssignments();
     }
 }

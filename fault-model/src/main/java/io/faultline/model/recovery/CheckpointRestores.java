@@ -20,12 +20,12 @@ final class CheckpointRestores {
 
     /// The latest request to a shard, and its response.
     private static final class Question {
-        private final long number;
+        private final long requestNumber;
         private Optional<Boolean> answer = Optional.empty();
         private Optional<Runnable> whenComplete = Optional.empty();
 
-        Question(long number) {
-            this.number = number;
+        Question(long requestNumber) {
+            this.requestNumber = requestNumber;
         }
     }
 
@@ -39,14 +39,14 @@ final class CheckpointRestores {
     }
 
     /// Sends the pending request, if any, now that the shard's node is up.
-    void begin(PartitionId partition) {
+    void sendPendingRequest(PartitionId partition) {
         if (requests.containsKey(partition)) {
             sendRequest(partition);
         }
     }
 
     private void sendRequest(PartitionId partition) {
-        context.send(partition, new Restore(partition, requests.get(partition).number));
+        context.send(partition, new Restore(partition, requests.get(partition).requestNumber));
     }
 
     /// Resends an unanswered request to a shard that has restarted.
@@ -59,7 +59,7 @@ final class CheckpointRestores {
 
     void onResponse(Restored answer) {
         var question = requests.get(answer.partition());
-        if (question != null && question.number == answer.number()) {
+        if (question != null && question.requestNumber == answer.number()) {
             question.answer = Optional.of(answer.succeeded());
             question.whenComplete.ifPresent(
                     call -> Kronos.after(0, Turn.DELIVERY.of(answer.partition()), call));
@@ -69,7 +69,7 @@ final class CheckpointRestores {
 
     /// Whether no response is outstanding from a shard. If one is, `whenComplete` runs when it
     /// arrives.
-    boolean isComplete(PartitionId partition, Runnable whenComplete) {
+    boolean isCompleteElseNotify(PartitionId partition, Runnable whenComplete) {
         var question = requests.get(partition);
         if (question == null || question.answer.isPresent()) {
             return true;

@@ -105,7 +105,7 @@ public final class Coordinator extends Actor implements FaultHandler {
 
         @Override
         public boolean isSuperseded() {
-            return mandate.filter(succession::isLast).isEmpty();
+            return mandate.filter(succession::isLatestTerm).isEmpty();
         }
 
         @Override
@@ -202,14 +202,14 @@ public final class Coordinator extends Actor implements FaultHandler {
     /// Exposes recoveries to something that makes them fail; running the result removes it.
     @NonEvent
     public Runnable expose(Hazard hazard) {
-        succession.hazards().add(hazard);
-        return () -> succession.hazards().remove(hazard);
+        succession.recoveryFaults().add(hazard);
+        return () -> succession.recoveryFaults().remove(hazard);
     }
 
     /// Has failures not happen, see [Prevention].
     @NonEvent
     public void prevent(List<Prevention> failures) {
-        succession.prevent(failures);
+        succession.suppressFailures(failures);
     }
 
     /// Has those begin who listen on its behalf.
@@ -230,8 +230,14 @@ public final class Coordinator extends Actor implements FaultHandler {
         });
         var given =
                 new CoordinatorTerm(
-                        term, rules, topology, view, succession.hazards(), context, this::follow);
-        succession.latestCoordinator().ifPresent(before -> given.inherit(before.term()));
+                        term,
+                        rules,
+                        topology,
+                        view,
+                        succession.recoveryFaults(),
+                        context,
+                        this::follow);
+        succession.latestCoordinator().ifPresent(before -> given.inheritStateFrom(before.term()));
         succession.enter(view, given);
         mandate = Optional.of(given);
     }
@@ -311,7 +317,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     public void leaveOffice() {
         isOutOfOffice = true;
         hasLeft = true;
-        mandate.ifPresent(held -> held.end().forEach(back -> this.recovered(back)));
+        mandate.ifPresent(held -> held.abortRecoveries().forEach(back -> this.recovered(back)));
         mandate = Optional.empty();
     }
 
@@ -456,14 +462,14 @@ public final class Coordinator extends Actor implements FaultHandler {
     }
 
     private boolean isPrevented(PartitionId partition) {
-        return succession.prevented().stream()
+        return succession.suppressedFailures().stream()
                 .anyMatch(failure -> failure.concerns(partition, Kronos.currentTime()));
     }
 
     /// The partition is healed by an operator instead.
     private void withdraw(Change failure) {
         var partition = failure.partition();
-        mandate.ifPresent(held -> held.restart(partition));
+        mandate.ifPresent(held -> held.startNodeIfDown(partition));
         suspicions.restore(partition, StatusReason.OPERATOR);
         follow(
                 new Change(
@@ -504,7 +510,7 @@ public final class Coordinator extends Actor implements FaultHandler {
             }
             case Message.Move move ->
                     withMandate(message)
-                            .balance(
+                            .moveForLoadBalancing(
                                     move,
                                     moved ->
                                             balancer.ifPresent(actor ->

@@ -10,10 +10,11 @@ import io.faultline.model.quorum.Quorum;
 /// @param quorum how many shards must be healthy
 /// @param census which shards count towards the quorum
 /// @param recovery how failed shards are recovered
-/// @param ownersDecide whether shards migrate buckets themselves, so the coordinator moves none
+/// @param shardsMigrateBuckets whether shards migrate buckets themselves, so the coordinator moves
+///   none
 public record CoordinatorSettings(
         SuspicionSettings suspicion,
         Quorum quorum,
         Census census,
         RecoverySettings recovery,
-        boolean ownersDecide) {}
+        boolean shardsMigrateBuckets) {}

@@ -29,7 +29,7 @@ final class CoordinatorTerm {
     private final Suspicions suspicions;
     private final Redistribution redistribution;
     private final ReachabilityTracker reachability;
-    private final CheckpointRestores restorations;
+    private final CheckpointRestores checkpointRestores;
     private final PhaseWork phaseWork;
     private final RecoveryBatches batches;
     private final Pauses pauses;
@@ -60,16 +60,21 @@ final class CoordinatorTerm {
         this.startsNodes = settings.starts().isAny();
         this.batches = new RecoveryBatches(settings.scope(), total);
         this.redistribution =
-                rules.ownersDecide()
+                rules.shardsMigrateBuckets()
                         ? Redistribution.NONE
                         : Redistribution.of(
                                 settings, topology, this::isHealthy, context, earlier, batches);
         this.reachability = new ReachabilityTracker(settings, total, context);
-        this.restorations = new CheckpointRestores(context);
+        this.checkpointRestores = new CheckpointRestores(context);
         this.phaseWork =
                 new PhaseWork(
-                        settings, redistribution, reachability, restorations, hazards, batches);
-        this.pauses = Pauses.of(settings, suspicions, context, earlier, this::pauseTimedOut);
+                        settings,
+                        redistribution,
+                        reachability,
+                        checkpointRestores,
+                        hazards,
+                        batches);
+        this.pauses = Pauses.of(settings, suspicions, context, earlier, this::onPauseTimeout);
         this.approval = new RecoveryApproval(total, context, earlier);
         this.recoveries =
                 new Recoveries(
@@ -108,7 +113,7 @@ final class CoordinatorTerm {
     }
 
     /// Takes over the state of the previous term.
-    void inherit(CoordinatorTerm before) {
+    void inheritStateFrom(CoordinatorTerm before) {
         redistribution.inherit(before.redistribution);
     }
 
@@ -116,7 +121,7 @@ final class CoordinatorTerm {
     ///
     /// @return the shards whose recovery completed at this instant, and that have yet to be
     ///   declared healthy
-    List<PartitionId> end() {
+    List<PartitionId> abortRecoveries() {
         recoveries.end();
         return phaseWork.completed();
     }
@@ -129,7 +134,7 @@ final class CoordinatorTerm {
         return recoveries;
     }
 
-    private void pauseTimedOut(int pause) {
+    private void onPauseTimeout(int pause) {
         recoveries.pauseTimedOut(pause);
     }
 
@@ -143,7 +148,7 @@ final class CoordinatorTerm {
     void onShardJoined(PartitionId partition) {
         sendShardState(partition);
         redistribution.joined(partition);
-        restorations.onShardRestarted(partition);
+        checkpointRestores.onShardRestarted(partition);
         reachability.markReachable(partition);
     }
 
@@ -163,7 +168,7 @@ final class CoordinatorTerm {
             }
             case CheckpointMessage.Restored answer -> {
                 reachability.markReachable(answer.partition());
-                restorations.onResponse(answer);
+                checkpointRestores.onResponse(answer);
             }
             case Message.StoredBuckets stored -> {
                 reachability.markReachable(stored.partition());
@@ -176,7 +181,7 @@ final class CoordinatorTerm {
     /// Moves entities if no recovery is in progress and both shards are healthy.
     ///
     /// @param whenDone receives the number of entities moved
-    void balance(Message.Move move, IntConsumer whenDone) {
+    void moveForLoadBalancing(Message.Move move, IntConsumer whenDone) {
         boolean allowed = pauses.isOver() && isHealthy(move.partition()) && isHealthy(move.to());
         redistribution.balance(
                 move.partition(), move.to(), allowed ? move.entities() : 0, whenDone);
@@ -205,7 +210,7 @@ final class CoordinatorTerm {
     }
 
     /// Starts the shard's node if it is down, as an operator would.
-    void restart(PartitionId partition) {
+    void startNodeIfDown(PartitionId partition) {
         phaseWork.restartByHand(partition);
     }
 

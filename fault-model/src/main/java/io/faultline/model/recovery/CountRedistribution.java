@@ -34,22 +34,22 @@ import java.util.stream.Stream;
 final class CountRedistribution implements Redistribution {
 
     private final EntityPlacement placement;
-    private final InheritedEntities heirs = new InheritedEntities();
+    private final InheritedEntities inheritedEntities = new InheritedEntities();
     private final Survivors survivors;
-    private final OptionalInt spread;
+    private final OptionalInt maxTakeoverShards;
     private final Optional<TransferSettings> costs;
-    private final RecoveryBatches portions;
-    private final SequencedMap<PartitionId, Plan> plans = new LinkedHashMap<>();
-    private final SequencedSet<Plan> balancing = new LinkedHashSet<>();
+    private final RecoveryBatches batches;
+    private final SequencedMap<PartitionId, Plan> recoveryPlans = new LinkedHashMap<>();
+    private final SequencedSet<Plan> balancingPlans = new LinkedHashSet<>();
     private final SequencedMap<Long, Share> pendingShares = new LinkedHashMap<>();
     private final CoordinatorContext context;
     private List<Mover> movers = List.of();
-    private long version;
+    private long messageVersion;
     private long orderCount;
 
     /// The moves of one recovery phase.
     private static final class Plan {
-        final PartitionId recovered;
+        final PartitionId recoveringShard;
         final RecoveryPhase phase;
         final SequencedSet<Share> shares = new LinkedHashSet<>();
         final long startedAt = Kronos.currentTime();
@@ -59,8 +59,8 @@ final class CountRedistribution implements Redistribution {
         int unfinishedShares;
         Optional<Runnable> whenComplete = Optional.empty();
 
-        Plan(PartitionId recovered, RecoveryPhase phase) {
-            this.recovered = recovered;
+        Plan(PartitionId recoveringShard, RecoveryPhase phase) {
+            this.recoveringShard = recoveringShard;
             this.phase = phase;
         }
     }
@@ -84,7 +84,7 @@ final class CountRedistribution implements Redistribution {
 
     /// @param healthy whether the coordinator considers a shard healthy
     /// @param earlier an upper bound on the decision numbers of earlier terms
-    /// @param portions how many of a shard's entities are recovered at a time
+    /// @param batches how many of a shard's entities are recovered at a time
     CountRedistribution(
             RecoverySettings settings,
             int partitions,
@@ -92,14 +92,15 @@ final class CountRedistribution implements Redistribution {
             Predicate<PartitionId> healthy,
             CoordinatorContext context,
             long earlier,
-            RecoveryBatches portions) {
+            RecoveryBatches batches) {
         this.placement = new EntityPlacement(partitions, entitiesEach);
         this.survivors = new Survivors(partitions, healthy);
-        this.spread = settings.spread().map(OptionalInt::of).orElseGet(OptionalInt::empty);
+        this.maxTakeoverShards =
+                settings.spread().map(OptionalInt::of).orElseGet(OptionalInt::empty);
         this.costs = settings.transfer();
         this.context = context;
-        this.version = earlier;
-        this.portions = portions;
+        this.messageVersion = earlier;
+        this.batches = batches;
     }
 
     @Override
@@ -116,7 +117,7 @@ final class CountRedistribution implements Redistribution {
     public void inherit(Redistribution before) {
         if (before instanceof CountRedistribution counts) {
             placement.inherit(counts.placement);
-            portions.inherit(counts.portions);
+            batches.inheritStateFrom(counts.batches);
         }
     }
 
@@ -126,16 +127,16 @@ final class CountRedistribution implements Redistribution {
     public void phaseBegun(PartitionId recovered, RecoveryPhase phase, boolean isUp) {
         if (costs.isPresent() && moves(phase)) {
             var plan = new Plan(recovered, phase);
-            plans.put(recovered, plan);
+            recoveryPlans.put(recovered, plan);
             if (isUp || phase == RecoveryPhase.REDISTRIBUTING) {
-                begin(plan);
+                beginPlan(plan);
             }
         }
     }
 
     @Override
     public boolean isComplete(PartitionId recovered, Runnable whenComplete) {
-        var plan = plans.get(recovered);
+        var plan = recoveryPlans.get(recovered);
         if (plan == null || plan.isComplete) {
             return true;
         }
@@ -146,13 +147,13 @@ final class CountRedistribution implements Redistribution {
     @Override
     public void phaseDone(PartitionId recovered, RecoveryPhase phase) {
         if (moves(phase)) {
-            var plan = plans.remove(recovered);
-            var moves = plan == null ? plan(recovered, phase) : moves(plan);
+            var plan = recoveryPlans.remove(recovered);
+            var moves = plan == null ? planMoves(recovered, phase) : moves(plan);
             for (var move : moves) {
                 if (phase == RecoveryPhase.REDISTRIBUTING) {
-                    heirs.add(move.from(), move.to());
+                    inheritedEntities.add(move.from(), move.to());
                 } else {
-                    heirs.forget(recovered);
+                    inheritedEntities.forget(recovered);
                 }
             }
             applyMoves(moves);
@@ -161,7 +162,7 @@ final class CountRedistribution implements Redistribution {
 
     @Override
     public void attemptOver(PartitionId recovered) {
-        var plan = plans.remove(recovered);
+        var plan = recoveryPlans.remove(recovered);
         if (plan != null) {
             plan.shares.forEach(share -> {
                 pendingShares.remove(share.orderNumber);
@@ -178,20 +179,22 @@ final class CountRedistribution implements Redistribution {
         return plan.shares.stream().map(share -> share.move).toList();
     }
 
-    private static int entitiesOf(List<Move> moves) {
+    private static int totalEntities(List<Move> moves) {
         return moves.stream().mapToInt(Move::entities).sum();
     }
 
-    private List<Move> plan(PartitionId recovered, RecoveryPhase phase) {
+    private List<Move> planMoves(PartitionId recovered, RecoveryPhase phase) {
         if (phase == RecoveryPhase.REDISTRIBUTING) {
             return placement.spread(
-                    recovered, survivors.without(recovered, spread), portions.batchSize(recovered));
+                    recovered,
+                    survivors.without(recovered, maxTakeoverShards),
+                    batches.batchSize(recovered));
         }
         return placement.fill(
                 recovered,
-                spread.isPresent()
-                        ? heirs.holders(recovered, survivors::isHealthy)
-                        : survivors.without(recovered, spread));
+                maxTakeoverShards.isPresent()
+                        ? inheritedEntities.holders(recovered, survivors::isHealthy)
+                        : survivors.without(recovered, maxTakeoverShards));
     }
 
     private void applyMoves(List<Move> moves) {
@@ -199,7 +202,7 @@ final class CountRedistribution implements Redistribution {
             moves.forEach(placement::cancel);
             return;
         }
-        version++;
+        messageVersion++;
         var owners = new LinkedHashSet<PartitionId>();
         for (var move : moves) {
             placement.make(move);
@@ -217,8 +220,8 @@ final class CountRedistribution implements Redistribution {
                 new Message.Assign(
                         partition,
                         placement.owned(partition),
-                        portions.missingEntities(partition),
-                        version));
+                        batches.missingEntities(partition),
+                        messageVersion));
     }
 
     @Override
@@ -230,39 +233,39 @@ final class CountRedistribution implements Redistribution {
         }
         if (costs.isEmpty()) {
             applyMoves(moves);
-            whenDone.accept(entitiesOf(moves));
+            whenDone.accept(totalEntities(moves));
             return;
         }
         var plan = new Plan(to, RecoveryPhase.REBALANCING);
         plan.balancingCallback = Optional.of(whenDone);
         plan.hasBegun = true;
-        balancing.add(plan);
-        moves.forEach(move -> add(plan, move));
+        balancingPlans.add(plan);
+        moves.forEach(move -> addMove(plan, move));
     }
 
     // Transfers.
 
-    private void begin(Plan plan) {
+    private void beginPlan(Plan plan) {
         plan.hasBegun = true;
-        for (var move : plan(plan.recovered, plan.phase)) {
-            add(plan, move);
+        for (var move : planMoves(plan.recoveringShard, plan.phase)) {
+            addMove(plan, move);
         }
         completeIfNothingIsMissing(plan);
     }
 
-    private void add(Plan plan, Move move) {
+    private void addMove(Plan plan, Move move) {
         var share = new Share(plan, move, move.from());
         plan.shares.add(share);
         plan.unfinishedShares++;
         if (plan.phase == RecoveryPhase.REBALANCING) {
             requestTransfer(share);
         } else {
-            orderFromReplica(share);
+            requestTransferFromReplica(share);
         }
     }
 
     /// Orders the transfer from the failed owner's next healthy neighbour, which has a replica.
-    private void orderFromReplica(Share share) {
+    private void requestTransferFromReplica(Share share) {
         survivors
                 .next(share.move.from(), share.move.from())
                 .ifPresent(replica -> {
@@ -306,19 +309,19 @@ final class CountRedistribution implements Redistribution {
         }
         plan.isComplete = true;
         if (plan.balancingCallback.isPresent()) {
-            balancing.remove(plan);
+            balancingPlans.remove(plan);
             var moves = moves(plan);
             applyMoves(moves);
-            plan.balancingCallback.get().accept(entitiesOf(moves));
+            plan.balancingCallback.get().accept(totalEntities(moves));
         } else {
             Kronos.observe(
                     new TransferCompleted(
-                            plan.recovered,
+                            plan.recoveringShard,
                             plan.phase,
-                            entitiesOf(moves(plan)),
+                            totalEntities(moves(plan)),
                             Duration.ofNanos(Kronos.currentTime() - plan.startedAt)));
             plan.whenComplete.ifPresent(
-                    call -> Kronos.after(0, Turn.DELIVERY.of(plan.recovered), call));
+                    call -> Kronos.after(0, Turn.DELIVERY.of(plan.recoveringShard), call));
         }
     }
 
@@ -326,8 +329,8 @@ final class CountRedistribution implements Redistribution {
     public void joined(PartitionId partition) {
         for (var plan : allPlans()) {
             if (!plan.hasBegun) {
-                if (plan.recovered.equals(partition)) {
-                    begin(plan);
+                if (plan.recoveringShard.equals(partition)) {
+                    beginPlan(plan);
                 }
                 continue;
             }
@@ -345,14 +348,14 @@ final class CountRedistribution implements Redistribution {
     }
 
     private List<Plan> allPlans() {
-        return Stream.concat(plans.values().stream(), balancing.stream()).toList();
+        return Stream.concat(recoveryPlans.values().stream(), balancingPlans.stream()).toList();
     }
 
     @Override
     public void restarted() {
         for (var plan : allPlans()) {
             if (!plan.hasBegun) {
-                begin(plan);
+                beginPlan(plan);
                 continue;
             }
             plan.shares.stream()
@@ -363,15 +366,15 @@ final class CountRedistribution implements Redistribution {
 
     @Override
     public void failed(PartitionId partition) {
-        portions.onShardFailed(partition, placement.owned(partition));
+        batches.onShardFailed(partition, placement.owned(partition));
         for (var plan : allPlans()) {
-            if (plan.balancingCallback.isPresent() || !plan.recovered.equals(partition)) {
-                withdraw(plan, partition);
+            if (plan.balancingCallback.isPresent() || !plan.recoveringShard.equals(partition)) {
+                cancelMovesInvolving(plan, partition);
             }
         }
     }
 
-    private void withdraw(Plan plan, PartitionId partition) {
+    private void cancelMovesInvolving(Plan plan, PartitionId partition) {
         for (var share : List.copyOf(plan.shares)) {
             boolean takes = share.move.to().equals(partition);
             if (takes || share.move.from().equals(partition)) {
@@ -383,7 +386,7 @@ final class CountRedistribution implements Redistribution {
                     reroute(plan, share.move);
                 }
             } else if (share.source.equals(partition) && share.missingEntities > 0) {
-                orderFromReplica(share);
+                requestTransferFromReplica(share);
             }
         }
         completeIfNothingIsMissing(plan);
@@ -397,8 +400,9 @@ final class CountRedistribution implements Redistribution {
                     var move = new Move(lost.from(), heir, lost.entities());
                     placement.plan(move);
                     Kronos.observe(
-                            new TransferRerouted(plan.recovered, lost.to(), heir, lost.entities()));
-                    add(plan, move);
+                            new TransferRerouted(
+                                    plan.recoveringShard, lost.to(), heir, lost.entities()));
+                    addMove(plan, move);
                 });
     }
 }

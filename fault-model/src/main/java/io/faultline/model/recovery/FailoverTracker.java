@@ -14,39 +14,39 @@ import java.util.Set;
 /// failed shards are fenced, and which were replaced without fencing and may still be serving.
 final class FailoverTracker {
 
-    private final Optional<Failover> rules;
+    private final Optional<Failover> failoverSettings;
     private final Map<PartitionId, Long> promoted = new HashMap<>(); // never iterated
-    private final Set<PartitionId> fenced = new HashSet<>(); // never iterated
+    private final Set<PartitionId> fencedShards = new HashSet<>(); // never iterated
     private final Set<PartitionId> replacedWithoutFencing = new HashSet<>(); // never iterated
 
     FailoverTracker(RecoverySettings settings) {
-        this.rules = settings.strategy().failover();
+        this.failoverSettings = settings.strategy().failover();
     }
 
     /// Whether takeovers are permanent, which is the case under the failover strategy.
     boolean isTakeoverPermanent() {
-        return rules.isPresent();
+        return failoverSettings.isPresent();
     }
 
     /// Whether a recovery completes without waiting for the failed shard to return.
     boolean completesWithoutFailedShard() {
-        return rules.filter(failover -> !failover.awaitsReturn()).isPresent();
+        return failoverSettings.filter(failover -> !failover.awaitsReturn()).isPresent();
     }
 
     /// Fences a failed shard, if epoch fencing is configured.
     void onShardFailed(PartitionId partition) {
         if (usesFencing(Fencing.EPOCH)) {
-            fenced.add(partition);
+            fencedShards.add(partition);
         }
     }
 
     private boolean usesFencing(Fencing kind) {
-        return rules.map(Failover::fencing).filter(kind::equals).isPresent();
+        return failoverSettings.map(Failover::fencing).filter(kind::equals).isPresent();
     }
 
     /// Records that one shard has taken over from another.
     void promoted(PartitionId heir, PartitionId from) {
-        if (rules.isPresent()) {
+        if (failoverSettings.isPresent()) {
             promoted.put(heir, Kronos.currentTime());
         }
         if (usesFencing(Fencing.NONE)) {
@@ -56,7 +56,7 @@ final class FailoverTracker {
 
     /// Whether a shard must serve nothing, not even its own buckets.
     boolean isFenced(PartitionId partition) {
-        return fenced.contains(partition);
+        return fencedShards.contains(partition);
     }
 
     /// Whether a shard was replaced without fencing, and is sent no more assignments.
@@ -68,7 +68,7 @@ final class FailoverTracker {
     ///
     /// @return whether it was fenced
     boolean liftFence(PartitionId partition) {
-        return fenced.remove(partition);
+        return fencedShards.remove(partition);
     }
 
     /// Readmits a shard whose node has restarted.
@@ -79,11 +79,14 @@ final class FailoverTracker {
     }
 
     /// The nanoseconds until another shard may take over from this one.
-    long cooldown(PartitionId partition) {
+    long remainingCooldownNanos(PartitionId partition) {
         var since = promoted.get(partition);
         return since == null
                 ? 0
                 : Math.max(
-                        0, since + rules.orElseThrow().cooldown().toNanos() - Kronos.currentTime());
+                        0,
+                        since
+                                + failoverSettings.orElseThrow().cooldown().toNanos()
+                                - Kronos.currentTime());
     }
 }

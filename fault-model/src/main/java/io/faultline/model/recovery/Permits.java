@@ -129,7 +129,7 @@ final class Permits {
     }
 
     private void callAgainInTime() {
-        long wait = brakes.orElseThrow().timeToNext(Kronos.currentTime());
+        long wait = brakes.orElseThrow().nanosUntilNextStart(Kronos.currentTime());
         if (wait > 0 && lock.hasWaiters() && !nextCall.map(Timer::isPending).orElse(false)) {
             var call = new Callback("go on with", "those held back", () -> {});
             nextCall =

@@ -60,7 +60,7 @@ final class PhaseWork {
     /// is up.
     void begin(PartitionId partition, RecoveryPhase phase) {
         if (phase == RecoveryPhase.REDISTRIBUTING) {
-            portions.begin(partition);
+            portions.beginNextBatch(partition);
         }
         redistribution.phaseBegun(partition, phase, host(partition).isUp());
         if (phase == RecoveryPhase.REBALANCING && redistribution.costs().isPresent()) {
@@ -92,7 +92,7 @@ final class PhaseWork {
         if (toBeStarted.get(partition.rank()) && contacts.isReachable(partition)) {
             toBeStarted.clear(partition.rank());
             restart(partition);
-            restorations.begin(partition);
+            restorations.sendPendingRequest(partition);
         }
     }
 
@@ -104,7 +104,7 @@ final class PhaseWork {
     /// Whether what a phase moves has arrived; if not, `whenComplete` is run when it has.
     boolean isComplete(PartitionId partition, Runnable whenComplete) {
         return redistribution.isComplete(partition, whenComplete)
-                && restorations.isComplete(partition, whenComplete);
+                && restorations.isCompleteElseNotify(partition, whenComplete);
     }
 
     /// What share of the time of a phase passes, since it is not for the whole partition. It takes
@@ -157,7 +157,7 @@ final class PhaseWork {
         startOnceReached(partition);
         boolean inTouch = contacts.isReachable(partition);
         if (!inTouch) {
-            contacts.onceHeard(partition, call);
+            contacts.setResponseCallback(partition, call);
         }
         return inTouch;
     }

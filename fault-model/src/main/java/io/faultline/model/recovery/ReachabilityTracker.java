@@ -23,7 +23,7 @@ final class ReachabilityTracker {
     private final int[] answered;
     private final long[] pingSentAt;
     private final long[] roundTrips;
-    private final BitSet reached = new BitSet();
+    private final BitSet reachedShards = new BitSet();
     private final Map<PartitionId, Runnable> responseCallbacks = new HashMap<>(); // never iterated
 
     private List<Supervisor> supervisors = List.of();
@@ -43,8 +43,8 @@ final class ReachabilityTracker {
     }
 
     /// Pings a shard's node at the start of its recovery.
-    void begin(PartitionId partition) {
-        reached.clear(partition.rank());
+    void sendFirstPing(PartitionId partition) {
+        reachedShards.clear(partition.rank());
         roundTrips[partition.rank()] = 0;
         sendPing(partition);
     }
@@ -70,7 +70,7 @@ final class ReachabilityTracker {
     }
 
     /// The nanoseconds left until the response timeout expires.
-    long timeLeft(PartitionId partition) {
+    long nanosUntilResponseTimeout(PartitionId partition) {
         return Math.max(0, settings.answerTimeout().toNanos() - nanosSincePing(partition));
     }
 
@@ -83,31 +83,31 @@ final class ReachabilityTracker {
     }
 
     /// Whether a node's response is overdue.
-    boolean isOverdue(PartitionId partition) {
+    boolean isResponseOverdue(PartitionId partition) {
         return isPingPending(partition)
                 && nanosSincePing(partition) >= overdueAfterNanos(partition);
     }
 
     /// Whether the node has responded in this attempt, and no response is overdue.
     boolean isReachable(PartitionId partition) {
-        return reached.get(partition.rank()) && !isOverdue(partition);
+        return reachedShards.get(partition.rank()) && !isResponseOverdue(partition);
     }
 
     /// Sets the call to make when a node responds, replacing any earlier one.
     ///
     /// @param call code that calls exactly one event method
-    void onceHeard(PartitionId partition, Runnable call) {
+    void setResponseCallback(PartitionId partition, Runnable call) {
         responseCallbacks.put(partition, call);
     }
 
     /// Removes the call that waits for a node's response.
-    void stopWaiting(PartitionId partition) {
+    void clearResponseCallback(PartitionId partition) {
         responseCallbacks.remove(partition);
     }
 
     /// Marks a shard's node as unreachable, and pings it again.
     void markUnreachable(PartitionId partition) {
-        reached.clear(partition.rank());
+        reachedShards.clear(partition.rank());
         if (!isPingPending(partition)) {
             sendPing(partition);
         }
@@ -132,7 +132,7 @@ final class ReachabilityTracker {
             roundTrips[rank] = nanosSincePing(partition);
         }
         answered[rank] = lastPingNumbers[rank];
-        reached.set(rank);
+        reachedShards.set(rank);
         var call = responseCallbacks.remove(partition);
         if (call != null) {
             Kronos.after(0, Turn.DELIVERY.of(partition), call);

@@ -280,7 +280,7 @@ final class Recoveries {
 
     private void admitted(PartitionId partition) {
         boolean mayGoAhead = pauses.enter(partition);
-        contacts.begin(partition);
+        contacts.sendFirstPing(partition);
         if (mayGoAhead) {
             goAhead(partition);
         }
@@ -390,7 +390,7 @@ final class Recoveries {
     /// Others are in the place of a partition, which has yet to be heard from.
     private void awaitReturn(PartitionId partition) {
         var back = new Callback("take back", partition, () -> isBack(partition));
-        contacts.onceHeard(partition, () -> context.call(back));
+        contacts.setResponseCallback(partition, () -> context.call(back));
     }
 
     private void isBack(PartitionId partition) {
@@ -533,7 +533,7 @@ final class Recoveries {
                 .ifPresent(broken -> {
                     redistribution.attemptOver(partition);
                     begunIn[partition.rank()] = pauses.number();
-                    contacts.begin(partition);
+                    contacts.sendFirstPing(partition);
                     attempts.replace(partition, broken, !pauses.isQuiet());
                 });
     }

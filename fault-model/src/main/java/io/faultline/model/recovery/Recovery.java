@@ -102,7 +102,7 @@ public class Recovery implements Hosted {
         over = true;
         deadline.cancel();
         silence.ifPresent(Timer::cancel);
-        contacts.stopWaiting(partition);
+        contacts.clearResponseCallback(partition);
         work.over(partition);
     }
 
@@ -190,7 +190,9 @@ public class Recovery implements Hosted {
                 Optional.of(
                         host().clock()
                                 .timer(
-                                        givesWay.getAsBoolean() ? 0 : contacts.timeLeft(partition),
+                                        givesWay.getAsBoolean()
+                                                ? 0
+                                                : contacts.nanosUntilResponseTimeout(partition),
                                         Turn.TIMER.of(partition),
                                         () -> this.deadlinePassed()));
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// if no majority is reachable.
 final class RecoveryApproval {
 
-    private final int partitions;
+    private final int shardCount;
     private final CoordinatorContext context;
     private final SortedMap<Long, Question> pendingRequests = new TreeMap<>();
     private long lastRequestNumber;
@@ -23,8 +23,8 @@ final class RecoveryApproval {
             PartitionId shard, Set<PartitionId> acknowledgedBy, Runnable onApproved) {}
 
     /// @param earlier an upper bound on the request numbers of earlier terms
-    RecoveryApproval(int partitions, CoordinatorContext context, long earlier) {
-        this.partitions = partitions;
+    RecoveryApproval(int shardCount, CoordinatorContext context, long earlier) {
+        this.shardCount = shardCount;
         this.context = context;
         this.lastRequestNumber = earlier;
     }
@@ -36,7 +36,7 @@ final class RecoveryApproval {
     }
 
     private void sendRequest(long number) {
-        for (int rank = 0; rank < partitions; rank++) {
+        for (int rank = 0; rank < shardCount; rank++) {
             var voter = new PartitionId(rank);
             context.send(voter, new Message.NoteRecovery(voter, number));
         }
@@ -47,7 +47,7 @@ final class RecoveryApproval {
         var question = pendingRequests.get(number);
         if (question != null
                 && question.acknowledgedBy.add(voter)
-                && question.acknowledgedBy.size() > partitions / 2) {
+                && question.acknowledgedBy.size() > shardCount / 2) {
             pendingRequests.remove(number);
             context.call(
                     new Callback("begin the recovery of", question.shard, question.onApproved));

@@ -40,7 +40,7 @@ final class RecoveryBatches {
     }
 
     /// Takes over the state of the previous term.
-    void inherit(RecoveryBatches before) {
+    void inheritStateFrom(RecoveryBatches before) {
         System.arraycopy(before.ownedEntities, 0, ownedEntities, 0, ownedEntities.length);
         System.arraycopy(before.missingEntities, 0, missingEntities, 0, missingEntities.length);
     }
@@ -69,7 +69,7 @@ final class RecoveryBatches {
     }
 
     /// Determines the size of the next batch.
-    void begin(PartitionId partition) {
+    void beginNextBatch(PartitionId partition) {
         if (!isSingleBatch()) {
             int rank = partition.rank();
             batchSize[rank] =

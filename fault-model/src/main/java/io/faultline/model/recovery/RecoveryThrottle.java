@@ -78,15 +78,15 @@ final class RecoveryThrottle {
 
     /// Returns the limit that blocks a shard's recovery now, if any.
     Optional<Brake> blockingLimit(PartitionId partition, long now) {
-        if (hasTooFewLiveShards() || isWholeDomainOut(partition)) {
+        if (hasTooFewLiveShards() || isWholeFailureDomainDown(partition)) {
             return Optional.of(Brake.FLOOR);
         }
         if (settings.perNode().isPresent()
-                && nodesOf(partition).stream()
+                && nodesInvolvedInRecovery(partition).stream()
                         .anyMatch(node -> recoveriesPerNode[node] >= settings.perNode().get())) {
             return Optional.of(Brake.NODE);
         }
-        return timeToNext(now) > 0 ? Optional.of(Brake.RATE) : Optional.empty();
+        return nanosUntilNextStart(now) > 0 ? Optional.of(Brake.RATE) : Optional.empty();
     }
 
     private boolean hasTooFewLiveShards() {
@@ -95,7 +95,7 @@ final class RecoveryThrottle {
         return least > 0 && IntStream.range(0, total).filter(this::isAlive).count() < least;
     }
 
-    private boolean isWholeDomainOut(PartitionId partition) {
+    private boolean isWholeFailureDomainDown(PartitionId partition) {
         return settings.notWhole()
                 .map(domain -> shardsByDomain.get(locations.get(partition.rank()).in(domain)))
                 .filter(those -> those.stream().map(PartitionId::rank).noneMatch(this::isAlive))
@@ -110,7 +110,7 @@ final class RecoveryThrottle {
         return suspicions.status(partition) == PartitionStatus.HEALTHY;
     }
 
-    private List<Integer> nodesOf(PartitionId partition) {
+    private List<Integer> nodesInvolvedInRecovery(PartitionId partition) {
         return Stream.concat(
                         Stream.of(partition),
                         survivors.without(partition, takeoverShardCount).stream())
@@ -120,23 +120,25 @@ final class RecoveryThrottle {
     }
 
     /// The nanoseconds until the rate limit admits another recovery.
-    long timeToNext(long now) {
+    long nanosUntilNextStart(long now) {
         return settings.rate().isEmpty() || theoreticalStartTime == Long.MIN_VALUE
                 ? 0
-                : Math.max(0, theoreticalStartTime - (settings.burst() - 1) * interval() - now);
+                : Math.max(
+                        0,
+                        theoreticalStartTime - (settings.burst() - 1) * startIntervalNanos() - now);
     }
 
-    private long interval() {
-        return BrakeSettings.interval(settings.rate().orElseThrow());
+    private long startIntervalNanos() {
+        return BrakeSettings.startIntervalNanos(settings.rate().orElseThrow());
     }
 
     /// Records the start of a recovery.
     void onRecoveryStarted(PartitionId partition, long now) {
         if (settings.rate().isPresent()) {
-            theoreticalStartTime = Math.max(theoreticalStartTime, now) + interval();
+            theoreticalStartTime = Math.max(theoreticalStartTime, now) + startIntervalNanos();
         }
         if (settings.perNode().isPresent()) {
-            involvedNodes.put(partition, nodesOf(partition));
+            involvedNodes.put(partition, nodesInvolvedInRecovery(partition));
             involvedNodes.get(partition).forEach(node -> recoveriesPerNode[node]++);
         }
     }

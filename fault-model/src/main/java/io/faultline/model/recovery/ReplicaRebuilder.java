@@ -18,40 +18,40 @@ import java.util.function.Predicate;
 /// that shard returns within a grace period, and otherwise on another shard.
 final class ReplicaRebuilder {
 
-    private final BucketMap map;
-    private final BucketCopies copies;
-    private final Predicate<PartitionId> healthy;
-    private final Duration rebuildAfter;
+    private final BucketMap bucketMap;
+    private final BucketCopies transfers;
+    private final Predicate<PartitionId> isHealthy;
+    private final Duration gracePeriod;
     private final Deadlines deadlines;
 
     // The replicas that each failed shard held, and the buckets that may be rebuilt anywhere.
     private final Map<PartitionId, SortedSet<Integer>> lost = new TreeMap<>();
     private final SortedSet<Integer> bucketsToRebuild = new TreeSet<>();
 
-    /// @param healthy whether the coordinator considers a shard healthy
-    /// @param rebuildAfter how long to wait for the shard that held a replica
+    /// @param isHealthy whether the coordinator considers a shard healthy
+    /// @param gracePeriod how long to wait for the shard that held a replica
     ReplicaRebuilder(
-            BucketMap map,
-            BucketCopies copies,
-            Predicate<PartitionId> healthy,
-            Duration rebuildAfter,
+            BucketMap bucketMap,
+            BucketCopies transfers,
+            Predicate<PartitionId> isHealthy,
+            Duration gracePeriod,
             int partitions,
             CoordinatorContext context) {
-        this.map = map;
-        this.copies = copies;
-        this.healthy = healthy;
-        this.rebuildAfter = rebuildAfter;
+        this.bucketMap = bucketMap;
+        this.transfers = transfers;
+        this.isHealthy = isHealthy;
+        this.gracePeriod = gracePeriod;
         this.deadlines = new Deadlines(context, partitions, "rebuild", this::endGracePeriod);
     }
 
     /// Takes over the replicas that the previous coordinator had yet to rebuild. The grace periods
     /// and the transfers in progress start again.
-    void inherit(ReplicaRebuilder before) {
+    void inheritStateFrom(ReplicaRebuilder before) {
         before.lost.forEach(
-                (partition, ids) -> lost(partition, ids.stream().map(map::get).toList()));
-        before.copies
+                (partition, ids) -> lost(partition, ids.stream().map(bucketMap::get).toList()));
+        before.transfers
                 .replicaTransfers()
-                .forEach(copy -> lost(copy.to, List.of(map.get(copy.bucket))));
+                .forEach(copy -> lost(copy.to, List.of(bucketMap.get(copy.bucket))));
         bucketsToRebuild.addAll(before.bucketsToRebuild);
     }
 
@@ -61,13 +61,13 @@ final class ReplicaRebuilder {
             var all = lost.computeIfAbsent(partition, _ -> new TreeSet<>());
             buckets.forEach(bucket -> all.add(bucket.id()));
             deadlines.cancel(partition);
-            deadlines.start(partition, rebuildAfter.toNanos());
+            deadlines.start(partition, gracePeriod.toNanos());
         }
     }
 
     private void endGracePeriod(PartitionId partition) {
         bucketsToRebuild.addAll(lost.remove(partition));
-        rebuild();
+        rebuildOverdueReplicas();
     }
 
     /// Rebuilds on a returned shard those of its replicas that are still missing.
@@ -77,7 +77,7 @@ final class ReplicaRebuilder {
         if (had != null) {
             for (int bucket : had) {
                 if (needsReplica(bucket)
-                        && map.get(bucket).involvedShards().noneMatch(partition::equals)) {
+                        && bucketMap.get(bucket).involvedShards().noneMatch(partition::equals)) {
                     requestCopy(bucket, partition);
                 } else {
                     bucketsToRebuild.add(bucket);
@@ -87,8 +87,8 @@ final class ReplicaRebuilder {
     }
 
     /// Rebuilds the replicas whose grace period has ended, where a suitable shard is available.
-    void rebuild() {
-        bucketsToRebuild.removeIf(bucket -> map.missingReplicaCount(bucket) <= 0);
+    void rebuildOverdueReplicas() {
+        bucketsToRebuild.removeIf(bucket -> bucketMap.missingReplicaCount(bucket) <= 0);
         for (int bucket : bucketsToRebuild) {
             var site = chooseShard(bucket);
             while (needsReplica(bucket) && site.isPresent()) {
@@ -99,17 +99,18 @@ final class ReplicaRebuilder {
     }
 
     private Optional<PartitionId> chooseShard(int bucket) {
-        return map.chooseReplicaShard(map.get(bucket), copies.receivers(bucket), healthy);
+        return bucketMap.chooseReplicaShard(
+                bucketMap.get(bucket), transfers.receiversOf(bucket), isHealthy);
     }
 
     /// Whether a bucket needs, and can get, more replicas than are being transferred.
     private boolean needsReplica(int bucket) {
-        return healthy.test(map.get(bucket).owner())
-                && !map.hasOwnerLostData(bucket)
-                && map.missingReplicaCount(bucket) > copies.receivers(bucket).size();
+        return isHealthy.test(bucketMap.get(bucket).owner())
+                && !bucketMap.hasOwnerLostData(bucket)
+                && bucketMap.missingReplicaCount(bucket) > transfers.receiversOf(bucket).size();
     }
 
     private void requestCopy(int bucket, PartitionId to) {
-        copies.requestCopy(new Copy(bucket, to, Optional.empty()));
+        transfers.requestCopy(new Copy(bucket, to, Optional.empty()));
     }
 }

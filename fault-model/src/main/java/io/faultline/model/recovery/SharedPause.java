@@ -30,7 +30,7 @@ final class SharedPause implements Pauses {
     private final long pauseNumberOffset;
     private final IntConsumer onTimeout;
     private final Quiescence quiescence;
-    private Optional<Timer> timeout = Optional.empty();
+    private Optional<Timer> drainTimer = Optional.empty();
     private long startedAt;
 
     /// @param suspicions the status of each shard
@@ -53,12 +53,12 @@ final class SharedPause implements Pauses {
     @Override
     public boolean enter(PartitionId recovered) {
         if (quiescence.enter(recovered)) {
-            begin();
+            beginPause();
         }
         return !quiescence.joinWait(recovered);
     }
 
-    private void begin() {
+    private void beginPause() {
         var awaited =
                 allShards().filter(id -> suspicions.status(id) != PartitionStatus.FAILED).toList();
         quiescence.begin(awaited);
@@ -71,7 +71,7 @@ final class SharedPause implements Pauses {
             int pause = quiescence.pause();
             var callback =
                     new Callback("end the wait of pause", pause, () -> onTimeout.accept(pause));
-            timeout =
+            drainTimer =
                     Optional.of(
                             context.host()
                                     .clock()
@@ -112,8 +112,8 @@ final class SharedPause implements Pauses {
         if (!quiescence.done(partition)) {
             return List.of();
         }
-        timeout.ifPresent(Timer::cancel);
-        Kronos.observe(new Quiesced(duration()));
+        drainTimer.ifPresent(Timer::cancel);
+        Kronos.observe(new Quiesced(elapsedPauseTime()));
         return quiescence.release();
     }
 
@@ -131,9 +131,9 @@ final class SharedPause implements Pauses {
     public void leave(PartitionId recovered) {
         if (quiescence.leave(recovered)) {
             if (!quiescence.isAwaited()) {
-                timeout.ifPresent(Timer::cancel);
+                drainTimer.ifPresent(Timer::cancel);
             }
-            Kronos.observe(new Resumed(duration()));
+            Kronos.observe(new Resumed(elapsedPauseTime()));
             allShards().forEach(this::tell);
         }
     }
@@ -165,10 +165,10 @@ final class SharedPause implements Pauses {
 
     @Override
     public Duration draining() {
-        return quiescence.awaitedCount() > 0 ? duration() : Duration.ZERO;
+        return quiescence.awaitedCount() > 0 ? elapsedPauseTime() : Duration.ZERO;
     }
 
-    private Duration duration() {
+    private Duration elapsedPauseTime() {
         return Duration.ofNanos(Kronos.currentTime() - startedAt);
     }
 

@@ -15,8 +15,8 @@ import java.util.Optional;
 public final class Succession {
 
     private final Subscribers subscribers = new Subscribers();
-    private final List<Hazard> hazards = new ArrayList<>();
-    private List<Prevention> prevented = List.of();
+    private final List<Hazard> recoveryFaults = new ArrayList<>();
+    private List<Prevention> suppressedFailures = List.of();
     private Optional<Legacy> latestCoordinator = Optional.empty();
 
     /// The state of a coordinator that has taken office.
@@ -27,17 +27,17 @@ public final class Succession {
     }
 
     /// The active faults that make recoveries fail.
-    List<Hazard> hazards() {
-        return hazards;
+    List<Hazard> recoveryFaults() {
+        return recoveryFaults;
     }
 
     /// The failures that are suppressed in this run.
-    List<Prevention> prevented() {
-        return prevented;
+    List<Prevention> suppressedFailures() {
+        return suppressedFailures;
     }
 
-    void prevent(List<Prevention> failures) {
-        prevented = List.copyOf(failures);
+    void suppressFailures(List<Prevention> failures) {
+        suppressedFailures = List.copyOf(failures);
     }
 
     /// The state of the latest coordinator, if there has been one.
@@ -53,7 +53,7 @@ public final class Succession {
     }
 
     /// Whether the coordinator of this term has no successor.
-    boolean isLast(CoordinatorTerm mandate) {
+    boolean isLatestTerm(CoordinatorTerm mandate) {
         return latestCoordinator.filter(legacy -> legacy.term == mandate).isPresent();
     }
 }

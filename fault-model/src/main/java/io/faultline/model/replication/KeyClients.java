@@ -65,31 +65,31 @@ public final class KeyClients {
     /// A read or write in progress.
     static final class Wish {
         private final int key;
-        private final Optional<Version> written;
+        private final Optional<Version> versionToWrite;
         private final int requiredResponses;
         private final int contactedReplicas;
         private final long newestAcknowledgedAtStart;
         private final long startedAt = Kronos.currentTime();
-        private final SequencedMap<PartitionId, Version> answers = new LinkedHashMap<>();
+        private final SequencedMap<PartitionId, Version> responsesByShard = new LinkedHashMap<>();
         private Timer timeoutTimer;
 
         /// @param newestAcknowledgedAtStart the newest version acknowledged when the operation
         ///   starts
         private Wish(
                 int key,
-                Optional<Version> written,
+                Optional<Version> versionToWrite,
                 int requiredResponses,
                 int contactedReplicas,
                 long newestAcknowledgedAtStart) {
             this.key = key;
-            this.written = written;
+            this.versionToWrite = versionToWrite;
             this.requiredResponses = requiredResponses;
             this.contactedReplicas = contactedReplicas;
             this.newestAcknowledgedAtStart = newestAcknowledgedAtStart;
         }
 
         private Version newestResponse() {
-            return answers.values().stream()
+            return responsesByShard.values().stream()
                     .max(Comparator.comparingLong(Version::number))
                     .orElse(Version.NOTHING);
         }
@@ -184,7 +184,7 @@ public final class KeyClients {
                         settings.timeout().toNanos(),
                         Turn.TIMER.ofNobody(),
                         () -> this.timedOut(mine));
-        asked.forEach(replica -> send(replica, mine, wish, version));
+        asked.forEach(replica -> sendRequest(replica, mine, wish, version));
     }
 
     private List<Replica> replicasToContact(List<Replica> all, int needed) {
@@ -198,7 +198,7 @@ public final class KeyClients {
                 .toList();
     }
 
-    private void send(Replica replica, long mine, Wish wish, Optional<Version> version) {
+    private void sendRequest(Replica replica, long mine, Wish wish, Optional<Version> version) {
         var request =
                 new Request(
                         replica.id(),
@@ -217,19 +217,21 @@ public final class KeyClients {
                 && envelope.message() instanceof Answer(var request, var version)) {
             var wish = pendingOperations.get(request.number());
             if (wish != null) {
-                wish.answers.put(request.partition(), version);
+                wish.responsesByShard.put(request.partition(), version);
                 answered(request.number(), wish);
             }
         }
     }
 
     private void answered(long mine, Wish wish) {
-        int answers = wish.answers.size();
+        int answers = wish.responsesByShard.size();
         if (answers == wish.requiredResponses) {
             complete(wish);
         }
-        if (answers >= wish.requiredResponses && wish.written.isEmpty() && settings.readRepair()) {
-            repair(wish);
+        if (answers >= wish.requiredResponses
+                && wish.versionToWrite.isEmpty()
+                && settings.readRepair()) {
+            performReadRepair(wish);
         }
         if (answers == wish.contactedReplicas) {
             wish.timeoutTimer.cancel();
@@ -239,8 +241,8 @@ public final class KeyClients {
 
     private void complete(Wish wish) {
         var known = acknowledgedVersions.get(wish.key);
-        if (wish.written.isPresent()) {
-            long version = wish.written.get().number();
+        if (wish.versionToWrite.isPresent()) {
+            long version = wish.versionToWrite.get().number();
             known.put(version, Kronos.currentTime());
             Kronos.observe(new KeyWritten(wish.key, version, wish.age()));
             return;
@@ -256,13 +258,13 @@ public final class KeyClients {
     }
 
     /// Read repair: sends the newest version to the replicas that returned an older one.
-    private void repair(Wish wish) {
+    private void performReadRepair(Wish wish) {
         var best = wish.newestResponse();
         for (var replica : replicas.get(wish.key)) {
-            var known = wish.answers.get(replica.id());
-            if (known != null && best.isAfter(known)) {
-                wish.answers.put(replica.id(), best);
-                send(replica, 0, wish, Optional.of(best));
+            var known = wish.responsesByShard.get(replica.id());
+            if (known != null && best.isNewerThan(known)) {
+                wish.responsesByShard.put(replica.id(), best);
+                sendRequest(replica, 0, wish, Optional.of(best));
             }
         }
     }
@@ -270,12 +272,12 @@ public final class KeyClients {
     /// Ends an operation at its timeout, and records a failure if too few replicas responded.
     public void timedOut(long mine) {
         var wish = pendingOperations.remove(mine);
-        int answers = wish.answers.size();
+        int answers = wish.responsesByShard.size();
         if (answers >= wish.requiredResponses) {
             return;
         }
-        if (wish.written.isPresent()) {
-            long version = wish.written.get().number();
+        if (wish.versionToWrite.isPresent()) {
+            long version = wish.versionToWrite.get().number();
             Kronos.observe(new WriteFailed(wish.key, version, answers, wish.requiredResponses));
         } else {
             Kronos.observe(new ReadFailed(wish.key, answers, wish.requiredResponses));

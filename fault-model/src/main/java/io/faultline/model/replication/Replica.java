@@ -30,24 +30,24 @@ public final class Replica extends Actor {
 
     private final PartitionId id;
     private final Replication settings;
-    private final ReplicaCounts remaining;
+    private final ReplicaCounts replicaCounts;
     private final Optional<Journal> journal;
-    private final SortedMap<Integer, Version> stored = new TreeMap<>();
+    private final SortedMap<Integer, Version> storedVersions = new TreeMap<>();
     private final SortedMap<Integer, Version> durableVersions =
             new TreeMap<>(); // what a crash leaves
 
     // The shards that share keys with this one, in rank order, the keys shared with each, and the
     // position of the round-robin for anti-entropy.
-    private List<Replica> others = List.of();
+    private List<Replica> otherReplicas = List.of();
     private List<List<Integer>> sharedKeys = List.of();
     private int comparisonCount;
     private KeyClients clients;
 
-    Replica(Partition partition, Replication settings, ReplicaCounts remaining) {
+    Replica(Partition partition, Replication settings, ReplicaCounts replicaCounts) {
         super(partition.id() + ".replica", partition.host());
         this.id = partition.id();
         this.settings = settings;
-        this.remaining = remaining;
+        this.replicaCounts = replicaCounts;
         this.journal = settings.flush().map(flush -> new Journal(toString(), host(), flush));
     }
 
@@ -63,7 +63,7 @@ public final class Replica extends Actor {
     /// @param shared the keys shared with each of them
     @NonEvent
     void meet(List<Replica> others, List<List<Integer>> shared, KeyClients clients) {
-        this.others = others;
+        this.otherReplicas = others;
         this.sharedKeys = shared;
         this.clients = clients;
     }
@@ -71,9 +71,9 @@ public final class Replica extends Actor {
     /// Stores the initial version of a key.
     @NonEvent
     void give(int key) {
-        stored.put(key, new Version(0, 0));
+        storedVersions.put(key, new Version(0, 0));
         durableVersions.put(key, new Version(0, 0));
-        remaining.add(key);
+        replicaCounts.addReplica(key);
     }
 
     @NonEvent
@@ -96,7 +96,7 @@ public final class Replica extends Actor {
 
     private void scheduleAntiEntropy() {
         settings.compare()
-                .filter(_ -> !others.isEmpty())
+                .filter(_ -> !otherReplicas.isEmpty())
                 .ifPresent(period ->
                         whileUp(period.toNanos(), Turn.TIMER.of(id), () -> this.compare()));
     }
@@ -106,10 +106,10 @@ public final class Replica extends Actor {
         if (!isJournalReadable()) {
             return;
         }
-        int other = comparisonCount++ % others.size();
+        int other = comparisonCount++ % otherReplicas.size();
         send(
-                others.get(other),
-                new Comparison(others.get(other).id, id, sharedVersions(other), true));
+                otherReplicas.get(other),
+                new Comparison(otherReplicas.get(other).id, id, sharedVersions(other), true));
         scheduleAntiEntropy();
     }
 
@@ -120,7 +120,7 @@ public final class Replica extends Actor {
     }
 
     private Version version(int key) {
-        return stored.getOrDefault(key, Version.NOTHING);
+        return storedVersions.getOrDefault(key, Version.NOTHING);
     }
 
     @Override
@@ -147,7 +147,7 @@ public final class Replica extends Actor {
         if (request.written().isPresent() && journal.isPresent()) {
             flush(request.key(), request.written().get(), Optional.of(request));
         } else if (request.number() > 0) {
-            answer(request);
+            sendResponse(request);
         }
     }
 
@@ -166,16 +166,16 @@ public final class Replica extends Actor {
     }
 
     private static Version newer(Version one, Version other) {
-        return other.isAfter(one) ? other : one;
+        return other.isNewerThan(one) ? other : one;
     }
 
     /// Acknowledges a write that the journal has accepted. After a disk failure, this is not called
     /// and the client gets no response.
     private void onFlushed(Optional<Request> request) {
-        request.filter(asked -> asked.number() > 0).ifPresent(this::answer);
+        request.filter(asked -> asked.number() > 0).ifPresent(this::sendResponse);
     }
 
-    private void answer(Request request) {
+    private void sendResponse(Request request) {
         var answer = new Answer(request, version(request.key()));
         host().network().send(host(), request.client(), answer);
     }
@@ -188,27 +188,27 @@ public final class Replica extends Actor {
         comparison
                 .versions()
                 .forEach((key, version) -> {
-                    if (version(key).isAfter(version)) {
+                    if (version(key).isNewerThan(version)) {
                         newer.put(key, version(key));
-                    } else if (version.isAfter(version(key))) {
+                    } else if (version.isNewerThan(version(key))) {
                         store(key, version);
                         flush(key, version, Optional.empty());
                     }
                 });
         if (comparison.isQuestion() && !newer.isEmpty()) {
             var from = comparison.from();
-            others.stream()
+            otherReplicas.stream()
                     .filter(other -> other.id.equals(from))
                     .forEach(other -> send(other, new Comparison(from, id, newer, false)));
         }
     }
 
     private void store(int key, Version version) {
-        if (!version.isAfter(version(key))) {
+        if (!version.isNewerThan(version(key))) {
             return;
         }
-        if (stored.put(key, version) == null) {
-            remaining.add(key);
+        if (storedVersions.put(key, version) == null) {
+            replicaCounts.addReplica(key);
         }
         var lag = Duration.ofNanos(Kronos.currentTime() - version.since());
         Kronos.observe(new VersionStored(id, key, version.number(), lag));
@@ -218,11 +218,11 @@ public final class Replica extends Actor {
     @NonEvent
     public void nodeCrashed() {
         if (journal.isPresent()) {
-            stored.keySet().stream()
+            storedVersions.keySet().stream()
                     .filter(key -> !durableVersions.containsKey(key))
-                    .forEach(remaining::remove);
-            stored.clear();
-            stored.putAll(durableVersions);
+                    .forEach(replicaCounts::remove);
+            storedVersions.clear();
+            storedVersions.putAll(durableVersions);
         }
     }
 
@@ -235,8 +235,8 @@ public final class Replica extends Actor {
     @Override
     @NonEvent
     public void nodeWiped() {
-        stored.keySet().forEach(remaining::remove);
-        stored.clear();
+        storedVersions.keySet().forEach(replicaCounts::remove);
+        storedVersions.clear();
         durableVersions.clear();
     }
 }

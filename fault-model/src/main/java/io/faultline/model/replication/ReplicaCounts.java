@@ -7,19 +7,19 @@ import io.faultline.model.observation.ReplicaObserved.KeyLost;
 /// trace when a key loses its last replica.
 final class ReplicaCounts {
 
-    private final int[] replicas;
+    private final int[] countsByKey;
 
     ReplicaCounts(int keys) {
-        this.replicas = new int[keys];
+        this.countsByKey = new int[keys];
     }
 
-    void add(int key) {
-        replicas[key]++;
+    void addReplica(int key) {
+        countsByKey[key]++;
     }
 
     void remove(int key) {
-        replicas[key]--;
-        if (replicas[key] == 0) {
+        countsByKey[key]--;
+        if (countsByKey[key] == 0) {
             Kronos.observe(new KeyLost(key));
         }
     }

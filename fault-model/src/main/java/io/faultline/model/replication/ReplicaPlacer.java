@@ -15,44 +15,51 @@ import java.util.stream.Stream;
 /// as possible.
 final class ReplicaPlacer {
 
-    private final int[] nodes;
-    private final String[] domains;
+    private final int[] nodeByShard;
+    private final String[] domainByShard;
     private final long domainCount;
     private final int replicationFactor;
-    private final int permutations;
+    private final int permutationCount;
 
-    /// @param nodes the node of each shard
-    /// @param domains the failure domain of each shard; all equal if domains do not matter
+    /// @param nodeByShard the node of each shard
+    /// @param domainByShard the failure domain of each shard; all equal if domains do not matter
     /// @param replicationFactor the replication factor
-    /// @param permutations how many times the shards are divided into copysets
-    ReplicaPlacer(int[] nodes, String[] domains, int replicationFactor, int permutations) {
-        this.nodes = nodes;
-        this.domains = domains;
-        this.domainCount = Stream.of(domains).distinct().count();
+    /// @param permutationCount how many times the shards are divided into copysets
+    ReplicaPlacer(
+            int[] nodeByShard,
+            String[] domainByShard,
+            int replicationFactor,
+            int permutationCount) {
+        this.nodeByShard = nodeByShard;
+        this.domainByShard = domainByShard;
+        this.domainCount = Stream.of(domainByShard).distinct().count();
         this.replicationFactor = replicationFactor;
-        this.permutations = permutations;
+        this.permutationCount = permutationCount;
     }
 
     /// Returns the shards that hold each key's replicas.
     ///
     /// @param chance unused if keys are placed in order
-    List<int[]> place(int keys, Placement placement, RandomStream chance) {
+    List<int[]> placeReplicas(int keys, Placement placement, RandomStream chance) {
         return switch (placement) {
             case IN_ORDER ->
                     IntStream.range(0, keys)
-                            .mapToObj(key -> pick(nodes.length, i -> (key + i) % nodes.length))
+                            .mapToObj(key ->
+                                    pickAcrossDomains(
+                                            nodeByShard.length,
+                                            i -> (key + i) % nodeByShard.length))
                             .toList();
             case RANDOM -> {
                 var deck = new Deck(chance);
                 yield IntStream.range(0, keys)
-                        .mapToObj(_ -> pick(nodes.length, deck.shuffled()))
+                        .mapToObj(_ -> pickAcrossDomains(nodeByShard.length, deck.newPermutation()))
                         .toList();
             }
             case COPYSETS -> {
                 var sets =
-                        IntStream.range(0, permutations)
+                        IntStream.range(0, permutationCount)
                                 .boxed()
-                                .flatMap(_ -> copysets(chance).stream())
+                                .flatMap(_ -> generateCopysets(chance).stream())
                                 .toList();
                 yield IntStream.range(0, keys)
                         .mapToObj(key -> sets.get(key % sets.size()))
@@ -62,15 +69,16 @@ final class ReplicaPlacer {
     }
 
     /// Divides the shards into copysets. Leftover shards are in none.
-    private List<int[]> copysets(RandomStream chance) {
-        var order = new Deck(chance).shuffled();
-        var left = new ArrayList<>(IntStream.range(0, nodes.length).map(order).boxed().toList());
+    private List<int[]> generateCopysets(RandomStream chance) {
+        var order = new Deck(chance).newPermutation();
+        var left =
+                new ArrayList<>(IntStream.range(0, nodeByShard.length).map(order).boxed().toList());
         var sets = new ArrayList<int[]>();
         while (left.size() >= replicationFactor) {
             if (domainCount > 1) {
                 sortByDomainSize(left);
             }
-            var set = pick(left.size(), left::get);
+            var set = pickAcrossDomains(left.size(), left::get);
             if (set.length < replicationFactor) {
                 break;
             }
@@ -83,12 +91,12 @@ final class ReplicaPlacer {
     /// Sorts the domains with the most remaining shards first, so the last sets can be spread too.
     private void sortByDomainSize(List<Integer> ranks) {
         var sizes = new HashMap<String, Integer>(); // never iterated
-        ranks.forEach(rank -> sizes.merge(domains[rank], 1, Integer::sum));
-        ranks.sort(Comparator.comparingInt(rank -> -sizes.get(domains[rank])));
+        ranks.forEach(rank -> sizes.merge(domainByShard[rank], 1, Integer::sum));
+        ranks.sort(Comparator.comparingInt(rank -> -sizes.get(domainByShard[rank])));
     }
 
     /// Greedily picks candidates, each time the first whose domain has the fewest picks so far.
-    private int[] pick(int candidates, IntUnaryOperator candidate) {
+    private int[] pickAcrossDomains(int candidates, IntUnaryOperator candidate) {
         var chosen = new int[replicationFactor];
         for (int size = 0; size < replicationFactor; size++) {
             long fewest = Long.MAX_VALUE;
@@ -111,37 +119,37 @@ final class ReplicaPlacer {
     private long chosenInSameDomain(int rank, int[] chosen, int size) {
         long count = 0;
         for (int i = 0; i < size; i++) {
-            if (nodes[chosen[i]] == nodes[rank]) {
+            if (nodeByShard[chosen[i]] == nodeByShard[rank]) {
                 return Long.MAX_VALUE;
             }
-            count += domains[chosen[i]].equals(domains[rank]) ? 1 : 0;
+            count += domainByShard[chosen[i]].equals(domainByShard[rank]) ? 1 : 0;
         }
         return count;
     }
 
     /// A lazy Fisher-Yates shuffle of all ranks.
     private final class Deck {
-        private final int[] ranks = IntStream.range(0, nodes.length).toArray();
+        private final int[] ranks = IntStream.range(0, nodeByShard.length).toArray();
         private final RandomStream random;
-        private int drawn;
+        private int drawnCount;
 
         Deck(RandomStream random) {
             this.random = random;
         }
 
         /// Starts a new permutation, independent of the last.
-        IntUnaryOperator shuffled() {
-            drawn = 0;
-            return this::at;
+        IntUnaryOperator newPermutation() {
+            drawnCount = 0;
+            return this::rankAt;
         }
 
-        private int at(int i) {
-            while (drawn <= i) {
-                int other = drawn + random.nextInt(ranks.length - drawn);
+        private int rankAt(int i) {
+            while (drawnCount <= i) {
+                int other = drawnCount + random.nextInt(ranks.length - drawnCount);
                 int rank = ranks[other];
-                ranks[other] = ranks[drawn];
-                ranks[drawn] = rank;
-                drawn++;
+                ranks[other] = ranks[drawnCount];
+                ranks[drawnCount] = rank;
+                drawnCount++;
             }
             return ranks[i];
         }

@@ -151,20 +151,20 @@ public record Replication(
                 new ReplicaPlacer(
                         topology.partitionIds().stream().mapToInt(topology::nodeIndexOf).toArray(),
                         topology.places().values().stream()
-                                .map(this::domain)
+                                .map(this::failureDomainOf)
                                 .toArray(String[]::new),
                         factor,
-                        permutations());
-        return sites.place(keys, placement, Kronos.random("replication.placement"));
+                        copysetPermutationCount());
+        return sites.placeReplicas(keys, placement, Kronos.random("replication.placement"));
     }
 
     /// Each permutation groups a shard with `factor - 1` others.
-    private int permutations() {
+    private int copysetPermutationCount() {
         return scatter.map(others -> Math.ceilDiv(others, factor - 1)).orElse(1);
     }
 
     /// Without the `apart` setting, all locations form one domain.
-    private String domain(Location location) {
+    private String failureDomainOf(Location location) {
         return apart.map(location::in).orElse("");
     }
 }

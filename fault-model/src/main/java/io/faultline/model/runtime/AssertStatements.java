@@ -32,8 +32,9 @@ final class AssertStatements implements CodeTransform {
 
     private static final String STATUS_METHOD = "desiredAssertionStatus";
     private static final String DISABLED_FIELD = "$assertionsDisabled";
-    private static final ClassDesc ERROR = ClassDesc.of("java.lang.AssertionError");
-    private static final ClassDesc FAILURES = ClassDesc.of("java.lang.ProgramFailures");
+    private static final ClassDesc ASSERTION_ERROR = ClassDesc.of("java.lang.AssertionError");
+    private static final ClassDesc PROGRAM_FAILURES_CLASS =
+            ClassDesc.of("java.lang.ProgramFailures");
 
     private static final ClassFile CLASS_FILE =
             ClassFile.of(
@@ -73,7 +74,8 @@ final class AssertStatements implements CodeTransform {
     public void accept(CodeBuilder code, CodeElement element) {
         code.with(element);
         switch (element) {
-            case ExceptionCatch handler when catchesError(handler) -> handlers.add(handler);
+            case ExceptionCatch handler when catchesAssertionError(handler) ->
+                    handlers.add(handler);
             case LabelTarget target -> visitedLabels.add(target.label());
             case FieldInstruction field
                     when field.opcode() == Opcode.GETSTATIC
@@ -83,29 +85,29 @@ final class AssertStatements implements CodeTransform {
                     when isCallTo(call, ConstantDescs.CD_Class, STATUS_METHOD) ->
                     code.pop().iconst_1();
             case InvokeInstruction call
-                    when openStatements > 0 && isCallTo(call, ERROR, "<init>") -> {
+                    when openStatements > 0 && isCallTo(call, ASSERTION_ERROR, "<init>") -> {
                 openStatements--;
-                if (!isCaught()) {
+                if (!isInsideTryBlock()) {
                     code.dup()
                             .invokestatic(
-                                    FAILURES,
+                                    PROGRAM_FAILURES_CLASS,
                                     "assertionFailed",
-                                    MethodTypeDesc.of(ConstantDescs.CD_void, ERROR));
+                                    MethodTypeDesc.of(ConstantDescs.CD_void, ASSERTION_ERROR));
                 }
             }
             default -> {}
         }
     }
 
-    private static boolean catchesError(ExceptionCatch handler) {
-        return handler.catchType().filter(type -> type.matches(ERROR)).isPresent();
+    private static boolean catchesAssertionError(ExceptionCatch handler) {
+        return handler.catchType().filter(type -> type.matches(ASSERTION_ERROR)).isPresent();
     }
 
     private static boolean isCallTo(InvokeInstruction call, ClassDesc owner, String name) {
         return call.name().equalsString(name) && call.owner().matches(owner);
     }
 
-    private boolean isCaught() {
+    private boolean isInsideTryBlock() {
         return handlers.stream()
                 .anyMatch(it ->
                         visitedLabels.contains(it.tryStart())

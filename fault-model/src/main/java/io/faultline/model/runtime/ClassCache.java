@@ -49,15 +49,15 @@ final class ClassCache {
 
     /// The limit on [#customLoaderClasses] and [#guarded] together, because a program may generate
     /// different classes in every run. Further classes are transformed each time.
-    private static final long MAX_BYTES_BY_CONTENT = 256L << 20;
+    private static final long MAX_CONTENT_KEYED_BYTES = 256L << 20;
 
     private static final Map<String, ClassCache> INSTANCES = new ConcurrentHashMap<>();
 
     private final URLClassLoader resourceLoader;
-    private final Supplier<CallRedirector> redirector;
+    private final Supplier<CallRedirector> redirectorFactory;
     private final TransformedClasses diskCache;
     private final AssertionRules assertions;
-    private final boolean keepsOriginals;
+    private final boolean returnsUninstrumentedClasses;
     private final UnaryOperator<URL> toVisibleUrl;
     private final Map<String, Changed> classes = new ConcurrentHashMap<>();
     private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
@@ -68,15 +68,15 @@ final class ClassCache {
     /// Instrumented classes of the programs' own class loaders, by their original bytes.
     private final Map<Content, byte[]> customLoaderClasses = new ConcurrentHashMap<>();
 
-    /// Created for the first class that is not [#diskCache].
-    private CallRedirector redirect;
+    /// Created for the first class that is not in [#diskCache].
+    private CallRedirector lazyRedirector;
 
     /// Classes for reused loaders, by their bytes without guards.
     private final Map<Content, Optional<GuardedFile>> guarded = new ConcurrentHashMap<>();
 
-    private final AtomicLong bytesByContent = new AtomicLong();
+    private final AtomicLong contentKeyedBytes = new AtomicLong();
     private final AtomicInteger idleRuns = new AtomicInteger();
-    private final String key;
+    private final String cacheKey;
 
     /// Opened for the first guarded class, which a single run never needs.
     private TransformedClasses guardedDiskCache;
@@ -111,17 +111,17 @@ final class ClassCache {
 
     private ClassCache(
             URL[] places,
-            String key,
-            Supplier<CallRedirector> redirector,
+            String cacheKey,
+            Supplier<CallRedirector> redirectorFactory,
             AssertionRules assertions,
-            boolean keepsOriginals,
+            boolean returnsUninstrumentedClasses,
             UnaryOperator<URL> toVisibleUrl) {
         this.assertions = assertions;
-        this.keepsOriginals = keepsOriginals;
+        this.returnsUninstrumentedClasses = returnsUninstrumentedClasses;
         this.resourceLoader = new URLClassLoader(places, null);
-        this.redirector = redirector;
-        this.key = key;
-        this.diskCache = runOutsideProgram(() -> TransformedClasses.of(key));
+        this.redirectorFactory = redirectorFactory;
+        this.cacheKey = cacheKey;
+        this.diskCache = runOutsideProgram(() -> TransformedClasses.of(cacheKey));
         this.toVisibleUrl = toVisibleUrl;
         Stream.of(places).forEach(this::trackJar);
     }
@@ -143,7 +143,7 @@ final class ClassCache {
     /// @param redirect creates the transformer for that variant
     /// @param assertions which `assert` statements are executed
     /// @param keepsOriginals whether [#find] returns classes unchanged, for agents to transform
-    ///   before they are [#instrumentCustomClass]
+    ///   before [#instrumentCustomClass] changes them
     /// @param seen maps a real URL to the URL that the program sees
     static ClassCache of(
             URL[] places,
@@ -173,10 +173,10 @@ final class ClassCache {
 
     /// Counts a run, and forgets the class paths that are no longer used. All programs must have
     /// ended.
-    static void evictIdle() {
+    static void evictIdleCaches() {
         for (var cache : INSTANCES.values()) {
             if (cache.idleRuns.getAndIncrement() >= MAX_IDLE_RUNS) {
-                INSTANCES.remove(cache.key);
+                INSTANCES.remove(cache.cacheKey);
                 cache.close();
             }
         }
@@ -184,8 +184,8 @@ final class ClassCache {
 
     /// Otherwise the JVM's cleaner would close the jars while a program is running.
     private void close() {
-        TransformedClasses.unload(key);
-        TransformedClasses.unload(key + GUARDED_KEY_SUFFIX);
+        TransformedClasses.unload(cacheKey);
+        TransformedClasses.unload(cacheKey + GUARDED_KEY_SUFFIX);
         try {
             resourceLoader.close();
         } catch (IOException _) {
@@ -200,7 +200,7 @@ final class ClassCache {
     }
 
     /// Whether a class was found here before.
-    boolean has(String name) {
+    boolean hasCachedClass(String name) {
         return classes.containsKey(name);
     }
 
@@ -216,23 +216,26 @@ final class ClassCache {
                         (_, before) ->
                                 before != null && before.file().orElseThrow().isCurrent()
                                         ? before
-                                        : read(name.replace('.', '/') + ".class")));
+                                        : readClass(name.replace('.', '/') + ".class")));
     }
 
-    private Changed read(String file) {
+    private Changed readClass(String file) {
         var place = resourceLoader.findResource(file);
         if (place == null) {
             var nowhere = new CodeSource(null, (Certificate[]) null);
-            return RocksDbNatives.substitute(file)
-                    .map(bytes -> keepsOriginals ? bytes : instrumentViaDiskCache(bytes))
+            return RocksDbNatives.substituteClassFile(file)
+                    .map(bytes ->
+                            returnsUninstrumentedClasses ? bytes : instrumentViaDiskCache(bytes))
                     .map(bytes -> new Changed(bytes, nowhere, Optional.empty(), Optional.empty()))
                     .orElse(null);
         }
         var edition = fileVersion(place);
         try (var in = place.openStream()) {
-            var root = root(place, file);
+            var root = classPathEntryOf(place, file);
             return new Changed(
-                    keepsOriginals ? in.readAllBytes() : instrumentViaDiskCache(in.readAllBytes()),
+                    returnsUninstrumentedClasses
+                            ? in.readAllBytes()
+                            : instrumentViaDiskCache(in.readAllBytes()),
                     new CodeSource(toVisibleUrl.apply(root), (Certificate[]) null),
                     manifests.computeIfAbsent(root, _ -> manifest(root, place)),
                     edition);
@@ -242,7 +245,7 @@ final class ClassCache {
     }
 
     /// The jar or directory that contains a file.
-    private static URL root(URL place, String file) throws IOException {
+    private static URL classPathEntryOf(URL place, String file) throws IOException {
         return place.openConnection() instanceof JarURLConnection jar
                 ? jar.getJarFileURL()
                 : URI.create(place.toString().replace(file, "")).toURL();
@@ -288,15 +291,16 @@ final class ClassCache {
 
     /// The result is stored on disk, so it may depend only on the class and the arguments of [#of].
     private byte[] transform(byte[] original) {
-        if (redirect == null) {
-            redirect = redirector.get();
+        if (lazyRedirector == null) {
+            lazyRedirector = redirectorFactory.get();
         }
         var bound = RocksDbNatives.replaceNatives(original);
         var type =
                 assertions.enablesAny()
                         ? AssertStatements.enableAssertions(bound, assertions)
                         : bound;
-        return redirect.apply(
+        return lazyRedirector
+                .rewrite(
                         JumpTargets.withLabels(ClassFile.of().parse(type)),
                         Replacements.APPLICATION_CALLER)
                 .orElse(type);
@@ -319,7 +323,7 @@ final class ClassCache {
         if (result == null) {
             result = step.apply(type);
             // A result is about as large as its class.
-            if (bytesByContent.addAndGet(2L * type.length) <= MAX_BYTES_BY_CONTENT) {
+            if (contentKeyedBytes.addAndGet(2L * type.length) <= MAX_CONTENT_KEYED_BYTES) {
                 results.put(content, result);
             }
         }
@@ -328,7 +332,7 @@ final class ClassCache {
 
     private Optional<GuardedFile> addGuards(byte[] type) {
         if (guardedDiskCache == null) {
-            guardedDiskCache = TransformedClasses.of(key + GUARDED_KEY_SUFFIX);
+            guardedDiskCache = TransformedClasses.of(cacheKey + GUARDED_KEY_SUFFIX);
         }
         return InitialisationGuards.addTo(type, guardedDiskCache::get);
     }

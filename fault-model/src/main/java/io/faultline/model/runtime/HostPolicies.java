@@ -60,7 +60,7 @@ public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
     }
 
     /// The real processor time of each host that has started.
-    public static List<CpuUsage> usage(World world) {
+    public static List<CpuUsage> cpuUsageByHost(World world) {
         return world.nodes().stream()
                 .flatMap(node -> node.residents(HostedProcess.class))
                 .map(HostedProcess::processors)

@@ -41,7 +41,7 @@ import java.util.function.IntConsumer;
 abstract class HostedProcess extends Guest {
     /// How many nanoseconds a graceful stop may take before the program is killed, as with `docker
     /// stop`.
-    static final long STOP_TIMEOUT = 10_000_000_000L;
+    static final long STOP_TIMEOUT_NANOS = 10_000_000_000L;
 
     private static final int KILLED_EXIT_CODE = 137;
 
@@ -57,14 +57,14 @@ abstract class HostedProcess extends Guest {
     private Trace.Entry lastStartEntry;
 
     /// Whether it was asked to terminate and has not been restarted yet.
-    private boolean isTerminated;
+    private boolean wasAskedToTerminate;
 
-    private boolean hasListened;
+    private boolean hasListenedOnPort;
 
     private final World world;
 
     /// How many of the steps that precede the program have succeeded on this host.
-    private int stepsDone;
+    private int completedInitSteps;
 
     /// The other replicas that wait for these steps.
     private final Set<HostedProcess> waitingReplicas = new LinkedHashSet<>();
@@ -73,7 +73,7 @@ abstract class HostedProcess extends Guest {
     private final Set<HostedProcess> dependents = new LinkedHashSet<>();
 
     private Processors processors;
-    private Optional<HealthProber> prober = Optional.empty();
+    private Optional<HealthProber> healthProber = Optional.empty();
     private boolean hasLaunched;
 
     /// Whether it is a one-shot program that has succeeded. It does not start again.
@@ -92,7 +92,7 @@ abstract class HostedProcess extends Guest {
         }
 
         @Override
-        public void becameHealthy() {
+        public void onHealthy() {
             releaseDependents();
         }
 
@@ -122,7 +122,7 @@ abstract class HostedProcess extends Guest {
         this.world = world;
         this.disks = HostDisks.of(world);
         this.startDate = StartDate.of(world);
-        lifetime.folder.ifPresent(root -> disks.add(lifetime.node.name(), root));
+        lifetime.folder.ifPresent(root -> disks.registerHost(lifetime.node.name(), root));
         disks.setModel(lifetime.node.name(), lifetime.fileSystem);
     }
 
@@ -161,17 +161,17 @@ abstract class HostedProcess extends Guest {
         return trace.get(index);
     }
 
-    private static void annotate(Trace.Entry entry, Object value) {
-        new Annotation<>(entry, value).addTo(Simulation.current("a program").trace());
+    private static void annotateTraceEntry(Trace.Entry entry, Object value) {
+        new Annotation<>(entry, value).attachTo(Simulation.current("a program").trace());
     }
 
     /// The steps count as done, until the host is wiped.
-    void skipSteps() {
-        stepsDone = lifetime.stepCount;
+    void skipInitSteps() {
+        completedInitSteps = lifetime.stepCount;
     }
 
     boolean isAskedToStop() {
-        return isTerminated || host().isLeaving();
+        return wasAskedToTerminate || host().isLeaving();
     }
 
     boolean isStopping() {
@@ -180,10 +180,10 @@ abstract class HostedProcess extends Guest {
 
     /// Attaches a value to the latest start, in place of any earlier one.
     void annotateStart(Object value) {
-        annotate(lastStartEntry, value);
+        annotateTraceEntry(lastStartEntry, value);
     }
 
-    RequestLog requests() {
+    RequestLog requestLog() {
         return RequestLog.of(world);
     }
 
@@ -237,23 +237,23 @@ abstract class HostedProcess extends Guest {
     private void applyPolicy() {
         var policy = HostPolicies.of(world, lifetime.node);
         processors = new Processors(host(), policy.cpu(), () -> this.completeWork());
-        network.watchRequests(processors::charge);
-        prober =
+        network.watchRequests(processors::chargeRequestCost);
+        healthProber =
                 policy.healthCheck()
                         .map(it -> new HealthProber(toString(), it, network, new ProbeTarget()));
     }
 
     public void completeWork() {
-        processors.complete();
+        processors.completeFinishedJobs();
     }
 
     @NonEvent
     private void launchNext() {
         var step = nextStep();
         if (step.isEmpty()) {
-            processors.chargeStart();
+            processors.chargeStartupCost();
             hasLaunched = true;
-            prober.ifPresent(HealthProber::start);
+            healthProber.ifPresent(HealthProber::start);
             releaseDependents();
         }
         launch(startCount, step);
@@ -276,7 +276,7 @@ abstract class HostedProcess extends Guest {
     private boolean meets(HostPolicies.Condition condition) {
         return switch (condition) {
             case STARTED -> hasLaunched;
-            case HEALTHY -> prober.map(HealthProber::isHealthy).orElse(hasLaunched);
+            case HEALTHY -> healthProber.map(HealthProber::isHealthy).orElse(hasLaunched);
             case COMPLETED -> hasCompleted;
         };
     }
@@ -294,7 +294,8 @@ abstract class HostedProcess extends Guest {
         if (start == startCount && !isAtRest() && !isStopping()) {
             pendingRestart = Optional.of(new PendingRestart(reason, delay));
             terminate();
-            Kronos.after(STOP_TIMEOUT, Turn.TIMER.ofNobody(), () -> this.killUnhealthy(start));
+            Kronos.after(
+                    STOP_TIMEOUT_NANOS, Turn.TIMER.ofNobody(), () -> this.killUnhealthy(start));
         }
     }
 
@@ -308,7 +309,7 @@ abstract class HostedProcess extends Guest {
     @NonEvent
     private void releaseResources() {
         pendingRestart = Optional.empty();
-        prober.ifPresent(HealthProber::stop);
+        healthProber.ifPresent(HealthProber::stop);
         if (processors != null) {
             processors.clear();
         }
@@ -316,8 +317,9 @@ abstract class HostedProcess extends Guest {
 
     @NonEvent
     private OptionalInt nextStep() {
-        return stepsDone < lifetime.stepCount && lifetime.node.equals(lifetime.firstReplica)
-                ? OptionalInt.of(stepsDone)
+        return completedInitSteps < lifetime.stepCount
+                        && lifetime.node.equals(lifetime.firstReplica)
+                ? OptionalInt.of(completedInitSteps)
                 : OptionalInt.empty();
     }
 
@@ -344,7 +346,7 @@ abstract class HostedProcess extends Guest {
 
     @NonEvent
     private void completeStep() {
-        stepsDone++;
+        completedInitSteps++;
         if (nextStep().isEmpty()) {
             waitingReplicas.forEach(HostedProcess::scheduleFirstStart);
             waitingReplicas.clear();
@@ -358,28 +360,28 @@ abstract class HostedProcess extends Guest {
     void onExit(int code) {
         var unhealthy = pendingRestart;
         releaseResources();
-        output.end();
+        output.flushUnfinishedLines();
         // A step that has handled SIGTERM may exit with 0 before its work is done.
-        if (code == 0 && nextStep().isPresent() && !isTerminated && !host().isLeaving()) {
+        if (code == 0 && nextStep().isPresent() && !wasAskedToTerminate && !host().isLeaving()) {
             completeStep();
             return;
         }
         var exit = observe(new ProgramExited(code));
         if (isAskedToStop()) {
-            annotate(exit, new RequestedExit());
+            annotateTraceEntry(exit, new RequestedExit());
         } else if (code == 0 && HostPolicies.isOneShot(world, lifetime.node)) {
-            annotate(exit, new RequestedExit());
+            annotateTraceEntry(exit, new RequestedExit());
             hasCompleted = true;
             releaseDependents();
         }
         if (host().isLeaving()) {
             host().stopOnceDone(host().incarnation());
-        } else if (isTerminated) {
+        } else if (wasAskedToTerminate) {
             nodeStopCancelled();
         } else if (unhealthy.isPresent()) {
-            annotate(exit, new HealthRestart(unhealthy.get().reason));
+            annotateTraceEntry(exit, new HealthRestart(unhealthy.get().reason));
             startIn(unhealthy.get().delay.toNanos());
-        } else if (HostPolicies.of(world, lifetime.node).restartOn().includes(code)) {
+        } else if (HostPolicies.of(world, lifetime.node).restartOn().restartsAfterExit(code)) {
             lifetime.restartAfter.ifPresent(time -> startIn(time.toNanos()));
         }
     }
@@ -391,7 +393,7 @@ abstract class HostedProcess extends Guest {
     @NonEvent
     public void nodeIsToStop() {
         if (!isAtRest()) {
-            isTerminated = true;
+            wasAskedToTerminate = true;
             terminate();
         }
     }
@@ -400,8 +402,8 @@ abstract class HostedProcess extends Guest {
     @Override
     @NonEvent
     public void nodeStopCancelled() {
-        if (isTerminated && isAtRest()) {
-            isTerminated = false;
+        if (wasAskedToTerminate && isAtRest()) {
+            wasAskedToTerminate = false;
             startIn(0);
         }
     }
@@ -409,14 +411,14 @@ abstract class HostedProcess extends Guest {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        isTerminated = false;
-        hasListened |= !network.listening().isEmpty();
+        wasAskedToTerminate = false;
+        hasListenedOnPort |= !network.listening().isEmpty();
         if (!host().hasPower()) {
             network.powerOff(); // Before sockets are closed, since no message says so.
         }
         kill();
         releaseResources();
-        output.end();
+        output.flushUnfinishedLines();
         if (disk != null && host().hasStopped()) {
             disk.shutDownCleanly();
         } else if (disk != null && !host().hasPower()) {
@@ -436,7 +438,7 @@ abstract class HostedProcess extends Guest {
     @Override
     @NonEvent
     public void nodeWiped() {
-        stepsDone = 0;
+        completedInitSteps = 0;
         if (disk != null) {
             disk.wipe();
         }
@@ -446,7 +448,7 @@ abstract class HostedProcess extends Guest {
     @Override
     @NonEvent
     public boolean isReady() {
-        return !hasListened || !network.listening().isEmpty();
+        return !hasListenedOnPort || !network.listening().isEmpty();
     }
 
     @Override

@@ -28,33 +28,33 @@ class JavaProcess extends HostedProcess implements Upgradable {
     /// The interval between checks for stalled threads, in nanoseconds.
     private static final long CHECK_PERIOD_NANOS = 10_000_000_000L;
 
-    private ProcessSpec command;
+    private ProcessSpec spec;
     private GuestJvm jvm;
 
     private Set<String> stalledThreads = Set.of();
     private boolean isHung;
 
-    JavaProcess(String name, World world, ProcessSpec command) {
+    JavaProcess(String name, World world, ProcessSpec spec) {
         super(
                 name,
                 world,
                 new Lifetime(
-                        command.node(),
-                        command.folder(),
-                        command.fileSystem(),
-                        command.starts(),
-                        command.restartAfter(),
-                        command.before().host().orElse(command.node()),
-                        command.before().steps().size()));
-        this.command = command;
+                        spec.node(),
+                        spec.folder(),
+                        spec.fileSystem(),
+                        spec.starts(),
+                        spec.restartAfter(),
+                        spec.before().host().orElse(spec.node()),
+                        spec.before().steps().size()));
+        this.spec = spec;
 
-        command.launch().startDate().ifPresent(startDate()::set);
+        spec.launch().startDate().ifPresent(startDate()::set);
     }
 
     @Override
     public void start() {
         scheduleFirstStart();
-        command.runEnds().ifPresent(end -> checkWaitsAt(end.toNanos()));
+        spec.runEnds().ifPresent(end -> checkWaitsAt(end.toNanos()));
     }
 
     @NonEvent
@@ -67,18 +67,16 @@ class JavaProcess extends HostedProcess implements Upgradable {
     void launch(int start, OptionalInt step) {
         isHung = false;
         if (disk() != null) {
-            disk().showApplication(command.launch().directories());
+            disk().exposeApplicationDirectories(spec.launch().directories());
         }
         var next =
-                step.isPresent()
-                        ? command.forStep(command.before().steps().get(step.getAsInt()))
-                        : command;
+                step.isPresent() ? spec.forStep(spec.before().steps().get(step.getAsInt())) : spec;
         var launch = new ProcessLaunch(next.launch(), next.node().name(), startDate());
-        var loader = LoaderPool.loader(next, launch);
+        var loader = LoaderPool.acquireLoader(next, launch);
         jvm =
                 LoaderPool.start(
                         new NodePlatform(
-                                this, next, network(), disk(), output()::add, this::onEnded),
+                                this, next, network(), disk(), output()::addOutput, this::onEnded),
                         loader,
                         () -> main(next, loader, launch));
         lookLater(jvm);
@@ -108,7 +106,7 @@ class JavaProcess extends HostedProcess implements Upgradable {
 
     @NonEvent
     private void observeWaits() {
-        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
+        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(toObservation(cycle)));
         if (!isHung) {
             var hang = jvm.describeHang();
             isHung = hang.isPresent();
@@ -116,13 +114,13 @@ class JavaProcess extends HostedProcess implements Upgradable {
         }
     }
 
-    private static ThreadDeadlock observation(GuestJvm.Deadlock cycle) {
-        return new ThreadDeadlock(cycle.threads(), cycle.stacks());
+    private static ThreadDeadlock toObservation(GuestJvm.Deadlock cycle) {
+        return new ThreadDeadlock(cycle.threads(), cycle.stackTraces());
     }
 
     /// Observes a lock cycle that the program had when a fault ended it.
     public void hadDeadlock(GuestJvm.Deadlock cycle) {
-        Kronos.observe(observation(cycle));
+        Kronos.observe(toObservation(cycle));
     }
 
     @NonEvent
@@ -139,14 +137,14 @@ class JavaProcess extends HostedProcess implements Upgradable {
     }
 
     private void onEnded(int code) {
-        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
+        jvm.newDeadlocks().forEach(cycle -> Kronos.observe(toObservation(cycle)));
         jvm.kill(); // Nothing of it is left.
         onExit(code);
     }
 
     private static void main(ProcessSpec command, ProgramLoader loader, ProcessLaunch launch) {
         try {
-            launch.startAgents(loader, loader::append);
+            launch.startAgents(loader, loader::appendToClassPath);
             var type = Class.forName(command.main(), true, loader);
             MainMethod.of(type).run(type, command.arguments().toArray(String[]::new));
         } catch (ReflectiveOperationException e) {
@@ -164,7 +162,7 @@ class JavaProcess extends HostedProcess implements Upgradable {
 
     @Override
     void terminate() {
-        jvm.terminate();
+        jvm.sendSigterm();
     }
 
     @Override
@@ -188,6 +186,6 @@ class JavaProcess extends HostedProcess implements Upgradable {
     @Override
     @NonEvent
     public void install(String version) {
-        command = command.in(version);
+        spec = spec.in(version);
     }
 }

@@ -10,38 +10,38 @@ final class LineBuffer {
     /// Output without a line break is passed on once this many bytes of it have accumulated.
     static final int MAX_LINE_BYTES = 16 << 20;
 
-    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
-    private final Consumer<String> lines;
+    private final ByteArrayOutputStream unfinishedLine = new ByteArrayOutputStream();
+    private final Consumer<String> onLine;
 
-    LineBuffer(Consumer<String> lines) {
-        this.lines = lines;
+    LineBuffer(Consumer<String> onLine) {
+        this.onLine = onLine;
     }
 
     void add(byte[] bytes) {
         int from = 0;
         for (int i = 0; i < bytes.length; i++) {
             if (bytes[i] == '\n') {
-                pending.write(bytes, from, i - from);
+                unfinishedLine.write(bytes, from, i - from);
                 from = i + 1;
-                emit();
+                emitLine();
             }
         }
-        pending.write(bytes, from, bytes.length - from);
-        if (pending.size() >= MAX_LINE_BYTES) {
-            emit();
+        unfinishedLine.write(bytes, from, bytes.length - from);
+        if (unfinishedLine.size() >= MAX_LINE_BYTES) {
+            emitLine();
         }
     }
 
     /// Passes on an unfinished line.
     void flush() {
-        if (pending.size() > 0) {
-            emit();
+        if (unfinishedLine.size() > 0) {
+            emitLine();
         }
     }
 
-    private void emit() {
-        var line = pending.toString(StandardCharsets.UTF_8);
-        pending.reset();
-        lines.accept(line);
+    private void emitLine() {
+        var line = unfinishedLine.toString(StandardCharsets.UTF_8);
+        unfinishedLine.reset();
+        onLine.accept(line);
     }
 }

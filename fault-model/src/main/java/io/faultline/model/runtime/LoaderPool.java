@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 /// defines and compiles the classes once instead of at every start.
 ///
 /// The first run of a program uses new loaders with ordinary classes, unless it [begins a
-/// series][#expectSeries]. So a single run pays nothing, and a repetition in a fresh JVM checks the
-/// reuse. A run in which reuse might have made a difference is discarded, and repeated with new
-/// loaders.
+/// series][#expectRepeatedRuns]. So a single run pays nothing, and a repetition in a fresh JVM
+/// checks the reuse. A run in which reuse might have made a difference is discarded, and repeated
+/// with new loaders.
 public final class LoaderPool {
 
     /// The runs after which a program that none of them has started is forgotten.
@@ -26,10 +26,10 @@ public final class LoaderPool {
     private static final Map<Key, LoaderSlot> SLOTS = new LinkedHashMap<>();
 
     private static int run;
-    private static int firstOfSeries;
+    private static int firstRunOfSeries;
     private static boolean isReuseEnabled;
     private static boolean isRunInvalid;
-    private static int reuses;
+    private static int reuseCount;
     private static int repeatedRuns;
 
     /// What must be equal for two processes to use the same loader. With the host in it, no two of
@@ -45,8 +45,8 @@ public final class LoaderPool {
 
     /// Announces that more runs of the same programs follow the next one, whose classes are
     /// therefore kept.
-    public static void expectSeries() {
-        firstOfSeries = run + 1;
+    public static void expectRepeatedRuns() {
+        firstRunOfSeries = run + 1;
     }
 
     /// Performs a run whose programs may reuse loaders, and ends its processes.
@@ -81,7 +81,7 @@ public final class LoaderPool {
         }
         if (hasStopped.test(result)) {
             endProcesses();
-            ClassCache.evictIdle();
+            ClassCache.evictIdleCaches();
         } else {
             SLOTS.clear();
         }
@@ -89,13 +89,13 @@ public final class LoaderPool {
     }
 
     private static void endProcesses() {
-        SLOTS.values().forEach(LoaderSlot::reclaim);
-        SLOTS.values().removeIf(slot -> slot.lastRun() < run - MAX_IDLE_RUNS);
+        SLOTS.values().forEach(LoaderSlot::reclaimLoader);
+        SLOTS.values().removeIf(slot -> slot.lastUsedInRun() < run - MAX_IDLE_RUNS);
         GuestJvm.endAll();
     }
 
     /// Returns the loader for a new process, which [#start] must start next.
-    static ProgramLoader loader(ProcessSpec command, Launch launch) {
+    static ProgramLoader acquireLoader(ProcessSpec command, Launch launch) {
         var fresh = new ProgramLoader(command, launch);
         if (!isReuseEnabled || isRunInvalid || launch.agents() != null) {
             return fresh;
@@ -104,21 +104,23 @@ public final class LoaderPool {
                 new Key(
                         command.node().name(),
                         command.main(),
-                        fresh.classes(),
+                        fresh.classCache(),
                         List.of(fresh.getURLs()).toString(),
                         launch.packages());
         // A single jar may be an executable one, whose own loader makes guards useless.
-        int guardedFrom = run == firstOfSeries && command.classPath().size() > 1 ? run : run + 1;
-        var loader = SLOTS.computeIfAbsent(key, _ -> new LoaderSlot(guardedFrom)).lend(fresh, run);
-        reuses += loader.equals(fresh) ? 0 : 1;
+        int guardedFrom = run == firstRunOfSeries && command.classPath().size() > 1 ? run : run + 1;
+        var loader =
+                SLOTS.computeIfAbsent(key, _ -> new LoaderSlot(guardedFrom))
+                        .reuseLoaderOrElse(fresh, run);
+        reuseCount += loader.equals(fresh) ? 0 : 1;
         return loader;
     }
 
     /// Starts a process.
     static GuestJvm start(Platform platform, ProgramLoader loader, Runnable main) {
         var jvm = GuestJvm.start(platform, loader, main);
-        if (loader.reuse() != null) {
-            loader.reuse().setProcess(jvm);
+        if (loader.reuseCallbacks() != null) {
+            loader.reuseCallbacks().setProcess(jvm);
         }
         return jvm;
     }
@@ -132,8 +134,8 @@ public final class LoaderPool {
     }
 
     /// How many processes have got the loader of an earlier one.
-    static int reuses() {
-        return reuses;
+    static int reuseCount() {
+        return reuseCount;
     }
 
     /// How many runs have been repeated.

@@ -10,53 +10,53 @@ final class LoaderSlot {
     private static final int MAX_SETBACKS = 10;
 
     private ProgramLoader loader;
-    private int lastRun;
+    private int lastUsedInRun;
 
     /// The first run in which the program gets guarded classes.
     private int firstGuardedRun;
 
-    private int setbacks;
-    private int successes;
+    private int failedReuses;
+    private int successfulReuses;
 
     LoaderSlot(int firstGuardedRun) {
         this.firstGuardedRun = firstGuardedRun;
     }
 
-    int lastRun() {
-        return lastRun;
+    int lastUsedInRun() {
+        return lastUsedInRun;
     }
 
     /// Returns the previous loader if it can be reused, and otherwise the fresh one.
-    ProgramLoader lend(ProgramLoader fresh, int run) {
-        lastRun = run;
-        if (loader != null && loader.reuse().isInUse()) {
+    ProgramLoader reuseLoaderOrElse(ProgramLoader fresh, int run) {
+        lastUsedInRun = run;
+        if (loader != null && loader.reuseCallbacks().isInUse()) {
             return fresh;
         }
-        reclaim();
+        reclaimLoader();
         if (loader != null && loader.isEquivalentTo(fresh)) {
-            loader.relaunch(fresh.launch());
-            if (++successes >= SUCCESSES_TO_RESET_BACKOFF) {
-                setbacks = 0;
+            loader.reuseForLaunch(fresh.launch());
+            if (++successfulReuses >= SUCCESSES_TO_RESET_BACKOFF) {
+                failedReuses = 0;
             }
         } else {
             loader = fresh;
-            loader.track(new LoaderUse(this, fresh.classes(), run >= firstGuardedRun));
+            loader.reportUseTo(new LoaderUse(this, fresh.classCache(), run >= firstGuardedRun));
         }
         return loader;
     }
 
     /// Ends the process, and resets its loader or drops it.
-    void reclaim() {
-        if (loader != null && !loader.reuse().reset()) {
+    void reclaimLoader() {
+        if (loader != null && !loader.reuseCallbacks().tryResetLoader()) {
             loader = null;
         }
     }
 
     /// Suspends reuse, each time for four times as many runs.
     void backOff() {
-        firstGuardedRun = Math.max(firstGuardedRun, lastRun + (1 << 2 * setbacks));
-        setbacks = Math.min(setbacks + 1, MAX_SETBACKS);
-        successes = 0;
+        firstGuardedRun = Math.max(firstGuardedRun, lastUsedInRun + (1 << 2 * failedReuses));
+        failedReuses = Math.min(failedReuses + 1, MAX_SETBACKS);
+        successfulReuses = 0;
     }
 
     /// Ends reuse for this program.

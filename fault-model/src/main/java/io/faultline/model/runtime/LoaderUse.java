@@ -18,17 +18,17 @@ final class LoaderUse implements ClassReuse {
 
     private final LoaderSlot slot;
     private final ClassCache classes;
-    private final boolean isGuarded;
+    private final boolean hasInitialisationGuards;
 
     /// The loaded classes that are files of their own, which a build may replace.
-    private final List<FileVersion> files = new ArrayList<>();
+    private final List<FileVersion> loadedClassFiles = new ArrayList<>();
 
     /// How often the running process has asked for each class that the loader lacks.
-    private final Map<String, Integer> misses = new HashMap<>();
+    private final Map<String, Integer> failedLookupCounts = new HashMap<>();
 
     /// The highest such count of any earlier process. The JVM remembers a failed resolution (JVMS
     /// 5.4.3), even if the class appears later.
-    private final Map<String, Integer> earlierMisses = new HashMap<>();
+    private final Map<String, Integer> earlierFailedLookupCounts = new HashMap<>();
 
     /// Null once the loader has been reset.
     private GuestJvm process;
@@ -37,10 +37,10 @@ final class LoaderUse implements ClassReuse {
     private int ownClassCount;
     private int otherLoaderClassCount;
 
-    LoaderUse(LoaderSlot slot, ClassCache classes, boolean isGuarded) {
+    LoaderUse(LoaderSlot slot, ClassCache classes, boolean hasInitialisationGuards) {
         this.slot = slot;
         this.classes = classes;
-        this.isGuarded = isGuarded;
+        this.hasInitialisationGuards = hasInitialisationGuards;
     }
 
     void setProcess(GuestJvm jvm) {
@@ -56,11 +56,11 @@ final class LoaderUse implements ClassReuse {
     /// @param type the class that it is about to define; null if there is none
     void recordLookup(String name, ClassCache.Changed type) {
         if (type == null) {
-            misses.put(name, misses.getOrDefault(name, 0) + 1);
+            failedLookupCounts.put(name, failedLookupCounts.getOrDefault(name, 0) + 1);
             return;
         }
         ownClassCount++;
-        type.file().ifPresent(files::add);
+        type.file().ifPresent(loadedClassFiles::add);
     }
 
     /// A loader of the program is about to define a class.
@@ -68,13 +68,14 @@ final class LoaderUse implements ClassReuse {
         otherLoaderClassCount++;
     }
 
-    boolean isCurrent() {
-        return files.stream().allMatch(FileVersion::isCurrent)
-                && earlierMisses.keySet().stream().allMatch(name -> classes.find(name) == null);
+    boolean isClassPathUnchanged() {
+        return loadedClassFiles.stream().allMatch(FileVersion::isCurrent)
+                && earlierFailedLookupCounts.keySet().stream()
+                        .allMatch(name -> classes.find(name) == null);
     }
 
     /// Ends the process, and returns whether the loader is ready for another one.
-    boolean reset() {
+    boolean tryResetLoader() {
         var ended = process;
         if (ended == null) {
             return true;
@@ -85,28 +86,32 @@ final class LoaderUse implements ClassReuse {
             return false;
         }
         otherLoaderClassCount = 0;
-        misses.forEach((name, count) -> earlierMisses.merge(name, count, Math::max));
-        misses.clear();
-        return isGuarded && !isRetired && earlierMisses.size() < MAX_MISSES && ended.resetLoader();
+        failedLookupCounts.forEach(
+                (name, count) -> earlierFailedLookupCounts.merge(name, count, Math::max));
+        failedLookupCounts.clear();
+        return hasInitialisationGuards
+                && !isRetired
+                && earlierFailedLookupCounts.size() < MAX_MISSES
+                && ended.endAndResetLoader();
     }
 
     /// Code generators ask for a class before they define it, so that much is expected again. A
     /// remembered failure does not reach the loader, and shows as a lower count.
     @Override
     public void onClassDefinition(String name, boolean isAgain) {
-        int expected = isAgain ? misses.getOrDefault(name, 0) : 0;
-        if (earlierMisses.getOrDefault(name, 0) > expected) {
+        int expected = isAgain ? failedLookupCounts.getOrDefault(name, 0) : 0;
+        if (earlierFailedLookupCounts.getOrDefault(name, 0) > expected) {
             invalidateRun();
         }
     }
 
     @Override
-    public boolean isGuarded() {
-        return isGuarded;
+    public boolean hasInitialisationGuards() {
+        return hasInitialisationGuards;
     }
 
     @Override
-    public GuardedFile guard(byte[] type) {
+    public GuardedFile addGuards(byte[] type) {
         return classes.guarded(type).orElse(null);
     }
 
@@ -132,7 +137,7 @@ final class LoaderUse implements ClassReuse {
     @Override
     public void onNativeLibraryLoad() {
         slot.disableReuse();
-        if (isGuarded) {
+        if (hasInitialisationGuards) {
             invalidateRun();
         }
     }

@@ -43,7 +43,7 @@ record MainMethod(Method method) {
             var object =
                     Modifier.isStatic(method.getModifiers())
                             ? null
-                            : accessible(type.getDeclaredConstructor()).newInstance();
+                            : makeAccessible(type.getDeclaredConstructor()).newInstance();
             method.invoke(
                     object,
                     method.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments});
@@ -52,7 +52,7 @@ record MainMethod(Method method) {
         }
     }
 
-    private static Constructor<?> accessible(Constructor<?> constructor) {
+    private static Constructor<?> makeAccessible(Constructor<?> constructor) {
         constructor.setAccessible(true);
         return constructor;
     }

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 public record NativeCodeObserver(ProcessSpec program) implements NativeCode {
 
     /// The number of loaded libraries after which a JVM is replaced.
-    private static final int MAX_LOADS = 200;
+    private static final int MAX_LIBRARY_LOADS = 200;
 
-    private static final AtomicInteger LOADS = new AtomicInteger();
+    private static final AtomicInteger LIBRARY_LOAD_COUNT = new AtomicInteger();
 
     /// Whether this JVM should make no more runs. A killed process leaves behind the memory that
     /// its JNI libraries allocated, and any thread that was waiting inside one.
     public static boolean shouldReplaceJvm() {
-        return LOADS.get() >= MAX_LOADS;
+        return LIBRARY_LOAD_COUNT.get() >= MAX_LIBRARY_LOADS;
     }
 
     @Override
@@ -30,12 +30,14 @@ public record NativeCodeObserver(ProcessSpec program) implements NativeCode {
 
     @Override
     public StatLayout statLayout() {
-        return Abi.ofThisJvm().map(it -> it.conventions().statLayout()).orElse(StatLayout.GENERIC);
+        return Abi.jvmArchitecture()
+                .map(it -> it.abiConventions().statLayout())
+                .orElse(StatLayout.GENERIC);
     }
 
     @Override
     public void recordLibraryLoad(String library) {
-        LOADS.incrementAndGet();
+        LIBRARY_LOAD_COUNT.incrementAndGet();
         Kronos.observe(new NativeCodeUsed(library, false));
     }
 

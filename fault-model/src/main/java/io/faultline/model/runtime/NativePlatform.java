@@ -31,10 +31,10 @@ final class NativePlatform implements SimulatedHost {
     private final SupervisedProcess process;
     private final Node node;
     private final ThreadWakeups wakeups;
-    private final RandomStream random;
-    private final RandomStream preemption;
+    private final RandomStream guestRandomLong;
+    private final RandomStream preemptionRandom;
     private final long nanoTimeOrigin;
-    private final ResidentThread tracer = ResidentThread.acquire();
+    private final ResidentThread tracerThread = ResidentThread.acquire();
 
     NativePlatform(SupervisedProcess process, Duration stepTime) {
         this.process = process;
@@ -45,8 +45,8 @@ final class NativePlatform implements SimulatedHost {
                         Kronos.random("threads/" + process),
                         stepTime.toNanos(),
                         Optional.of(process.processors()));
-        random = Kronos.random("program/" + process);
-        preemption = Kronos.random("preemption/" + process);
+        guestRandomLong = Kronos.random("program/" + process);
+        preemptionRandom = Kronos.random("preemption/" + process);
         nanoTimeOrigin = node.nanoTimeOrigin();
     }
 
@@ -75,7 +75,7 @@ final class NativePlatform implements SimulatedHost {
         }
     }
 
-    private void post(Runnable action) {
+    private void postStep(Runnable action) {
         Simulation.current("a program").post(new Step(process, action));
     }
 
@@ -95,23 +95,23 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public long random() {
-        return random.nextLong();
+    public long guestRandomLong() {
+        return guestRandomLong.nextLong();
     }
 
     @Override
-    public long schedulingRandom() {
-        return preemption.nextLong();
+    public long schedulerRandomLong() {
+        return preemptionRandom.nextLong();
     }
 
     @Override
-    public void schedule(long nanos, Runnable step) {
-        wakeups.schedule(nanos, () -> post(step));
+    public void scheduleStep(long nanos, Runnable step) {
+        wakeups.scheduleWakeup(nanos, () -> postStep(step));
     }
 
     @Override
     public Runnable after(long nanos, Runnable action) {
-        return node.clock().timer(nanos, Turn.TIMER.ofNobody(), () -> post(action))::cancel;
+        return node.clock().timer(nanos, Turn.TIMER.ofNobody(), () -> postStep(action))::cancel;
     }
 
     @Override
@@ -121,7 +121,7 @@ final class NativePlatform implements SimulatedHost {
 
     @Override
     public Runnable scheduleAfterWork(long nanos, Runnable step) {
-        return process.processors().run(nanos, () -> schedule(0, step));
+        return process.processors().run(nanos, () -> scheduleStep(0, step));
     }
 
     @Override
@@ -131,12 +131,12 @@ final class NativePlatform implements SimulatedHost {
 
     @Override
     public void runOnTracer(Runnable task) {
-        tracer.run(task);
+        tracerThread.run(task);
     }
 
     @Override
-    public void releaseTracer() {
-        tracer.release();
+    public void releaseTracerThread() {
+        tracerThread.release();
     }
 
     @Override
@@ -151,7 +151,7 @@ final class NativePlatform implements SimulatedHost {
 
     @Override
     public void print(byte[] text, boolean isError) {
-        process.output().add(text, isError);
+        process.output().addOutput(text, isError);
     }
 
     @Override
@@ -165,8 +165,8 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public boolean tracesCalls() {
-        return process.tracesCalls();
+    public boolean tracesSystemCalls() {
+        return process.tracesSystemCalls();
     }
 
     @Override
@@ -194,7 +194,7 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public void abort(String why) {
+    public void abortRun(String why) {
         throw new UnsupportedInSimulation(why);
     }
 

@@ -62,17 +62,17 @@ public record NativeSpec(
     }
 
     /// Adds every system call of the native programs to the trace.
-    public static void traceCalls(World world) {
-        processes(world).forEach(SupervisedProcess::traceCalls);
+    public static void traceSystemCalls(World world) {
+        processes(world).forEach(SupervisedProcess::traceSystemCalls);
     }
 
     /// Ends the real processes of a run that is over.
     public static void discardProcesses(World world) {
-        processes(world).forEach(SupervisedProcess::discard);
+        processes(world).forEach(SupervisedProcess::discardRealProcess);
     }
 
     /// The files of each native host that has started, in the order of the hosts.
-    public static Map<NodeId, HostFiles> files(World world) {
+    public static Map<NodeId, HostFiles> filesByHost(World world) {
         var all = new LinkedHashMap<NodeId, HostFiles>();
         processes(world)
                 .forEach(process ->

@@ -38,7 +38,7 @@ import java.util.function.IntConsumer;
 public final class NodePlatform implements Platform {
 
     private final Guest guest;
-    private final ProcessSpec command;
+    private final ProcessSpec spec;
     private final BiConsumer<byte[], Boolean> onOutput;
     private final IntConsumer onExit;
     private final Sockets sockets;
@@ -47,7 +47,7 @@ public final class NodePlatform implements Platform {
     private final ThreadWakeups wakeups;
     private final Optional<Processors> processors;
     private final long nanoTimeOrigin;
-    private final long startDate;
+    private final long startEpochNanos;
 
     private final RandomStream randomLong;
     private final RandomStream schedulingRandom;
@@ -66,11 +66,11 @@ public final class NodePlatform implements Platform {
     /// @param onExit receives the exit code when the program exits
     public NodePlatform(
             Guest guest,
-            ProcessSpec command,
+            ProcessSpec spec,
             NetworkStack sockets,
             BiConsumer<byte[], Boolean> onOutput,
             IntConsumer onExit) {
-        this(guest, command, sockets, null, onOutput, onExit);
+        this(guest, spec, sockets, null, onOutput, onExit);
     }
 
     /// @param sockets the node's network stack
@@ -79,20 +79,20 @@ public final class NodePlatform implements Platform {
     /// @param onExit receives the exit code when the program exits
     NodePlatform(
             Guest guest,
-            ProcessSpec command,
+            ProcessSpec spec,
             NetworkStack sockets,
             ProgramDisk disk,
             BiConsumer<byte[], Boolean> onOutput,
             IntConsumer onExit) {
         this.guest = guest;
-        this.command = command;
+        this.spec = spec;
         this.sockets = sockets;
         this.onOutput = onOutput;
         this.onExit = onExit;
         this.disk = disk;
 
         this.nanoTimeOrigin = guest.host().nanoTimeOrigin();
-        this.startDate =
+        this.startEpochNanos =
                 guest instanceof JavaProcess process
                         ? process.startDate().epochNanos()
                         : DEFAULT_START_EPOCH_NANOS;
@@ -100,11 +100,11 @@ public final class NodePlatform implements Platform {
         this.fileSystem =
                 disk != null
                         ? disk.fileSystemView(
-                                command.classPath(),
-                                ResolverFiles.generate(sockets, command.folder().orElseThrow()))
-                        : command.folder()
-                                .map(root ->
-                                        new RootDirectory(root.toString(), command.classPath()))
+                                spec.classPath(),
+                                ResolverFiles.generateContents(
+                                        sockets, spec.folder().orElseThrow()))
+                        : spec.folder()
+                                .map(root -> new RootDirectory(root.toString(), spec.classPath()))
                                 .orElse(null);
         this.randomLong = Kronos.random("program/" + guest);
         this.schedulingRandom = Kronos.random("threads/" + guest);
@@ -117,7 +117,7 @@ public final class NodePlatform implements Platform {
                 new ThreadWakeups(
                         guest.host(),
                         schedulingRandom,
-                        command.stepTime().toNanos(),
+                        spec.stepTime().toNanos(),
                         processors.filter(_ -> disk != null));
     }
 
@@ -131,7 +131,7 @@ public final class NodePlatform implements Platform {
         private final Step step;
 
         /// The id of the platform thread that carries the step.
-        private long carrier;
+        private long carrierThreadId;
 
         /// Created by the watchdog thread, because few steps last until it first looks.
         private StepWatchdog watchdog;
@@ -142,13 +142,13 @@ public final class NodePlatform implements Platform {
 
         @Override
         protected void run() {
-            carrier = Thread.currentThread().threadId();
+            carrierThreadId = Thread.currentThread().threadId();
             long began = System.nanoTime();
             step.run();
             if (processors.isPresent()) {
                 processors
                         .get()
-                        .recordRealCpuTime(StepClock.processorTime(System.nanoTime() - began));
+                        .recordRealCpuTime(StepClock.estimateCpuNanos(System.nanoTime() - began));
             }
         }
 
@@ -159,11 +159,11 @@ public final class NodePlatform implements Platform {
 
         @Override
         protected Optional<RuntimeException> obstacle() {
-            if (carrier == 0) {
+            if (carrierThreadId == 0) {
                 return Optional.empty();
             }
             watchdog = watchdog == null ? new StepWatchdog() : watchdog;
-            return watchdog.sample(carrier)
+            return watchdog.checkForStall(carrierThreadId)
                     .map(step::explainStall)
                     .map(why -> new UnsupportedInSimulation(guest + " makes no progress: " + why));
         }
@@ -179,7 +179,7 @@ public final class NodePlatform implements Platform {
         }
     }
 
-    private void post(Step step) {
+    private void postStep(Step step) {
         Simulation.current("a program").post(new ThreadStep(step));
     }
 
@@ -190,7 +190,7 @@ public final class NodePlatform implements Platform {
 
     @Override
     public long epochNanos() {
-        return startDate + guest.host().clock().read();
+        return startEpochNanos + guest.host().clock().read();
     }
 
     @Override
@@ -208,9 +208,9 @@ public final class NodePlatform implements Platform {
         long startCost = isStarting ? takePendingCpuTime() : 0;
         isStarting = false;
         if (startCost > 0) {
-            compute(startCost, () -> scheduleRunnable(step));
+            consumeCpuTime(startCost, () -> scheduleRunnable(step));
         } else {
-            wakeups.schedule(0, () -> post(step));
+            wakeups.scheduleWakeup(0, () -> postStep(step));
         }
     }
 
@@ -220,7 +220,7 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public void compute(long nanos, Runnable completed) {
+    public void consumeCpuTime(long nanos, Runnable completed) {
         processors.orElseThrow().run(nanos, completed);
     }
 
@@ -229,19 +229,19 @@ public final class NodePlatform implements Platform {
         var timer =
                 guest.host()
                         .clock()
-                        .timer(Math.max(0, nanos), Turn.TIMER.ofNobody(), () -> post(step));
+                        .timer(Math.max(0, nanos), Turn.TIMER.ofNobody(), () -> postStep(step));
         return timer::cancel;
     }
 
     @Override
     public int pointsUntilPreemption() {
-        return command.preemptEvery() == 0
+        return spec.preemptEvery() == 0
                 ? -1
                 : (int)
                         Math.min(
                                 Integer.MAX_VALUE,
                                 -StrictMath.log(1 - schedulingRandom.nextUniform())
-                                        * command.preemptEvery());
+                                        * spec.preemptEvery());
     }
 
     @Override
@@ -267,25 +267,25 @@ public final class NodePlatform implements Platform {
 
     @Override
     public Map<String, String> properties() {
-        var properties = new HashMap<>(command.properties());
+        var properties = new HashMap<>(spec.properties());
         if (disk != null) {
             properties.putIfAbsent(
                     "sun.java.command",
-                    (command.main() + " " + String.join(" ", command.arguments())).strip());
+                    (spec.main() + " " + String.join(" ", spec.arguments())).strip());
             properties.putIfAbsent(
-                    "java.class.path", new LibraryDirectory(command.classPath()).classPath());
+                    "java.class.path", new LibraryDirectory(spec.classPath()).classPath());
         }
         return properties;
     }
 
     @Override
     public Map<String, String> environment() {
-        return command.environment();
+        return spec.environment();
     }
 
     @Override
-    public NativeCode nativeCode() {
-        return new NativeCodeObserver(command);
+    public NativeCode nativeCodePolicy() {
+        return new NativeCodeObserver(spec);
     }
 
     @Override
@@ -294,8 +294,8 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public String hostsFile() {
-        return command.folder().map(ResolverFiles::ownHosts).orElse("");
+    public String hostsFileText() {
+        return spec.folder().map(ResolverFiles::readProgramHostsFile).orElse("");
     }
 
     @Override
@@ -317,9 +317,9 @@ public final class NodePlatform implements Platform {
     @Override
     public void report(GuestReport report) {
         if (report instanceof GuestReport.OfAttempt attempt && guest instanceof JavaProcess it) {
-            it.requests().add(hostName(), attempt);
+            it.requestLog().add(hostName(), attempt);
         } else if (lastLineIndex < trace().size()) {
-            new Annotation<>(trace().get(lastLineIndex), report).addTo(trace());
+            new Annotation<>(trace().get(lastLineIndex), report).attachTo(trace());
         }
     }
 

@@ -11,12 +11,12 @@ public final class OutputObserver {
     private final LineBuffer err = new LineBuffer(line -> Kronos.observe(new Printed(line, true)));
 
     /// Adds a chunk of output.
-    public void add(byte[] text, boolean isError) {
+    public void addOutput(byte[] text, boolean isError) {
         (isError ? err : out).add(text);
     }
 
     /// Records any unfinished lines, at the end of the process.
-    public void end() {
+    public void flushUnfinishedLines() {
         out.flush();
         err.flush();
     }

@@ -115,7 +115,7 @@ public record ProcessSpec(
     }
 
     /// Schedules a check for deadlocks and hangs in all programs, at the end of an extended run.
-    public static void extendRun(World world, long endNanos) {
+    public static void scheduleFinalHangCheck(World world, long endNanos) {
         world.nodes().stream()
                 .flatMap(node -> node.residents(JavaProcess.class))
                 .forEach(process -> process.checkWaitsAt(endNanos));

@@ -38,7 +38,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     private LoaderUse usage; // null outside the pool
 
     /// Whether an agent has added a jar, which only the process itself can read.
-    private boolean isExtended;
+    private boolean hasAgentAddedJar;
 
     /// The class of the class path that was last passed to `defineClass`.
     private byte[] classBeingDefined;
@@ -51,9 +51,9 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     /// [LibraryDirectory].
     ProgramLoader(ProcessSpec command, Launch launch) {
         var libraries = new LibraryDirectory(command.classPath());
-        var places = urls(command.classPath());
+        var places = toUrls(command.classPath());
         boolean hasFolder = command.folder().isPresent();
-        super(hasFolder ? libraries.urls() : places, getPlatformClassLoader());
+        super(hasFolder ? libraries.virtualClassPathUrls() : places, getPlatformClassLoader());
         this.launch = launch;
         boolean isInterruptible = command.preemptEvery() > 0;
         this.cache =
@@ -94,7 +94,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                         .filter(place -> !place.isEmpty())
                         .map(Path::of)
-                        .map(ProgramLoader::url);
+                        .map(ProgramLoader::toUrl);
         return Stream.concat(
                         known instanceof URLClassLoader own
                                 ? Arrays.stream(own.getURLs())
@@ -125,8 +125,8 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     }
 
     /// Converts a class path to URLs.
-    public static URL[] urls(List<Path> places) {
-        return places.stream().map(ProgramLoader::url).toArray(URL[]::new);
+    public static URL[] toUrls(List<Path> places) {
+        return places.stream().map(ProgramLoader::toUrl).toArray(URL[]::new);
     }
 
     /// The class path.
@@ -134,7 +134,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
         return Arrays.stream(getURLs()).map(url -> Path.of(URI.create(url.toString()))).toList();
     }
 
-    private static URL url(Path place) {
+    private static URL toUrl(Path place) {
         try {
             return place.toUri().toURL();
         } catch (MalformedURLException e) {
@@ -143,16 +143,16 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     }
 
     /// Adds a jar among the program's files to its class path.
-    void append(URL jar) {
+    void appendToClassPath(URL jar) {
         addURL(jar);
-        isExtended = true;
+        hasAgentAddedJar = true;
     }
 
     /// The parent is asked first, but not again for what it did not have when an earlier start
     /// asked, unless agents may have added to it.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!cache.has(name) || launch != null && launch.agents() != null) {
+        if (!cache.hasCachedClass(name) || launch != null && launch.agents() != null) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -164,7 +164,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         var type = find(name);
-        if (type == null && isExtended) {
+        if (type == null && hasAgentAddedJar) {
             return super.findClass(name);
         }
         if (type == null) {
@@ -172,7 +172,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
         }
         int end = name.lastIndexOf('.');
         if (end > 0 && getDefinedPackage(name.substring(0, end)) == null) {
-            define(name.substring(0, end), type);
+            definePackageOf(name.substring(0, end), type);
         }
         classBeingDefined = type.bytes();
         return defineClass(name, classBeingDefined, 0, classBeingDefined.length, type.source());
@@ -187,7 +187,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     }
 
     /// Defines a package, with the version information of its jar's manifest.
-    private void define(String name, ClassCache.Changed type) {
+    private void definePackageOf(String name, ClassCache.Changed type) {
         if (type.manifest().isPresent()) {
             definePackage(name, type.manifest().get(), type.source().getLocation());
         } else {
@@ -198,18 +198,18 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     @Override
     public URL findResource(String name) {
         var found = cache.resource(name);
-        return found == null && isExtended ? super.findResource(name) : found;
+        return found == null && hasAgentAddedJar ? super.findResource(name) : found;
     }
 
     @Override
     public Enumeration<URL> findResources(String name) throws IOException {
-        return isExtended
+        return hasAgentAddedJar
                 ? super.findResources(name)
                 : Collections.enumeration(cache.resources(name));
     }
 
     @Override
-    public byte[] apply(byte[] type) {
+    public byte[] instrument(byte[] type) {
         if (usage != null) {
             usage.recordOtherLoaderClass();
         }
@@ -218,7 +218,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
 
     @Override
     @SuppressWarnings("PMD.CompareObjectsWithEquals") // An equal class may be a program's copy.
-    public boolean isRewritten(byte[] type) {
+    public boolean isAlreadyInstrumented(byte[] type) {
         return type == classBeingDefined;
     }
 
@@ -228,27 +228,27 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     }
 
     @Override
-    public LoaderUse reuse() {
+    public LoaderUse reuseCallbacks() {
         return usage;
     }
 
-    ClassCache classes() {
+    ClassCache classCache() {
         return cache;
     }
 
     /// Reports to the pool from now on. No class may have been loaded yet.
-    void track(LoaderUse tracked) {
+    void reportUseTo(LoaderUse tracked) {
         usage = tracked;
     }
 
     /// Whether this loader still finds the same classes as a new one.
     boolean isEquivalentTo(ProgramLoader fresh) {
         return Arrays.toString(getURLs()).equals(Arrays.toString(fresh.getURLs()))
-                && usage.isCurrent();
+                && usage.isClassPathUnchanged();
     }
 
     /// Passes the loader to another process.
-    void relaunch(Launch next) {
+    void reuseForLaunch(Launch next) {
         launch = next;
     }
 

@@ -7,7 +7,7 @@ public enum RestartOn {
     /// An exit with another code than 0.
     FAILURE;
 
-    public boolean includes(int exitCode) {
+    public boolean restartsAfterExit(int exitCode) {
         return this == EXIT || exitCode != 0;
     }
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
 /// The native library has its own threads and files, which cannot be simulated.
 final class RocksDbNatives {
 
-    private static final ClassDesc LIBRARY =
+    private static final ClassDesc SUBSTITUTE_CLASS =
             ClassDesc.of("io.faultline.substitute.rocksdb.RocksDbLibrary");
     private static final MethodTypeDesc CALL_METHOD_TYPE =
             MethodTypeDesc.of(CD_Object, CD_Class, CD_String, CD_Object, CD_Object.arrayType());
@@ -43,7 +43,7 @@ final class RocksDbNatives {
 
     /// A class file of the substitute, which every program can load without having it on its class
     /// path; empty for any other file.
-    static Optional<byte[]> substitute(String file) {
+    static Optional<byte[]> substituteClassFile(String file) {
         if (!file.startsWith("io/faultline/substitute/")) {
             return Optional.empty();
         }
@@ -59,11 +59,14 @@ final class RocksDbNatives {
         var type = CLASS_FILE.parse(bytes);
         return type.thisClass().asInternalName().startsWith("org/rocksdb/")
                 ? CLASS_FILE.transformClass(
-                        type, (to, element) -> rewrite(type.thisClass().asSymbol(), to, element))
+                        type,
+                        (to, element) ->
+                                rewriteClassElement(type.thisClass().asSymbol(), to, element))
                 : bytes;
     }
 
-    private static void rewrite(ClassDesc owner, ClassBuilder to, ClassElement element) {
+    private static void rewriteClassElement(
+            ClassDesc owner, ClassBuilder to, ClassElement element) {
         if (!(element instanceof MethodModel method)) {
             to.with(element);
         } else if (method.flags().has(AccessFlag.NATIVE)) {
@@ -79,7 +82,8 @@ final class RocksDbNatives {
                     method,
                     notNative.andThen(
                             MethodTransform.endHandler(builder ->
-                                    builder.withCode(it -> forward(owner, method, it)))));
+                                    builder.withCode(
+                                            it -> emitSubstituteCall(owner, method, it)))));
         } else if (method.methodName().equalsString("isMuslLibc")) {
             // The original starts a subprocess to choose the library file.
             to.withMethodBody(
@@ -89,13 +93,13 @@ final class RocksDbNatives {
                     code -> code.iconst_0().ireturn());
         } else if (method.methodName().stringValue().startsWith("loadLibrary")) {
             to.transformMethod(
-                    method, MethodTransform.transformingCode(RocksDbNatives::skipLoading));
+                    method, MethodTransform.transformingCode(RocksDbNatives::skipLibraryLoading));
         } else {
             to.with(method);
         }
     }
 
-    private static void skipLoading(CodeBuilder to, CodeElement element) {
+    private static void skipLibraryLoading(CodeBuilder to, CodeElement element) {
         if (element instanceof InvokeInstruction call
                 && call.owner().asInternalName().equals("java/lang/System")
                 && call.name().stringValue().startsWith("load")) {
@@ -105,7 +109,7 @@ final class RocksDbNatives {
         }
     }
 
-    private static void forward(ClassDesc owner, MethodModel method, CodeBuilder code) {
+    private static void emitSubstituteCall(ClassDesc owner, MethodModel method, CodeBuilder code) {
         var type = method.methodTypeSymbol();
         code.loadConstant(owner).loadConstant(method.methodName().stringValue());
         if (method.flags().has(AccessFlag.STATIC)) {
@@ -118,12 +122,12 @@ final class RocksDbNatives {
             var parameter = type.parameterType(i);
             code.dup().loadConstant(i).loadLocal(TypeKind.from(parameter), code.parameterSlot(i));
             if (parameter.isPrimitive()) {
-                var box = box(parameter);
+                var box = wrapperTypeOf(parameter);
                 code.invokestatic(box, "valueOf", MethodTypeDesc.of(box, parameter));
             }
             code.aastore();
         }
-        code.invokestatic(LIBRARY, "call", CALL_METHOD_TYPE);
+        code.invokestatic(SUBSTITUTE_CLASS, "call", CALL_METHOD_TYPE);
         var result = type.returnType();
         var kind = TypeKind.from(result);
         if (kind == TypeKind.VOID) {
@@ -131,14 +135,17 @@ final class RocksDbNatives {
         } else if (kind == TypeKind.REFERENCE) {
             code.checkcast(result);
         } else {
-            var box = kind == TypeKind.BOOLEAN ? box(result) : ClassDesc.of("java.lang.Number");
+            var box =
+                    kind == TypeKind.BOOLEAN
+                            ? wrapperTypeOf(result)
+                            : ClassDesc.of("java.lang.Number");
             code.checkcast(box)
                     .invokevirtual(box, result.displayName() + "Value", MethodTypeDesc.of(result));
         }
         code.return_(kind);
     }
 
-    private static ClassDesc box(ClassDesc primitive) {
+    private static ClassDesc wrapperTypeOf(ClassDesc primitive) {
         var type = MethodType.methodType(Class.forPrimitiveName(primitive.displayName()));
         return ClassDesc.of(type.wrap().returnType().getName());
     }

@@ -15,7 +15,7 @@ final class StepClock {
     private StepClock() {}
 
     /// @param elapsed the wall-clock time of the step that has just ended on this thread
-    static long processorTime(long elapsed) {
+    static long estimateCpuNanos(long elapsed) {
         if (elapsed < SHORT_STEP_NANOS) {
             return elapsed;
         }

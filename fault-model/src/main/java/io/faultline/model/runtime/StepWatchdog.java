@@ -21,9 +21,9 @@ final class StepWatchdog {
     private static final long IDLE_THRESHOLD_NANOS = 1_000_000;
 
     /// The samples after which an idle thread counts as blocked, and as permanently blocked.
-    private static final int BLOCKED_SAMPLES = 2;
+    private static final int SAMPLES_UNTIL_BLOCKED = 2;
 
-    private static final int ABANDONED_SAMPLES = 10;
+    private static final int SAMPLES_UNTIL_ABANDONED = 10;
 
     private long loadedClassCount = -1;
     private long lastProcessorTime;
@@ -31,8 +31,8 @@ final class StepWatchdog {
     private int idleSamples;
 
     /// Samples a platform thread. Called every two seconds of real time.
-    Optional<Stall> sample(long thread) {
-        return sample(
+    Optional<Stall> checkForStall(long thread) {
+        return checkForStall(
                 ManagementFactory.getThreadMXBean().getThreadCpuTime(thread),
                 ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
     }
@@ -40,7 +40,7 @@ final class StepWatchdog {
     /// @param processorTime that of the thread, in nanoseconds; negative while it runs the
     ///   simulator's own code under the id of the program's thread
     /// @param loaded the number of classes that the JVM has loaded
-    Optional<Stall> sample(long processorTime, long loaded) {
+    Optional<Stall> checkForStall(long processorTime, long loaded) {
         if (loaded != loadedClassCount) {
             loadedClassCount = loaded;
             usedCpuNanos = 0;
@@ -49,7 +49,7 @@ final class StepWatchdog {
         } else if (processorTime < 0 || lastProcessorTime < 0) {
             idleSamples++;
             lastProcessorTime = Math.max(processorTime, lastProcessorTime);
-            return Optional.of(Stall.ABANDONED).filter(_ -> idleSamples >= ABANDONED_SAMPLES);
+            return Optional.of(Stall.ABANDONED).filter(_ -> idleSamples >= SAMPLES_UNTIL_ABANDONED);
         } else {
             usedCpuNanos += processorTime - lastProcessorTime;
             idleSamples =
@@ -59,7 +59,7 @@ final class StepWatchdog {
         if (usedCpuNanos >= MAX_BUSY_NANOS) {
             return Optional.of(Stall.BUSY);
         }
-        return Optional.of(idleSamples >= ABANDONED_SAMPLES ? Stall.ABANDONED : Stall.BLOCKED)
-                .filter(_ -> idleSamples >= BLOCKED_SAMPLES);
+        return Optional.of(idleSamples >= SAMPLES_UNTIL_ABANDONED ? Stall.ABANDONED : Stall.BLOCKED)
+                .filter(_ -> idleSamples >= SAMPLES_UNTIL_BLOCKED);
     }
 }

@@ -41,12 +41,12 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private HostFiles files;
     private NativePlatform platform;
     private Supervisor supervisor;
-    private Optional<SocketFilter> filter = Optional.empty();
-    private boolean tracesCalls;
+    private Optional<SocketFilter> socketFilter = Optional.empty();
+    private boolean tracesSystemCalls;
 
     /// Whether it is a container in its first start. Entry points do not sync their set-up, so the
-    /// host does whenever the container listens on more [#listeningPortCount] than before.
-    private boolean isSettingUp;
+    /// host does whenever the container listens on more [ports][#listeningPortCount] than before.
+    private boolean isInFirstContainerStart;
 
     private int listeningPortCount;
     private Executables executables = Executables.NONE;
@@ -66,10 +66,10 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         this.launch = spec.launch();
         this.spec = spec;
         disks = HostDisks.of(world);
-        root = Path.of(FileTree.canonical(spec.folder().toString()));
+        root = Path.of(FileTree.canonicalPath(spec.folder().toString()));
         sharedMemoryDirectory = root.resolveSibling("." + root.getFileName()).resolve("shm");
         spec.startDate().ifPresent(startDate()::set);
-        spec.setup().ifPresent(_ -> skipSteps());
+        spec.setup().ifPresent(_ -> skipInitSteps());
     }
 
     @Override
@@ -82,21 +82,21 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                             launch.template(),
                             launch.first().container().map(Container::root),
                             launch.compiler());
-            disks.completeBeforeCopy(spec.node().name(), files::copyAll);
+            disks.setBeforeCopyCallback(spec.node().name(), files::copyRestOfTemplate);
             spec.setup().ifPresent(this::restore);
         }
-        isSettingUp = start == 1 && launch.first().container().isPresent();
+        isInFirstContainerStart = start == 1 && launch.first().container().isPresent();
         FileTree.createOrClear(sharedMemoryDirectory);
         platform = new NativePlatform(this, spec.stepTime());
-        filter =
+        socketFilter =
                 launch.filter()
                         .map(it ->
                                 it.open(
                                         network(),
                                         start == 1,
                                         action -> platform.after(0, action),
-                                        requests()));
-        var defaults = new HashMap<>(ResolverFiles.generate(network(), root));
+                                        requestLog()));
+        var defaults = new HashMap<>(ResolverFiles.generateContents(network(), root));
         defaults.putAll(launch.defaults());
         supervisor =
                 new Supervisor(
@@ -121,7 +121,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     }
 
     Sockets sockets() {
-        return filter.isPresent() ? filter.get() : network();
+        return socketFilter.isPresent() ? socketFilter.get() : network();
     }
 
     ProcessObserver newProcessObserver(String name, Path file) {
@@ -152,26 +152,26 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     }
 
     void onIdle() {
-        filter.ifPresent(SocketFilter::onIdle);
-        if (isSettingUp && network().listening().size() > listeningPortCount) {
+        socketFilter.ifPresent(SocketFilter::onIdle);
+        if (isInFirstContainerStart && network().listening().size() > listeningPortCount) {
             listeningPortCount = network().listening().size();
             disk().syncfs(_ -> {});
         }
     }
 
-    void traceCalls() {
-        tracesCalls = true;
+    void traceSystemCalls() {
+        tracesSystemCalls = true;
     }
 
-    boolean tracesCalls() {
-        return tracesCalls;
+    boolean tracesSystemCalls() {
+        return tracesSystemCalls;
     }
 
     @Override
     void terminate() {
         var stopping = supervisor;
-        stopping.signal(launch.stopSignal());
-        platform.after(STOP_TIMEOUT, () -> stopping.signal(SIGKILL));
+        stopping.signalFirstProcess(launch.stopSignal());
+        platform.after(STOP_TIMEOUT_NANOS, () -> stopping.signalFirstProcess(SIGKILL));
     }
 
     @Override
@@ -183,15 +183,15 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     @Override
     void kill() {
         if (supervisor != null) {
-            supervisor.kill();
+            supervisor.killAllProcesses();
         }
-        filter.ifPresent(SocketFilter::close);
-        filter = Optional.empty();
+        socketFilter.ifPresent(SocketFilter::close);
+        socketFilter = Optional.empty();
     }
 
-    void discard() {
+    void discardRealProcess() {
         if (supervisor != null) {
-            supervisor.discard();
+            supervisor.killWithoutNotifying();
         }
     }
 

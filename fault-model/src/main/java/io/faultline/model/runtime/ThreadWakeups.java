@@ -10,21 +10,21 @@ import java.util.Optional;
 
 /// Decides when a runnable thread of a program runs. The random delay varies the interleaving.
 ///
-/// @param stepTime the processor time of each step, in nanoseconds
+/// @param stepNanos the processor time of each step, in nanoseconds
 /// @param processors those of an unmodified program, whose steps a slow node delays
 record ThreadWakeups(
-        Node host, RandomStream schedulingRandom, long stepTime, Optional<Processors> processors) {
+        Node host, RandomStream schedulingRandom, long stepNanos, Optional<Processors> processors) {
     /// The shortest delay in nanoseconds, and how much longer it can be.
     private static final long MIN_DELAY_NANOS = 500;
 
     private static final int JITTER_NANOS = 5_000;
 
     /// @param post posts the event of the step
-    void schedule(long nanos, Runnable post) {
+    void scheduleWakeup(long nanos, Runnable post) {
         long late = nanos + MIN_DELAY_NANOS + (schedulingRandom.nextLong() >>> 1) % JITTER_NANOS;
-        if (stepTime > 0 || processors.isPresent() && host.laboursOverMessages()) {
+        if (stepNanos > 0 || processors.isPresent() && host.laboursOverMessages()) {
             processors.ifPresent(Processors::recordOverheadPaid);
-            host.enqueue(late + stepTime, Turn.DELIVERY.ofNobody(), post);
+            host.enqueue(late + stepNanos, Turn.DELIVERY.ofNobody(), post);
         } else {
             Kronos.after(late, Turn.DELIVERY.ofNobody(), post);
         }

@@ -28,10 +28,10 @@ import java.util.zip.CheckedOutputStream;
 public final class TransformedClasses {
 
     /// The directory and the prefix of the file names; without it, nothing is stored.
-    private static final String PROPERTY = "faultline.transformed";
+    private static final String CACHE_PATH_PROPERTY = "faultline.transformed";
 
     /// The limit on the size of the directory.
-    private static final long MAX_BYTES = 512L << 20;
+    private static final long MAX_DIRECTORY_BYTES = 512L << 20;
 
     /// A file is rewritten once this fraction of its classes is new, because some programs generate
     /// a few different ones in every run.
@@ -46,8 +46,8 @@ public final class TransformedClasses {
     private static final Map<String, TransformedClasses> INSTANCES = new HashMap<>();
 
     private final File file;
-    private final Map<Long, byte[]> unused = new HashMap<>();
-    private final Map<Long, byte[]> used = new HashMap<>();
+    private final Map<Long, byte[]> unusedByChecksum = new HashMap<>();
+    private final Map<Long, byte[]> usedByChecksum = new HashMap<>();
     private long usedBytes;
     private int unsavedCount;
 
@@ -63,14 +63,14 @@ public final class TransformedClasses {
     ///
     /// @param build identifies the JDK and the code that transforms classes
     public static String jvmOption(Path directory, String build) {
-        return "-D" + PROPERTY + "=" + directory.resolve(build);
+        return "-D" + CACHE_PATH_PROPERTY + "=" + directory.resolve(build);
     }
 
     /// @param variant everything that the results depend on besides the original and the build
     static synchronized TransformedClasses of(String variant) {
         var known = INSTANCES.get(variant);
         if (known == null) {
-            var prefix = System.getProperty(PROPERTY);
+            var prefix = System.getProperty(CACHE_PATH_PROPERTY);
             var name = Long.toHexString(checksum(variant.getBytes(UTF_8)));
             known = new TransformedClasses(prefix == null ? null : new File(prefix + "-" + name));
             INSTANCES.put(variant, known);
@@ -110,18 +110,20 @@ public final class TransformedClasses {
             return transformation.apply(original);
         }
         Long key = checksum(original);
-        if (used.containsKey(key)) {
-            return used.get(key);
+        if (usedByChecksum.containsKey(key)) {
+            return usedByChecksum.get(key);
         }
         if (usedBytes >= MAX_USED_BYTES) {
-            return unused.containsKey(key) ? unused.get(key) : transformation.apply(original);
+            return unusedByChecksum.containsKey(key)
+                    ? unusedByChecksum.get(key)
+                    : transformation.apply(original);
         }
-        var result = unused.remove(key);
+        var result = unusedByChecksum.remove(key);
         if (result == null) {
             result = transformation.apply(original);
             unsavedCount++;
         }
-        used.put(key, result);
+        usedByChecksum.put(key, result);
         usedBytes += result.length;
         return result;
     }
@@ -157,18 +159,19 @@ public final class TransformedClasses {
             long key = content.getLong();
             var type = new byte[content.getInt()];
             content.get(type);
-            unused.put(key, type);
+            unusedByChecksum.put(key, type);
         }
         file.setLastModified(System.currentTimeMillis());
     }
 
     synchronized void save() {
-        if (unsavedCount * REWRITE_THRESHOLD_DIVISOR <= used.size()) {
+        if (unsavedCount * REWRITE_THRESHOLD_DIVISOR <= usedByChecksum.size()) {
             return;
         }
         unsavedCount = 0;
-        if (unused.values().stream().mapToLong(type -> type.length).sum() > MAX_UNUSED_BYTES) {
-            unused.clear();
+        if (unusedByChecksum.values().stream().mapToLong(type -> type.length).sum()
+                > MAX_UNUSED_BYTES) {
+            unusedByChecksum.clear();
         }
         var directory = file.getParentFile();
         directory.mkdirs();
@@ -183,7 +186,7 @@ public final class TransformedClasses {
         } catch (IOException _) {
             // The next JVM transforms the classes again.
         }
-        evict(directory, MAX_BYTES);
+        evictLeastRecentlyUsed(directory, MAX_DIRECTORY_BYTES);
     }
 
     /// `createTempFile` would initialise the security providers.
@@ -198,7 +201,7 @@ public final class TransformedClasses {
             var out =
                     new DataOutputStream(
                             new CheckedOutputStream(new BufferedOutputStream(stream), checksum));
-            for (var classes : List.of(used, unused)) {
+            for (var classes : List.of(usedByChecksum, unusedByChecksum)) {
                 for (var type : classes.entrySet()) {
                     out.writeLong(type.getKey());
                     out.writeInt(type.getValue().length);
@@ -211,7 +214,7 @@ public final class TransformedClasses {
     }
 
     /// Deletes the least recently used files beyond a total size, including abandoned drafts.
-    static void evict(File directory, long maxBytes) {
+    static void evictLeastRecentlyUsed(File directory, long maxBytes) {
         var files = directory.listFiles();
         var versions = new ArrayList<FileVersion>();
         for (var each : files == null ? new File[0] : files) {

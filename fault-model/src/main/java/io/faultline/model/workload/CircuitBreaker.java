@@ -14,9 +14,9 @@ final class CircuitBreaker {
     private BreakerState state = BreakerState.CLOSED;
     private long stateEpoch;
     private long openedAt;
-    private int failures;
+    private int consecutiveFailures;
     private int admittedCount;
-    private int successes;
+    private int trialSuccesses;
 
     CircuitBreaker(BreakerSettings settings) {
         this.settings = settings;
@@ -30,7 +30,7 @@ final class CircuitBreaker {
     ///
     /// @param now in nanoseconds
     /// @return the number of the current state period, for [#recordOutcome]; empty if rejected
-    OptionalLong admit(long now) {
+    OptionalLong tryAdmit(long now) {
         if (state == BreakerState.OPEN && now - openedAt >= settings.reset().toNanos()) {
             transitionTo(BreakerState.HALF_OPEN);
         }
@@ -53,15 +53,15 @@ final class CircuitBreaker {
             return;
         }
         if (isSuccess) {
-            failures = 0;
-            successes++;
-            if (state == BreakerState.HALF_OPEN && successes == settings.trials()) {
+            consecutiveFailures = 0;
+            trialSuccesses++;
+            if (state == BreakerState.HALF_OPEN && trialSuccesses == settings.trials()) {
                 transitionTo(BreakerState.CLOSED);
             }
             return;
         }
-        failures++;
-        if (state == BreakerState.HALF_OPEN || failures == settings.failures()) {
+        consecutiveFailures++;
+        if (state == BreakerState.HALF_OPEN || consecutiveFailures == settings.failures()) {
             transitionTo(BreakerState.OPEN);
             openedAt = now;
         }
@@ -70,8 +70,8 @@ final class CircuitBreaker {
     private void transitionTo(BreakerState next) {
         state = next;
         stateEpoch++;
-        failures = 0;
+        consecutiveFailures = 0;
         admittedCount = 0;
-        successes = 0;
+        trialSuccesses = 0;
     }
 }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 final class ImpatientClients extends Clientele {
 
     private final Partition partition;
-    private final PartitionId id;
+    private final PartitionId shardId;
     private final ClientSettings settings;
     private final RequestGenerator generator;
     private final RetryTokenBucket retryTokens;
@@ -73,12 +73,12 @@ final class ImpatientClients extends Clientele {
 
     /// The state of one request across its attempts, until it succeeds or fails.
     static final class Wish {
-        private final long number;
+        private final long requestNumber;
         private final Source source;
         private final Supplier<Work> work;
         private final long startedAt = Kronos.currentTime();
-        private int rounds;
-        private int attempts;
+        private int roundCount;
+        private int attemptCount;
         private int abandonedAttempts;
         private int rejectedAttempts;
         private long breakerEpoch; // the period of the circuit breaker
@@ -86,15 +86,15 @@ final class ImpatientClients extends Clientele {
         private Timer hedgeTimer;
 
         /// @param work supplies the work of each attempt
-        private Wish(long number, Source source, Supplier<Work> work) {
-            this.number = number;
+        private Wish(long requestNumber, Source source, Supplier<Work> work) {
+            this.requestNumber = requestNumber;
             this.source = source;
             this.work = work;
         }
 
         /// Abandons the attempts sent so far; their responses will be ignored.
-        private void giveUpAttempts() {
-            abandonedAttempts = attempts;
+        private void abandonAttempts() {
+            abandonedAttempts = attemptCount;
             rejectedAttempts = 0;
             timeoutTimer.cancel();
             if (hedgeTimer != null) {
@@ -102,8 +102,8 @@ final class ImpatientClients extends Clientele {
             }
         }
 
-        private boolean isRefused() {
-            return rejectedAttempts == attempts - abandonedAttempts;
+        private boolean areAllAttemptsRejected() {
+            return rejectedAttempts == attemptCount - abandonedAttempts;
         }
 
         private Duration age() {
@@ -121,7 +121,7 @@ final class ImpatientClients extends Clientele {
             LongSupplier requestNumbers) {
         super(partition, place);
         this.partition = partition;
-        this.id = partition.id();
+        this.shardId = partition.id();
         this.settings = settings;
         this.generator = generator;
         this.retryTokens = new RetryTokenBucket(settings.budget());
@@ -129,7 +129,7 @@ final class ImpatientClients extends Clientele {
         this.address = new Address(place);
         this.sources = Stream.generate(Source::new).limit(sources).toList();
         this.requestNumbers = requestNumbers;
-        this.backoffStreamName = "workload.backoff/" + id;
+        this.backoffStreamName = "workload.backoff/" + shardId;
     }
 
     @Override
@@ -140,18 +140,20 @@ final class ImpatientClients extends Clientele {
                 source.nextRequestTimer.cancel();
             }
             if (!source.isAwaitingResponse) {
-                scheduleNext(source);
+                scheduleNextRequest(source);
             }
         }
     }
 
-    private void scheduleNext(Source source) {
+    private void scheduleNextRequest(Source source) {
         generator
                 .nanosUntilNext()
                 .ifPresent(nanos ->
                         source.nextRequestTimer =
                                 Kronos.timer(
-                                        nanos, Turn.DELIVERY.of(id), () -> this.request(source)));
+                                        nanos,
+                                        Turn.DELIVERY.of(shardId),
+                                        () -> this.request(source)));
     }
 
     /// Starts the next request of a source.
@@ -159,7 +161,7 @@ final class ImpatientClients extends Clientele {
         source.isAwaitingResponse = settings.users().isPresent();
         request(new Wish(requestNumbers.getAsLong(), source, generator::sampleWork));
         if (settings.users().isEmpty()) {
-            scheduleNext(source);
+            scheduleNextRequest(source);
         }
     }
 
@@ -169,7 +171,7 @@ final class ImpatientClients extends Clientele {
     }
 
     private void request(Wish wish) {
-        pendingRequests.put(wish.number, wish);
+        pendingRequests.put(wish.requestNumber, wish);
         retryTokens.creditRequest();
         if (isAdmitted(wish)) {
             startRound(wish);
@@ -179,15 +181,15 @@ final class ImpatientClients extends Clientele {
     /// Whether the bulkhead and the circuit breaker admit an attempt. If not, the request fails.
     private boolean isAdmitted(Wish wish) {
         if (settings.bulkhead().filter(most -> inFlightCount >= most).isPresent()) {
-            fail(wish, FailureCause.BULKHEAD_FULL);
+            failRequest(wish, FailureCause.BULKHEAD_FULL);
             return false;
         }
         if (breaker.isPresent()) {
             var before = breaker.get().state();
-            var period = breaker.get().admit(Kronos.currentTime());
-            observeBreaker(before);
+            var period = breaker.get().tryAdmit(Kronos.currentTime());
+            recordBreakerTransition(before);
             if (period.isEmpty()) {
-                fail(wish, FailureCause.CIRCUIT_OPEN);
+                failRequest(wish, FailureCause.CIRCUIT_OPEN);
                 return false;
             }
             wish.breakerEpoch = period.getAsLong();
@@ -195,16 +197,16 @@ final class ImpatientClients extends Clientele {
         return true;
     }
 
-    private void observeBreaker(BreakerState before) {
+    private void recordBreakerTransition(BreakerState before) {
         var state = breaker.orElseThrow().state();
         if (state != before) {
-            Kronos.observe(new BreakerChanged(id, place().id(), before, state));
+            Kronos.observe(new BreakerChanged(shardId, place().id(), before, state));
         }
     }
 
     private void startRound(Wish wish) {
-        int turn = Turn.TIMER.of(id);
-        wish.rounds++;
+        int turn = Turn.TIMER.of(shardId);
+        wish.roundCount++;
         inFlightCount++;
         wish.timeoutTimer =
                 Kronos.timer(settings.timeout().toNanos(), turn, () -> this.timedOut(wish));
@@ -216,16 +218,16 @@ final class ImpatientClients extends Clientele {
     }
 
     private void sendAttempt(Wish wish) {
-        wish.attempts++;
+        wish.attemptCount++;
         network()
                 .send(
                         address,
                         partition,
                         new ClientMessage.Request(
-                                id,
+                                shardId,
                                 address,
-                                wish.number,
-                                wish.attempts,
+                                wish.requestNumber,
+                                wish.attemptCount,
                                 wish.work.get(),
                                 Kronos.currentTime(),
                                 wish.timeoutTimer.deadline().nanos()));
@@ -245,7 +247,7 @@ final class ImpatientClients extends Clientele {
     }
 
     private void observeRepeat(Wish wish, RepeatCause cause) {
-        Kronos.observe(new RequestRepeated(id, wish.attempts + 1, cause));
+        Kronos.observe(new RequestRepeated(shardId, wish.attemptCount + 1, cause));
     }
 
     /// Handles a timeout: retries or fails the request.
@@ -254,24 +256,27 @@ final class ImpatientClients extends Clientele {
     }
 
     private void retryOrFail(Wish wish, RepeatCause why, FailureCause orElse) {
-        stopWaiting(wish, false);
-        if (wish.rounds > settings.retries()) {
-            fail(wish, orElse);
+        endAttemptRound(wish, false);
+        if (wish.roundCount > settings.retries()) {
+            failRequest(wish, orElse);
         } else if (!retryTokens.tryTakeToken()) {
-            fail(wish, FailureCause.OUT_OF_BUDGET);
+            failRequest(wish, FailureCause.OUT_OF_BUDGET);
         } else {
-            Kronos.after(wait(wish.rounds), Turn.DELIVERY.of(id), () -> this.askAgain(wish, why));
+            Kronos.after(
+                    wait(wish.roundCount),
+                    Turn.DELIVERY.of(shardId),
+                    () -> this.askAgain(wish, why));
         }
     }
 
     /// Ends the current round of attempts and reports its outcome to the circuit breaker.
-    private void stopWaiting(Wish wish, boolean isAnswered) {
-        wish.giveUpAttempts();
+    private void endAttemptRound(Wish wish, boolean isAnswered) {
+        wish.abandonAttempts();
         inFlightCount--;
         breaker.ifPresent(it -> {
             var before = it.state();
             it.recordOutcome(wish.breakerEpoch, isAnswered, Kronos.currentTime());
-            observeBreaker(before);
+            recordBreakerTransition(before);
         });
     }
 
@@ -303,34 +308,38 @@ final class ImpatientClients extends Clientele {
                 answered(wish, served);
             } else if (served) {
                 long latency = Kronos.currentTime() - request.sentAt();
-                Kronos.observe(new AnswerUnwanted(id, Duration.ofNanos(latency)));
+                Kronos.observe(new AnswerUnwanted(shardId, Duration.ofNanos(latency)));
             }
         }
     }
 
     private void answered(Wish wish, boolean served) {
         if (served) {
-            stopWaiting(wish, true);
-            Kronos.observe(new RequestAnswered(id, wish.number, wish.age(), wish.attempts));
+            endAttemptRound(wish, true);
+            Kronos.observe(
+                    new RequestAnswered(
+                            shardId, wish.requestNumber, wish.age(), wish.attemptCount));
             finishRequest(wish);
             return;
         }
         wish.rejectedAttempts++;
-        if (wish.isRefused()) {
+        if (wish.areAllAttemptsRejected()) {
             retryOrFail(wish, RepeatCause.REFUSED, FailureCause.REFUSED);
         }
     }
 
-    private void fail(Wish wish, FailureCause cause) {
-        Kronos.observe(new RequestFailed(id, wish.number, wish.age(), wish.attempts, cause));
+    private void failRequest(Wish wish, FailureCause cause) {
+        Kronos.observe(
+                new RequestFailed(
+                        shardId, wish.requestNumber, wish.age(), wish.attemptCount, cause));
         finishRequest(wish);
     }
 
     private void finishRequest(Wish wish) {
-        pendingRequests.remove(wish.number);
+        pendingRequests.remove(wish.requestNumber);
         if (wish.source.isAwaitingResponse) {
             wish.source.isAwaitingResponse = false;
-            scheduleNext(wish.source);
+            scheduleNextRequest(wish.source);
         }
     }
 

@@ -41,10 +41,10 @@ final class PatientClients extends Clientele {
             nextRequestTimer.cancel();
         }
         generator.scaleToEntities(entities);
-        scheduleNext();
+        scheduleNextRequest();
     }
 
-    private void scheduleNext() {
+    private void scheduleNextRequest() {
         generator
                 .nanosUntilNext()
                 .ifPresent(nanos ->
@@ -57,21 +57,21 @@ final class PatientClients extends Clientele {
 
     /// Issues the next request.
     public void call() {
-        request(new Wish(generator.sampleWork(), Kronos.currentTime()));
-        scheduleNext();
+        sendRequest(new Wish(generator.sampleWork(), Kronos.currentTime()));
+        scheduleNextRequest();
     }
 
     @Override
     public void want(Work work) {
-        request(new Wish(work, Kronos.currentTime()));
+        sendRequest(new Wish(work, Kronos.currentTime()));
     }
 
     /// Retries a rejected request.
     public void callAgain(Wish wish) {
-        request(wish);
+        sendRequest(wish);
     }
 
-    private void request(Wish wish) {
+    private void sendRequest(Wish wish) {
         long now = Kronos.currentTime();
         if (partition.host().isPaused() && partition.isInTouchWith(place())) {
             partition.handleRequest(() -> submitToShard(wish, now));

@@ -22,7 +22,7 @@ public record RateChange(
     }
 
     /// @throws IllegalArgumentException unless the changes are in chronological order
-    public static void checkOrder(List<RateChange> schedule) {
+    public static void requireChronologicalOrder(List<RateChange> schedule) {
         for (int i = 1; i < schedule.size(); i++) {
             if (schedule.get(i).at().compareTo(schedule.get(i - 1).at()) <= 0) {
                 throw new IllegalArgumentException(
@@ -35,7 +35,7 @@ public record RateChange(
     }
 
     /// The mean number of operations per second.
-    public double perSecond() {
+    public double operationsPerSecond() {
         return rate.map(Rate::perSecond).orElse(0.0);
     }
 }

@@ -18,10 +18,10 @@ final class RequestGenerator {
     private static final long NEVER = Long.MAX_VALUE / 2;
 
     private final Workload workload;
-    private final int entitiesAtStart;
+    private final int initialEntityCount;
     private final String streamSuffix;
     private final int sourceCount;
-    private int entities;
+    private int entityCount;
 
     // Random streams, created on first use.
     private RandomStream arrivalRandom;
@@ -31,16 +31,17 @@ final class RequestGenerator {
     /// @param streamSuffix the suffix of the random streams' names
     /// @param sourceCount the number of request sources, in all locations, that share the shard's
     ///   load
-    RequestGenerator(Workload workload, String streamSuffix, int entitiesAtStart, int sourceCount) {
+    RequestGenerator(
+            Workload workload, String streamSuffix, int initialEntityCount, int sourceCount) {
         this.workload = workload;
-        this.entitiesAtStart = entitiesAtStart;
+        this.initialEntityCount = initialEntityCount;
         this.streamSuffix = streamSuffix;
         this.sourceCount = sourceCount;
     }
 
     /// Scales the rate to the given number of entities from now on.
     void scaleToEntities(int entities) {
-        this.entities = entities;
+        this.entityCount = entities;
     }
 
     /// The time until one source's next request, in nanoseconds; empty if there is none.
@@ -59,14 +60,14 @@ final class RequestGenerator {
                 // changes. Regular intervals restart too, by definition.
                 from = at;
             }
-            perSecond = change.perSecond();
+            perSecond = change.operationsPerSecond();
         }
         long last = sampleIntervalNanos(perSecond);
         return last == NEVER ? OptionalLong.empty() : OptionalLong.of(from - now + last);
     }
 
     private long sampleIntervalNanos(double perSecond) {
-        double share = perSecond * entities / entitiesAtStart / sourceCount;
+        double share = perSecond * entityCount / initialEntityCount / sourceCount;
         if (share <= 0) {
             return NEVER;
         }
@@ -88,10 +89,10 @@ final class RequestGenerator {
             serviceTimeRandom = Kronos.random("workload.service/" + streamSuffix);
         }
         long nanos = workload.service().sampleNanos(serviceTimeRandom);
-        return new Work(nanos, !workload.hasReads() || isWrite());
+        return new Work(nanos, !workload.hasReads() || drawIsWrite());
     }
 
-    private boolean isWrite() {
+    private boolean drawIsWrite() {
         if (writeMixRandom == null) {
             writeMixRandom = Kronos.random("workload.writes/" + streamSuffix);
         }

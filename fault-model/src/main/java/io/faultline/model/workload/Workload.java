@@ -57,7 +57,7 @@ public record Workload(
     public Workload {
         schedule = List.copyOf(schedule);
         from = List.copyOf(from);
-        RateChange.checkOrder(schedule);
+        RateChange.requireChronologicalOrder(schedule);
         if (workers.isPresent() && discipline == Discipline.CONCURRENT) {
             throw new IllegalArgumentException(
                     "workers must not be combined with concurrent operations; remove one of the"

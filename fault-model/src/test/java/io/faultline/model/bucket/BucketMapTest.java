@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 /// Where buckets are, and where they should be.
 class BucketMapTest {
 
-    private static final Predicate<Bucket> ANY = _ -> true;
+    private static final Predicate<Bucket> ANY_BUCKET = _ -> true;
 
     private static Topology topology(int partitions, int count, int replicas, Domain apart) {
         var buckets =
@@ -40,7 +40,7 @@ class BucketMapTest {
         return new Settings(topology, null).topology("racks", racks).topology();
     }
 
-    private static BucketMap map(Topology topology) {
+    private static BucketMap bucketMap(Topology topology) {
         return new BucketMap(topology, Optional.empty(), 0);
     }
 
@@ -59,7 +59,7 @@ class BucketMapTest {
     void bucketsAreInitiallyBalancedAndHoldAllEntitiesOfEachShard(
             int partitions, int count, int replicas) {
         var topology = topology(partitions, count, replicas, null);
-        var map = map(topology);
+        var map = bucketMap(topology);
         for (var partition : topology.partitionIds()) {
             var own = map.ownedBy(partition);
             assertThat(own.stream().mapToInt(Bucket::entities).sum()).isEqualTo(1000);
@@ -73,15 +73,15 @@ class BucketMapTest {
     /// Two nodes of the four are in each rack.
     @Test
     void copiesAreSpreadAcrossTheConfiguredFailureDomains() {
-        var together = allBuckets(map(withRacks(topology(4, 12, 1, null), 2)), 12);
-        var apart = allBuckets(map(withRacks(topology(4, 12, 1, Domain.RACK), 2)), 12);
-        assertThat(together).filteredOn(BucketMapTest::isInOneRack).isNotEmpty();
-        assertThat(apart).filteredOn(BucketMapTest::isInOneRack).isEmpty();
-        var three = allBuckets(map(withRacks(topology(4, 12, 2, Domain.RACK), 2)), 12);
-        assertThat(three).filteredOn(BucketMapTest::isInOneRack).isEmpty();
+        var together = allBuckets(bucketMap(withRacks(topology(4, 12, 1, null), 2)), 12);
+        var apart = allBuckets(bucketMap(withRacks(topology(4, 12, 1, Domain.RACK), 2)), 12);
+        assertThat(together).filteredOn(BucketMapTest::hasAllCopiesInOneRack).isNotEmpty();
+        assertThat(apart).filteredOn(BucketMapTest::hasAllCopiesInOneRack).isEmpty();
+        var three = allBuckets(bucketMap(withRacks(topology(4, 12, 2, Domain.RACK), 2)), 12);
+        assertThat(three).filteredOn(BucketMapTest::hasAllCopiesInOneRack).isEmpty();
     }
 
-    private static boolean isInOneRack(Bucket bucket) {
+    private static boolean hasAllCopiesInOneRack(Bucket bucket) {
         return bucket.involvedShards().map(it -> it.rank() / 2).distinct().count() == 1;
     }
 
@@ -97,13 +97,13 @@ class BucketMapTest {
 
     @Test
     void theSuccessorIsTheLeastLoadedHealthyReplica() {
-        var map = map(topology(4, 4, 2, null));
+        var map = bucketMap(topology(4, 4, 2, null));
         assertThat(map.get(0).replicas()).containsExactly(partition(1), partition(2));
         assertThat(map.chooseSuccessor(0, _ -> true)).contains(partition(1));
         assertThat(map.chooseSuccessor(0, partition(2)::equals)).contains(partition(2));
         assertThat(map.chooseSuccessor(0, partition(3)::equals)).isEmpty();
-        map.promote(1, map.get(1).replicas().getFirst());
-        map.promote(2, partition(1));
+        map.promoteReplica(1, map.get(1).replicas().getFirst());
+        map.promoteReplica(2, partition(1));
         assertThat(map.chooseSuccessor(0, _ -> true)).contains(partition(2));
     }
 
@@ -112,7 +112,7 @@ class BucketMapTest {
         var epochs = new ArrayList<Long>();
         for (long earlier : List.of(0L, 1000L)) {
             var map = new BucketMap(topology(4, 4, 1, null), Optional.empty(), earlier);
-            epochs.add(map.promote(0, partition(1)).epoch());
+            epochs.add(map.promoteReplica(0, partition(1)).epoch());
             epochs.add(map.addReplica(0, partition(2)).epoch());
             epochs.add(map.handOver(0, partition(2)).epoch());
             epochs.add(map.removeReplica(0, partition(1)).epoch());
@@ -122,7 +122,7 @@ class BucketMapTest {
 
     @Test
     void theFormerOwnerKeepsAReplicaUnlessAnotherReplicaIsBetterPlaced() {
-        var map = map(withRacks(topology(4, 4, 1, Domain.RACK), 2));
+        var map = bucketMap(withRacks(topology(4, 4, 1, Domain.RACK), 2));
         assertThat(map.get(0).replicas()).containsExactly(partition(2));
         var near = map.handOver(0, partition(1));
         assertThat(near.replicas()).containsExactly(partition(2));
@@ -134,37 +134,38 @@ class BucketMapTest {
     /// P0 has lost both buckets to P1 and P2, which have one and a half times as much as P3.
     @Test
     void aReturningShardGetsItsOwnBucketsFirstAndOnlyUntilTheLoadIsBalanced() {
-        var map = map(topology(4, 8, 2, null));
-        map.promote(0, partition(1));
-        map.promote(1, partition(3));
+        var map = bucketMap(topology(4, 8, 2, null));
+        map.promoteReplica(0, partition(1));
+        map.promoteReplica(1, partition(3));
         var others = List.of(partition(1), partition(2), partition(3));
-        assertThat(map.chooseBucketsToRebalance(partition(0), others, ANY))
+        assertThat(map.chooseBucketsToRebalance(partition(0), others, ANY_BUCKET))
                 .extracting(Bucket::id)
                 .containsExactly(0, 1);
         assertThat(map.chooseBucketsToRebalance(partition(0), others, bucket -> bucket.id() > 1))
                 .extracting(Bucket::id)
                 .containsExactly(2, 6);
-        assertThat(map.chooseBucketsToRebalance(partition(2), others.subList(0, 1), ANY)).isEmpty();
+        assertThat(map.chooseBucketsToRebalance(partition(2), others.subList(0, 1), ANY_BUCKET))
+                .isEmpty();
     }
 
     @Test
     void rebalancingMovesOnlyWholeBuckets() {
-        var map = map(topology(2, 8, 1, null));
-        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 600, ANY))
+        var map = bucketMap(topology(2, 8, 1, null));
+        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 600, ANY_BUCKET))
                 .extracting(Bucket::id)
                 .containsExactly(0, 1);
         // One would be too many if both have as much.
-        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 100, ANY)).isEmpty();
-        map.promote(4, partition(0));
-        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 100, ANY))
+        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 100, ANY_BUCKET)).isEmpty();
+        map.promoteReplica(4, partition(0));
+        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 100, ANY_BUCKET))
                 .extracting(Bucket::id)
                 .containsExactly(0);
     }
 
     @Test
     void aDecisionOfAnotherControllerIsAdoptedOnlyIfItIsNewer() {
-        var known = map(topology(4, 4, 1, null));
-        var decided = map(topology(4, 4, 1, null)).promote(0, partition(1));
+        var known = bucketMap(topology(4, 4, 1, null));
+        var decided = bucketMap(topology(4, 4, 1, null)).promoteReplica(0, partition(1));
         var before = known.get(0);
         known.adoptIfNewer(decided);
         assertThat(known.get(0)).isEqualTo(decided);

@@ -129,7 +129,7 @@ class CheckpointerTest {
     }
 
     @Test
-    void aDiskErrorEndsACheckpoint() {
+    void aDiskErrorAbortsTheCheckpointInProgress() {
         var run = new TestRun(settings()).during(11_000, 11_500, new DiskError(N1)).until(23_000);
         assertThat(eventsOfP1(run, CheckpointAborted.class, CheckpointWritten.class))
                 .containsExactly(

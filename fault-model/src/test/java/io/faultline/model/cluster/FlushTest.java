@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 class FlushTest {
 
     private static final Selector N1 = Selector.of(new NodeId("n1"));
-    private static final Fault STALL = new SlowDisk(N1, 1_000_000);
+    private static final Fault DISK_STALL = new SlowDisk(N1, 1_000_000);
 
     /// Operations are stored in 5 ms.
     private static TestRun run(boolean blocking) {
@@ -93,7 +93,7 @@ class FlushTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aStalledDiskDelaysHeartbeatsOnlyIfFlushesAreBlocking(boolean blocking) {
-        var run = run(blocking).during(1100, 9000, STALL).at(1200, operation()).until(20_000);
+        var run = run(blocking).during(1100, 9000, DISK_STALL).at(1200, operation()).until(20_000);
         assertThat(run.brief(StatusChanged.class).isEmpty()).isEqualTo(!blocking);
     }
 
@@ -103,7 +103,7 @@ class FlushTest {
     void aLeaderThatCannotStoreItsEntriesStepsDown(boolean hasEntries) {
         var election =
                 RecordCopier.in(
-                        Elections.ofFive(),
+                        Elections.fiveMemberElection(),
                         "flush",
                         Optional.of(
                                 new Flush(

@@ -45,7 +45,7 @@ class PhaseTest {
     }
 
     @Test
-    void nodesInStepSendHeartbeatsSimultaneously() {
+    void synchronisedNodesSendHeartbeatsSimultaneously() {
         assertThat(heartbeatOffsets(true).values()).containsOnly(new TreeSet<>(Set.of(0L)));
     }
 }

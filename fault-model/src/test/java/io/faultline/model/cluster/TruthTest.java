@@ -222,7 +222,7 @@ class TruthTest {
 
     @Test
     void whoReachesAMajorityCanLeadIt() {
-        var members = Settings.of(5).protocol("leadership", Elections.ofFive());
+        var members = Settings.of(5).protocol("leadership", Elections.fiveMemberElection());
         var run = star(members).until(1000);
         assertThat(run.brief(QuorumGone.class, QuorumBack.class))
                 .containsExactly("300 QuorumGone 1 3", "400 QuorumBack 5 3");

@@ -40,7 +40,7 @@ import java.util.function.Function;
 class DetectorKindsTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration CONFIRM = Duration.ofSeconds(3);
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
 
     static final List<Function<Watch, FailureDetector>> KINDS =
             List.of(
@@ -53,9 +53,9 @@ class DetectorKindsTest {
                                     watch),
                     watch -> new MissedHeartbeats(3, Optional.empty(), heartbeatSettings(watch)),
                     watch -> new MissedHeartbeats(3, Optional.of(10), heartbeatSettings(watch)),
-                    watch -> phi(IntervalModel.NORMAL, watch),
-                    watch -> phi(IntervalModel.EXPONENTIAL, watch),
-                    watch -> phi(IntervalModel.LOGISTIC, watch),
+                    watch -> phiAccrual(IntervalModel.NORMAL, watch),
+                    watch -> phiAccrual(IntervalModel.EXPONENTIAL, watch),
+                    watch -> phiAccrual(IntervalModel.LOGISTIC, watch),
                     watch -> new NfdS(SECOND, heartbeatSettings(watch)),
                     watch -> new NfdE(SECOND, 100, heartbeatSettings(watch)),
                     watch -> new Bertier(0.1, 4, 100, SECOND, heartbeatSettings(watch)),
@@ -64,7 +64,7 @@ class DetectorKindsTest {
                                     SECOND,
                                     Duration.ofSeconds(3),
                                     SECOND,
-                                    CONFIRM,
+                                    CONFIRMATION_TIMEOUT,
                                     watch,
                                     Duration.ZERO),
                     watch -> probe(Pace.AFTER_QUESTION, 0, watch),
@@ -77,7 +77,7 @@ class DetectorKindsTest {
                     _ -> swim(Optional.of(new Lifeguard(8, 6, true))),
                     watch ->
                             new Connections(
-                                    phi(IntervalModel.NORMAL, watch),
+                                    phiAccrual(IntervalModel.NORMAL, watch),
                                     Connections.Verdict.FAILED,
                                     new Constant(0)),
                     watch ->
@@ -87,7 +87,7 @@ class DetectorKindsTest {
                                     new Uniform(0, 1e9)));
 
     private static HeartbeatSettings heartbeatSettings(Watch watch) {
-        return new HeartbeatSettings(SECOND, CONFIRM, Duration.ZERO, watch);
+        return new HeartbeatSettings(SECOND, CONFIRMATION_TIMEOUT, Duration.ZERO, watch);
     }
 
     /// News come less regularly than heartbeats.
@@ -111,7 +111,7 @@ class DetectorKindsTest {
                 Duration.ofMillis(500),
                 3,
                 helpers,
-                CONFIRM,
+                CONFIRMATION_TIMEOUT,
                 watch,
                 Optional.empty(),
                 Duration.ZERO,
@@ -127,7 +127,7 @@ class DetectorKindsTest {
                 Duration.ofMillis(500),
                 3,
                 0,
-                CONFIRM,
+                CONFIRMATION_TIMEOUT,
                 watch,
                 Optional.of(new Sampling(SECOND, 5, 1)),
                 Duration.ofMillis(100),
@@ -151,7 +151,7 @@ class DetectorKindsTest {
                 Members.PARTITIONS);
     }
 
-    private static PhiAccrual phi(IntervalModel model, Watch watch) {
+    private static PhiAccrual phiAccrual(IntervalModel model, Watch watch) {
         return new PhiAccrual(
                 8,
                 model,
@@ -159,7 +159,7 @@ class DetectorKindsTest {
                 Duration.ofMillis(100),
                 Duration.ZERO,
                 Optional.empty(),
-                new HeartbeatSettings(SECOND, CONFIRM, Duration.ofMillis(10), watch));
+                new HeartbeatSettings(SECOND, CONFIRMATION_TIMEOUT, Duration.ofMillis(10), watch));
     }
 
     private static Settings settingsWith(FailureDetector detector) {
@@ -203,9 +203,11 @@ class DetectorKindsTest {
     /// A process that is gone leaves a machine that closes its connections; a machine that is gone
     /// leaves silence.
     @Test
-    void closedConnectionsAreNoticedAtOnceAndSilenceInTime() {
+    void aClosedConnectionIsDetectedAtOnceAndASilentMachineOnlyAfterATimeout() {
         for (var silence :
-                List.of(phi(IntervalModel.NORMAL, new Coordinator()), swim(Optional.empty()))) {
+                List.of(
+                        phiAccrual(IntervalModel.NORMAL, new Coordinator()),
+                        swim(Optional.empty()))) {
             var settings =
                     settingsWith(
                             new Connections(silence, Connections.Verdict.FAILED, new Constant(0)));
@@ -276,7 +278,7 @@ class DetectorKindsTest {
     @Test
     void phiAccrualSuspectsACrashQuicklyAfterLearningTheHeartbeatInterval() {
         var run =
-                new TestRun(settingsWith(phi(IntervalModel.NORMAL, new Coordinator())), 5)
+                new TestRun(settingsWith(phiAccrual(IntervalModel.NORMAL, new Coordinator())), 5)
                         .at(60_500, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .until(70_000);
         assertThat(run.brief(StatusChanged.class).getFirst())

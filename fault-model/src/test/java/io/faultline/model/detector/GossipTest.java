@@ -161,7 +161,7 @@ class GossipTest {
     /// The coordinator's node has forgotten everything, and others tell it of the last heartbeat of
     /// P1, which is long dead.
     @Test
-    void aStaleHeartbeatReceivedAfterARestartIsNoSignOfLife() {
+    void aStaleHeartbeatReceivedAfterARestartDoesNotMarkItsSenderAlive() {
         var run =
                 run(
                                 6,
@@ -182,7 +182,7 @@ class GossipTest {
     }
 
     @Test
-    void aDetectorThatNeedsMoreThanArrivalTimesIsRejected() {
+    void gossipRejectsADetectorThatNeedsHeartbeatSendTimes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new Gossip(

@@ -23,7 +23,7 @@ public final class GroupOfViews {
     }
 
     /// Only the script changes views.
-    public static Views scripted() {
+    public static Views withScriptedChangesOnly() {
         return new Views(2, Duration.ZERO, 1, 2, 7, 3, 7, Optional.empty(), Duration.ofMillis(300));
     }
 }

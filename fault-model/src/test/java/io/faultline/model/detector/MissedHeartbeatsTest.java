@@ -52,11 +52,13 @@ class MissedHeartbeatsTest {
     void recentJitterExtendsTheHeartbeatDeadline() {
         assertThat(suspectedAtMillis(detector(3, null), 1010, 2020, 3015)).isEqualTo(6055);
         assertThat(suspectedAtMillis(detector(3, null), 1010, 2410, 3010)).isEqualTo(7010);
-        var after = LongStream.concat(LongStream.of(1010, 2020), seconds(3, 63)).toArray();
+        var after =
+                LongStream.concat(LongStream.of(1010, 2020), arrivalMillisForSeconds(3, 63))
+                        .toArray();
         assertThat(suspectedAtMillis(detector(3, null), after)).isEqualTo(66_010);
     }
 
-    private static LongStream seconds(int from, int to) {
+    private static LongStream arrivalMillisForSeconds(int from, int to) {
         return LongStream.rangeClosed(from, to).map(second -> second * 1000 + 10);
     }
 
@@ -67,7 +69,9 @@ class MissedHeartbeatsTest {
         assertThat(suspectedAtMillis(detector(1, null), 1010)).isEqualTo(3010);
         assertThat(suspectedAtMillis(detector(1, null), 1010, 2010)).isEqualTo(3010);
         assertThat(suspectedAtMillis(detector(1, null), 1010, 2011)).isEqualTo(4011);
-        var more = LongStream.concat(LongStream.of(1010, 2011), seconds(3, 35)).toArray();
+        var more =
+                LongStream.concat(LongStream.of(1010, 2011), arrivalMillisForSeconds(3, 35))
+                        .toArray();
         assertThat(suspectedAtMillis(detector(1, null), more)).isEqualTo(36_014);
     }
 

@@ -13,13 +13,13 @@ import java.time.Duration;
 class NfdTest {
 
     private static final long MS = 1_000_000;
-    private static final HeartbeatSettings EACH_SECOND =
+    private static final HeartbeatSettings HEARTBEAT_EVERY_SECOND =
             new HeartbeatSettings(
                     Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, new Coordinator());
-    private static final NfdS NFD_S = new NfdS(Duration.ofMillis(300), EACH_SECOND);
-    private static final NfdE NFD_E = new NfdE(Duration.ofMillis(300), 10, EACH_SECOND);
+    private static final NfdS NFD_S = new NfdS(Duration.ofMillis(300), HEARTBEAT_EVERY_SECOND);
+    private static final NfdE NFD_E = new NfdE(Duration.ofMillis(300), 10, HEARTBEAT_EVERY_SECOND);
     private static final Bertier BERTIER =
-            new Bertier(0.1, 4, 10, Duration.ofMillis(500), EACH_SECOND);
+            new Bertier(0.1, 4, 10, Duration.ofMillis(500), HEARTBEAT_EVERY_SECOND);
 
     /// Heartbeats of the periods from 1 on, each so many milliseconds late; none if negative.
     private static Tolerance afterHeartbeats(HeartbeatDetector detector, long clock, int... late) {
@@ -33,19 +33,19 @@ class NfdTest {
         return tolerance;
     }
 
-    private static long millis(Tolerance tolerance) {
+    private static long suspicionTimeoutMillis(Tolerance tolerance) {
         return tolerance.suspicion() / MS;
     }
 
     /// The second is due at 2 s, and may come until 2.3 s; the first came at 1.2 s.
     @Test
     void aLateHeartbeatDoesNotPostponeTheNextDeadline() {
-        assertThat(millis(afterHeartbeats(NFD_S, 0, 200))).isEqualTo(1100);
-        assertThat(millis(afterHeartbeats(NFD_S, 0, 10))).isEqualTo(1290);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(NFD_S, 0, 200))).isEqualTo(1100);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(NFD_S, 0, 10))).isEqualTo(1290);
     }
 
     @Test
-    void aHeartbeatThatIsNoLongerFreshProvesNothing() {
+    void aHeartbeatPastItsFreshnessPointDoesNotMarkItsSenderAlive() {
         assertThat(afterHeartbeats(NFD_S, 0, 1400).judge(0)).isEqualTo(Finding.CONFIRM);
         assertThat(afterHeartbeats(NFD_S, 0, 1299).judge(0)).isEqualTo(Finding.ALIVE);
     }
@@ -59,16 +59,19 @@ class NfdTest {
     /// All were 100 ms late, so the sixth is expected at 6.1 s.
     @Test
     void nfdEEstimatesTheNextArrivalFromRecentDelays() {
-        assertThat(millis(afterHeartbeats(NFD_E, 0, 100, 100, 100, 100, 100))).isEqualTo(1300);
-        assertThat(millis(afterHeartbeats(NFD_E, 0, 100, -1, 100, -1, 100))).isEqualTo(1300);
-        assertThat(millis(afterHeartbeats(NFD_E, 0, 0, 0, 0, 0, 500))).isEqualTo(900);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(NFD_E, 0, 100, 100, 100, 100, 100)))
+                .isEqualTo(1300);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(NFD_E, 0, 100, -1, 100, -1, 100)))
+                .isEqualTo(1300);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(NFD_E, 0, 0, 0, 0, 0, 500)))
+                .isEqualTo(900);
     }
 
     @Test
     void anOutOfOrderHeartbeatDoesNotChangeTheEstimate() {
         var tolerance = afterHeartbeats(NFD_E, 0, 100, 100, 100);
         tolerance.heard(3500 * MS, 2, 2000 * MS);
-        assertThat(millis(tolerance)).isEqualTo(900);
+        assertThat(suspicionTimeoutMillis(tolerance)).isEqualTo(900);
     }
 
     @Test
@@ -78,9 +81,10 @@ class NfdTest {
         for (int i = 0; i < irregular.length; i++) {
             irregular[i] = i % 2 * 200;
         }
-        assertThat(millis(afterHeartbeats(BERTIER, 0))).isEqualTo(2000);
-        assertThat(millis(afterHeartbeats(BERTIER, 0, regular))).isEqualTo(1000);
-        assertThat(millis(afterHeartbeats(BERTIER, 0, irregular))).isBetween(1250L, 1350L);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(BERTIER, 0))).isEqualTo(2000);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(BERTIER, 0, regular))).isEqualTo(1000);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(BERTIER, 0, irregular)))
+                .isBetween(1250L, 1350L);
     }
 
     /// After two lost heartbeats, each a second late, it bears the loss of one.
@@ -90,7 +94,8 @@ class NfdTest {
         var lossy = new int[20];
         lossy[3] = -1;
         lossy[9] = -1;
-        assertThat(millis(afterHeartbeats(BERTIER, 0, regular))).isLessThan(2000);
-        assertThat(millis(afterHeartbeats(BERTIER, 0, lossy))).isBetween(2000L, 2300L);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(BERTIER, 0, regular))).isLessThan(2000);
+        assertThat(suspicionTimeoutMillis(afterHeartbeats(BERTIER, 0, lossy)))
+                .isBetween(2000L, 2300L);
     }
 }

@@ -57,7 +57,8 @@ class PhiAccrualTest {
         " 8, 5.61200, 5.22599",
         "12, 7.03448, 6.29212",
     })
-    void aThresholdIsAQuantile(double phi, double normal, double logistic) {
+    void theTimeoutForAPhiThresholdIsAQuantileOfTheIntervalDistribution(
+            double phi, double normal, double logistic) {
         assertThat(IntervalModel.NORMAL.timeoutFunction(phi).timeoutNanos(0, 1))
                 .isCloseTo(normal, within(1e-5));
         assertThat(IntervalModel.LOGISTIC.timeoutFunction(phi).timeoutNanos(0, 1))

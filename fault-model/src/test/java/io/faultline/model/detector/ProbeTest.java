@@ -38,12 +38,13 @@ class ProbeTest {
 
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
     private static final long FAULT_AT_MILLIS = 58_000;
-    private static final Fault KILLED = new Crash(TestRun.partitions(1), Selector.NOBODY);
-    private static final Fault LOST =
+    private static final Fault PROCESS_CRASH = new Crash(TestRun.partitions(1), Selector.NOBODY);
+    private static final Fault MACHINE_LOSS =
             new FailureTrace(
                     List.of(new Outage(new NodeId("n1"), Duration.ZERO, Optional.empty())));
 
-    private static Probe probe(Watch watch, ClosedConnection closed, boolean secondOpinion) {
+    private static Probe probeDetector(
+            Watch watch, ClosedConnection closed, boolean secondOpinion) {
         return new Probe(
                 FIVE_SECONDS,
                 Pace.AFTER_QUESTION,
@@ -81,11 +82,11 @@ class ProbeTest {
 
     @Test
     void aRefusedProbeFailsWithoutWaitingForTheTimeout() {
-        var patient = probe(new Coordinator(), ClosedConnection.UNNOTICED, false);
-        var refused = probe(new Coordinator(), ClosedConnection.REFUSED, false);
-        assertThat(secondsUntilFailed(patient, KILLED)).hasValue(17);
-        assertThat(secondsUntilFailed(refused, KILLED)).hasValue(12);
-        assertThat(secondsUntilFailed(refused, LOST)).hasValue(17);
+        var patient = probeDetector(new Coordinator(), ClosedConnection.UNNOTICED, false);
+        var refused = probeDetector(new Coordinator(), ClosedConnection.REFUSED, false);
+        assertThat(secondsUntilFailed(patient, PROCESS_CRASH)).hasValue(17);
+        assertThat(secondsUntilFailed(refused, PROCESS_CRASH)).hasValue(12);
+        assertThat(secondsUntilFailed(refused, MACHINE_LOSS)).hasValue(17);
     }
 
     @Test
@@ -103,16 +104,16 @@ class ProbeTest {
                         Duration.ZERO,
                         ClosedConnection.ASKED,
                         false);
-        assertThat(secondsUntilFailed(once, KILLED)).hasValue(5);
-        assertThat(secondsUntilFailed(once, LOST)).hasValue(7);
+        assertThat(secondsUntilFailed(once, PROCESS_CRASH)).hasValue(5);
+        assertThat(secondsUntilFailed(once, MACHINE_LOSS)).hasValue(7);
     }
 
     /// The last question takes twice as long, and two accuse P1 then.
     @Test
-    void withASecondOpinionAnotherShardSendsTheLastProbeAndAlsoAccuses() {
-        var two = probe(new FullMesh(2, Optional.empty()), ClosedConnection.REFUSED, true);
-        assertThat(secondsUntilFailed(two, LOST)).hasValue(22);
-        assertThat(secondsUntilFailed(two, KILLED)).hasValue(12);
+    void withASecondOpinionAnotherShardSendsTheLastProbeAndAlsoAccusesTheTarget() {
+        var two = probeDetector(new FullMesh(2, Optional.empty()), ClosedConnection.REFUSED, true);
+        assertThat(secondsUntilFailed(two, MACHINE_LOSS)).hasValue(22);
+        assertThat(secondsUntilFailed(two, PROCESS_CRASH)).hasValue(12);
     }
 
     /// Only P0 and P1 do not reach each other.
@@ -121,8 +122,10 @@ class ProbeTest {
         var cut =
                 new PartialSplit(
                         Selector.of(new NodeId("n0")), Selector.of(new NodeId("n1")), List.of());
-        var alone = probe(new FullMesh(1, Optional.empty()), ClosedConnection.UNNOTICED, false);
-        var helped = probe(new FullMesh(1, Optional.empty()), ClosedConnection.UNNOTICED, true);
+        var alone =
+                probeDetector(new FullMesh(1, Optional.empty()), ClosedConnection.UNNOTICED, false);
+        var helped =
+                probeDetector(new FullMesh(1, Optional.empty()), ClosedConnection.UNNOTICED, true);
         assertThat(run(alone).at(FAULT_AT_MILLIS, cut).until(200_000).brief(StatusChanged.class))
                 .isNotEmpty();
         assertThat(run(helped).at(FAULT_AT_MILLIS, cut).until(200_000).brief(StatusChanged.class))
@@ -133,15 +136,20 @@ class ProbeTest {
     void aClosedConnectionCanRaiseASuspicionThatStillNeedsConfirmation() {
         var patient =
                 RecordCopier.in(
-                        probe(new FullMesh(2, Optional.empty()), ClosedConnection.UNNOTICED, false),
+                        probeDetector(
+                                new FullMesh(2, Optional.empty()),
+                                ClosedConnection.UNNOTICED,
+                                false),
                         "confirm",
                         Duration.ofSeconds(60));
         var connections =
                 new Connections(patient, Connections.Verdict.SUSPECTED, new Constant(3e9));
-        assertThat(secondsUntilStatus(PartitionStatus.SUSPECTED, connections, KILLED)).hasValue(3);
-        assertThat(secondsUntilFailed(connections, KILLED)).hasValue(63);
-        assertThat(secondsUntilStatus(PartitionStatus.SUSPECTED, connections, LOST)).hasValue(17);
-        assertThat(secondsUntilFailed(connections, LOST)).hasValue(77);
+        assertThat(secondsUntilStatus(PartitionStatus.SUSPECTED, connections, PROCESS_CRASH))
+                .hasValue(3);
+        assertThat(secondsUntilFailed(connections, PROCESS_CRASH)).hasValue(63);
+        assertThat(secondsUntilStatus(PartitionStatus.SUSPECTED, connections, MACHINE_LOSS))
+                .hasValue(17);
+        assertThat(secondsUntilFailed(connections, MACHINE_LOSS)).hasValue(77);
     }
 
     @Test
@@ -172,8 +180,9 @@ class ProbeTest {
                         true,
                         new Constant(0),
                         Votes.Way.WITH_QUESTIONS);
-        var probe = probe(new Majority(Optional.of(votes)), ClosedConnection.UNNOTICED, false);
-        assertThat(secondsUntilFailed(probe, LOST).orElseThrow()).isBetween(17L, 22L);
+        var probe =
+                probeDetector(new Majority(Optional.of(votes)), ClosedConnection.UNNOTICED, false);
+        assertThat(secondsUntilFailed(probe, MACHINE_LOSS).orElseThrow()).isBetween(17L, 22L);
         for (int cutOff : List.of(2, 3)) {
             var others = List.of(new NodeId("n0"), new NodeId("n2"), new NodeId("n3"));
             var cut =

@@ -45,11 +45,11 @@ import java.util.stream.Stream;
 @Tag("precision")
 class SwimTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     /// Questions once a second to anybody; answers only, no gossip.
-    private static final Swim PLAIN =
+    private static final Swim SWIM_WITHOUT_GOSSIP =
             new Swim(
                     Duration.ofSeconds(1),
                     Duration.ofMillis(500),
@@ -107,7 +107,10 @@ class SwimTest {
     void crashDetectionTimeMatchesTheClosedForm() {
         double expected = 1 / (1 - Math.pow(1 - 1 / 31.0, 31));
         assertThat(expected).isCloseTo(1.56707, within(1e-5));
-        assertAgrees(periodsToDetect(32, PRECISE ? 16_000 : 500), expected, PRECISE ? 0.015 : 0.09);
+        assertAgrees(
+                periodsToDetect(32, IS_VALIDATION_RUN ? 16_000 : 500),
+                expected,
+                IS_VALIDATION_RUN ? 0.015 : 0.09);
         assertThat(periodsToDetect(3, 100).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
@@ -117,19 +120,26 @@ class SwimTest {
         return Replications.of(
                 count,
                 members,
-                seed -> Math.round(detectionSeconds(run(members, PLAIN, 0, 0, seed), 2500) - 0.5));
+                seed ->
+                        Math.round(
+                                detectionSeconds(
+                                                run(members, SWIM_WITHOUT_GOSSIP, 0, 0, seed), 2500)
+                                        - 0.5));
     }
 
     /// Members begin at different times, and a suspicion stands for five periods, for each power of
     /// ten of 128. Until the first question it takes 0.99671 periods on average, and another one
     /// until that is found to be unanswered. Negative control: four periods.
     @Test
-    void aCrashIsConfirmedAfterThePublishedTime() {
-        var five = RecordCopier.in(PLAIN, "suspicion", 5);
-        var four = RecordCopier.in(PLAIN, "suspicion", 4);
+    void crashConfirmationTimeMatchesThePublishedFigure() {
+        var five = RecordCopier.in(SWIM_WITHOUT_GOSSIP, "suspicion", 5);
+        var four = RecordCopier.in(SWIM_WITHOUT_GOSSIP, "suspicion", 4);
         double expected = 0.99671 + 1 + 5 * 2.107;
         assertThat(expected).isCloseTo(12.53, within(0.01));
-        assertAgrees(confirmationTimes(five, PRECISE ? 1000 : 30), expected, PRECISE ? 0.01 : 0.05);
+        assertAgrees(
+                confirmationTimes(five, IS_VALIDATION_RUN ? 1000 : 30),
+                expected,
+                IS_VALIDATION_RUN ? 0.01 : 0.05);
         assertThat(confirmationTimes(four, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
@@ -138,7 +148,7 @@ class SwimTest {
                 count, 7, seed -> detectionSeconds(run(128, swim, 0, 1_000_000_000, seed), 3000));
     }
 
-    private record Traffic(double mistakes, double messages) {}
+    private record Traffic(double probeFailureRate, double messagesPerMemberPerPeriod) {}
 
     /// A question fails if it or its answer is lost, and so is one of the four messages by way of
     /// each helper. Negative control: a helper more.
@@ -159,14 +169,17 @@ class SwimTest {
                 .isCloseTo(mistakes, within(mistakes * 1e-4));
         assertThat(1 + q + direct * helpers * (1 + q + q * q + q * q * q))
                 .isCloseTo(messages, within(1e-4));
-        int periods = PRECISE ? 400 : 50;
-        var runs = traffic(loss, helpers, periods, helpers);
-        assertAgrees(Replications.of(runs, Traffic::messages), messages, PRECISE ? 0.005 : 0.02);
+        int periods = IS_VALIDATION_RUN ? 400 : 50;
+        var runs = measureTraffic(loss, helpers, periods, helpers);
+        assertAgrees(
+                Replications.of(runs, Traffic::messagesPerMemberPerPeriod),
+                messages,
+                IS_VALIDATION_RUN ? 0.005 : 0.02);
         if (mistakes > 1e-3) { // The others need more runs.
-            var found = Replications.of(runs, Traffic::mistakes);
-            assertAgrees(found, mistakes, PRECISE ? 0.05 : 0.15);
-            var more = traffic(loss, helpers + 1, Math.max(30, periods / 10), helpers + 1);
-            assertThat(Replications.of(more, Traffic::mistakes).judge(mistakes, 1))
+            var found = Replications.of(runs, Traffic::probeFailureRate);
+            assertAgrees(found, mistakes, IS_VALIDATION_RUN ? 0.05 : 0.15);
+            var more = measureTraffic(loss, helpers + 1, Math.max(30, periods / 10), helpers + 1);
+            assertThat(Replications.of(more, Traffic::probeFailureRate).judge(mistakes, 1))
                     .isEqualTo(Verdict.DISAGREES);
         }
     }
@@ -193,14 +206,16 @@ class SwimTest {
     private static void assertMistakeRate(
             double loss, int helpers, double mistakes, int periods, double precision) {
         var found =
-                Replications.of(traffic(loss, helpers, periods, 10 + helpers), Traffic::mistakes);
+                Replications.of(
+                        measureTraffic(loss, helpers, periods, 10 + helpers),
+                        Traffic::probeFailureRate);
         assertAgrees(found, mistakes, precision);
         assertThat(found.judge(mistakes * 1.1, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
-    private static List<Traffic> traffic(double loss, int helpers, int periods, long base) {
+    private static List<Traffic> measureTraffic(double loss, int helpers, int periods, long base) {
         int members = 50;
-        var swim = RecordCopier.in(PLAIN, "helpers", helpers, "suspicion", 1_000_000);
+        var swim = RecordCopier.in(SWIM_WITHOUT_GOSSIP, "helpers", helpers, "suspicion", 1_000_000);
         return Replications.run(
                 20,
                 base,
@@ -233,13 +248,13 @@ class SwimTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 3", "99, 6"})
     void theRetransmitLimitGrowsWithTheNumberOfMembers(int members, int limit) {
-        assertThat(new Counted(3).limit(members)).isEqualTo(limit);
+        assertThat(new Counted(3).maxForwardCount(members)).isEqualTo(limit);
     }
 
     /// Nobody asks anything; a word goes on once a second.
     private static Swim gossipOnly(int fanOut, double loss) {
         return RecordCopier.in(
-                PLAIN,
+                SWIM_WITHOUT_GOSSIP,
                 "heartbeat",
                 FOREVER,
                 "gossip",
@@ -291,8 +306,8 @@ class SwimTest {
     @CsvSource({"64, 11.15812", "100, 12.30452", "128, 12.93104"})
     @Tag("slow")
     void roundsToDisseminateAnUpdateMatchTheMarkovChain(int members, double expected) {
-        int count = PRECISE ? 4000 : 150;
-        assertAgrees(roundsToSpread(members, 1, count), expected, PRECISE ? 0.007 : 0.03);
+        int count = IS_VALIDATION_RUN ? 4000 : 150;
+        assertAgrees(roundsToSpread(members, 1, count), expected, IS_VALIDATION_RUN ? 0.007 : 0.03);
         assertThat(roundsToSpread(members, 2, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
@@ -312,16 +327,16 @@ class SwimTest {
     void rumourMongeringWithACoinMatchesThePublishedResidueAndTraffic(
             int k, double residue, double traffic) {
         int members = 1000;
-        var runs = rumours(k, PRECISE ? 60 : 12);
+        var runs = spreadRumours(k, IS_VALIDATION_RUN ? 60 : 12);
         double missed = 1 - mean(runs, Spread::informedMembers) / members;
-        assertThat(missed).isCloseTo(residue, within(residue * (PRECISE ? 0.1 : 0.25)));
+        assertThat(missed).isCloseTo(residue, within(residue * (IS_VALIDATION_RUN ? 0.1 : 0.25)));
         assertThat(mean(runs, Spread::messagesSent) / members)
                 .isCloseTo(traffic, within(traffic * 0.1));
-        var next = rumours(k + 1, 12);
+        var next = spreadRumours(k + 1, 12);
         assertThat(1 - mean(next, Spread::informedMembers) / members).isLessThan(residue * 0.6);
     }
 
-    private static List<Spread> rumours(int k, int count) {
+    private static List<Spread> spreadRumours(int k, int count) {
         return Replications.run(count, k, seed -> spreadRumour(1000, gossipOnly(1, 1.0 / k), seed));
     }
 
@@ -341,11 +356,11 @@ class SwimTest {
     @Test
     @Tag("slow")
     void oneShotGossipReachesAllMembersWithTheProbabilityOfAConnectedRandomGraph() {
-        int members = PRECISE ? 1000 : 200;
-        int fanOut = PRECISE ? 8 : 6;
+        int members = IS_VALIDATION_RUN ? 1000 : 200;
+        int fanOut = IS_VALIDATION_RUN ? 8 : 6;
         double expected = Math.exp(-Math.exp(Math.log(members) - fanOut));
-        assertThat(fullCoverageRate(members, fanOut, 2, PRECISE ? 600 : 150))
-                .isCloseTo(expected, within(PRECISE ? 0.06 : 0.13));
+        assertThat(fullCoverageRate(members, fanOut, 2, IS_VALIDATION_RUN ? 600 : 150))
+                .isCloseTo(expected, within(IS_VALIDATION_RUN ? 0.06 : 0.13));
         assertThat(fullCoverageRate(members, fanOut, 1, 50)).isLessThan(expected / 2);
     }
 
@@ -360,9 +375,10 @@ class SwimTest {
 
     // Lifeguard.
 
-    /// @param mistakes how often a member took another to be dead that was well, over and over
-    /// @param messages how many were sent
-    private record Anomalies(long mistakes, long messages) {}
+    /// @param falsePositives how often a member took another to be dead that was well, over and
+    ///   over
+    /// @param messagesSent how many were sent
+    private record Anomalies(long falsePositives, long messagesSent) {}
 
     private static Swim withLifeguard(int health, int longest, boolean buddy) {
         return new Swim(
@@ -391,7 +407,7 @@ class SwimTest {
 
     /// Some members neither get nor send anything for a while, again and again, but their time goes
     /// on: they find everybody else silent.
-    private static Anomalies anomalies(Swim swim) {
+    private static Anomalies measureUnderAnomalies(Swim swim) {
         int members = 128;
         int slow = 8;
         var run = run(members, swim, 0, 1_000_000_000, 3);
@@ -408,17 +424,17 @@ class SwimTest {
                         }));
         var those = Selector.of(nodes);
         var ends = new ArrayList<Integer>();
-        for (int from = 10_000; from < (PRECISE ? 170_000 : 50_000); from += 16_400) {
+        for (int from = 10_000; from < (IS_VALIDATION_RUN ? 170_000 : 50_000); from += 16_400) {
             int to = from + 16_384;
             ends.add(to);
-            run.during(from, to, hold(those, Selector.NOBODY));
-            run.during(from, to, hold(Selector.NOBODY, those));
+            run.during(from, to, messageHold(those, Selector.NOBODY));
+            run.during(from, to, messageHold(Selector.NOBODY, those));
         }
         run.until(ends.getLast() + 30_000);
         return new Anomalies(mistakes[0], sent[0]);
     }
 
-    private static MessageHold hold(Selector from, Selector to) {
+    private static MessageHold messageHold(Selector from, Selector to) {
         return new MessageHold(Optional.empty(), List.of(), from, to);
     }
 
@@ -430,20 +446,22 @@ class SwimTest {
         var both =
                 Stream.of(withLifeguard(1, 1, false), withLifeguard(8, 6, true))
                         .parallel()
-                        .map(SwimTest::anomalies)
+                        .map(SwimTest::measureUnderAnomalies)
                         .toList();
         var plain = both.getFirst();
         var guarded = both.getLast();
-        assertThat(plain.mistakes()).isGreaterThan(500);
-        assertThat(guarded.mistakes()).isLessThanOrEqualTo(plain.mistakes() / 10);
-        assertThat((double) guarded.messages() / plain.messages()).isBetween(0.85, 1.15);
+        assertThat(plain.falsePositives()).isGreaterThan(500);
+        assertThat(guarded.falsePositives()).isLessThanOrEqualTo(plain.falsePositives() / 10);
+        assertThat((double) guarded.messagesSent() / plain.messagesSent()).isBetween(0.85, 1.15);
     }
 
     /// The same table: 318935, 229574 and 10174 mistakes with one of the three extensions each.
     @Test
     @Tag("slow")
     void lifeguardExtensionsRankByFalsePositivesAsPublished() {
-        assertThat(LIFEGUARD_VARIANTS.stream().map(swim -> anomalies(swim).mistakes()))
+        assertThat(
+                        LIFEGUARD_VARIANTS.stream()
+                                .map(swim -> measureUnderAnomalies(swim).falsePositives()))
                 .isSortedAccordingTo(Comparator.reverseOrder());
     }
 

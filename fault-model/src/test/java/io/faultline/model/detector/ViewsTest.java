@@ -73,7 +73,7 @@ class ViewsTest {
                 .containsExactly("0 LeaderElected n0 1", "1700 LeaderElected n0 2");
     }
 
-    private static TestRun split(int members, int apart) {
+    private static TestRun runWithNetworkSplit(int members, int apart) {
         var side = IntStream.range(0, apart).mapToObj(i -> new NodeId("n" + i)).toList();
         return new TestRun(
                         Settings.of(members)
@@ -85,7 +85,7 @@ class ViewsTest {
 
     @Test
     void onlyTheMajoritySideOfASplitInstallsANewView() {
-        var run = split(7, 2);
+        var run = runWithNetworkSplit(7, 2);
         assertThat(run.brief(LeaderElected.class, LeaderSteppedDown.class))
                 .containsExactly(
                         "0 LeaderElected n0 1",
@@ -100,7 +100,7 @@ class ViewsTest {
 
     @Test
     void neitherSideOfAnEvenSplitInstallsANewView() {
-        var run = split(6, 3);
+        var run = runWithNetworkSplit(6, 3);
         assertThat(run.count(ViewInstalled.class)).isZero();
         assertThat(run.trace().all(LeaderElected.class).map(LeaderElected::node))
                 .containsOnly(new NodeId("n0"));

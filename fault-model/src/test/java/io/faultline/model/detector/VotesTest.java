@@ -30,7 +30,7 @@ import java.util.Optional;
 /// once a second, and two of silence are suspicious.
 class VotesTest {
 
-    private static Optional<Votes> votes(VoteClock clock) {
+    private static Optional<Votes> voteSettings(VoteClock clock) {
         return Optional.of(
                 new Votes(
                         Duration.ofSeconds(30),
@@ -53,7 +53,7 @@ class VotesTest {
                                         watch)));
     }
 
-    private static MessageHold hold(MessageKind kind, Selector from, Selector to) {
+    private static MessageHold messageHold(MessageKind kind, Selector from, Selector to) {
         return new MessageHold(Optional.empty(), List.of(kind), from, to);
     }
 
@@ -61,33 +61,41 @@ class VotesTest {
         return Selector.of(new NodeId("n" + number));
     }
 
-    private static List<String> failures(TestRun run) {
+    private static List<String> failureDeclarations(TestRun run) {
         return run.brief(seen ->
                 seen instanceof StatusChanged change && change.to() == PartitionStatus.FAILED);
     }
 
     /// Two watchers miss heartbeats of P1 at different times. The first one has taken its
     /// accusation back long ago, but that is held up.
-    private static TestRun oldAccusation(Watch watch) {
+    private static TestRun runWithStaleAccusation(Watch watch) {
         return run(watch)
-                .during(10_500, 14_500, hold(MessageKind.HEARTBEAT, node(1), node(2)))
-                .during(13_500, 90_000, hold(MessageKind.TESTIMONY, node(2), Selector.NOBODY))
-                .during(60_500, 64_500, hold(MessageKind.HEARTBEAT, node(1), node(3)))
+                .during(10_500, 14_500, messageHold(MessageKind.HEARTBEAT, node(1), node(2)))
+                .during(
+                        13_500,
+                        90_000,
+                        messageHold(MessageKind.TESTIMONY, node(2), Selector.NOBODY))
+                .during(60_500, 64_500, messageHold(MessageKind.HEARTBEAT, node(1), node(3)))
                 .until(80_000);
     }
 
     @Test
     void anExpiredAccusationDoesNotCountTowardsAFailure() {
-        assertThat(failures(oldAccusation(new FullMesh(2, Optional.empty())))).hasSize(1);
-        assertThat(failures(oldAccusation(new FullMesh(2, votes(VoteClock.RECEIVER))))).isEmpty();
+        assertThat(failureDeclarations(runWithStaleAccusation(new FullMesh(2, Optional.empty()))))
+                .hasSize(1);
+        assertThat(
+                        failureDeclarations(
+                                runWithStaleAccusation(
+                                        new FullMesh(2, voteSettings(VoteClock.RECEIVER)))))
+                .isEmpty();
     }
 
     @Test
     void aCrashedShardIsDeclaredFailedByAMajorityVote() {
         var crash = new Crash(TestRun.partitions(1), Selector.NOBODY);
         for (var clock : VoteClock.values()) {
-            var run = run(new Majority(votes(clock))).at(10_500, crash).until(200_000);
-            assertThat(failures(run)).first().asString().startsWith("12");
+            var run = run(new Majority(voteSettings(clock))).at(10_500, crash).until(200_000);
+            assertThat(failureDeclarations(run)).first().asString().startsWith("12");
         }
     }
 
@@ -95,11 +103,12 @@ class VotesTest {
     @Test
     void aMinorityOfVotesCannotDeclareAShardFailed() {
         for (int accusers : List.of(2, 3)) {
-            var run = run(new Majority(votes(VoteClock.RECEIVER)));
+            var run = run(new Majority(voteSettings(VoteClock.RECEIVER)));
             for (int watcher = 2; watcher < 2 + accusers && watcher < 5; watcher++) {
-                run.during(10_500, 30_500, hold(MessageKind.HEARTBEAT, node(1), node(watcher)));
+                run.during(
+                        10_500, 30_500, messageHold(MessageKind.HEARTBEAT, node(1), node(watcher)));
             }
-            assertThat(failures(run.until(30_000)).isEmpty()).isEqualTo(accusers < 3);
+            assertThat(failureDeclarations(run.until(30_000)).isEmpty()).isEqualTo(accusers < 3);
         }
     }
 
@@ -116,9 +125,15 @@ class VotesTest {
                                 new NodeId("n3"),
                                 new NodeId("n4")));
         var late = new ClockSkew(others, new ClockStep(-60_000_000_000L));
-        var dated = run(new Majority(votes(VoteClock.WATCHER))).at(5_000, late).at(10_500, crash);
-        assertThat(failures(dated.until(100_000))).isEmpty();
-        var timed = run(new Majority(votes(VoteClock.RECEIVER))).at(5_000, late).at(10_500, crash);
-        assertThat(failures(timed.until(100_000))).isNotEmpty();
+        var dated =
+                run(new Majority(voteSettings(VoteClock.WATCHER)))
+                        .at(5_000, late)
+                        .at(10_500, crash);
+        assertThat(failureDeclarations(dated.until(100_000))).isEmpty();
+        var timed =
+                run(new Majority(voteSettings(VoteClock.RECEIVER)))
+                        .at(5_000, late)
+                        .at(10_500, crash);
+        assertThat(failureDeclarations(timed.until(100_000))).isNotEmpty();
     }
 }

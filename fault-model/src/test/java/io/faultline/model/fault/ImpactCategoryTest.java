@@ -39,7 +39,9 @@ class ImpactCategoryTest {
                         ImpactCategory.CLOCK_STEP.isCausedBy(struck)
                                 || ImpactCategory.CLOCK_RATE.isCausedBy(struck))
                 .as("changes clocks")
-                .isEqualTo(!clocks(run).equals(clocks(EveryFaultTest.busy(1).until(0))));
+                .isEqualTo(
+                        !nodeClockStates(run)
+                                .equals(nodeClockStates(EveryFaultTest.busy(1).until(0))));
         if (ImpactCategory.DELAY.isCausedBy(struck)) {
             assertThat(run.trace().all(MessageDelivered.class))
                     .anyMatch(late -> late.delay().compareTo(EveryFaultTest.LATENCY) > 0);
@@ -50,7 +52,7 @@ class ImpactCategoryTest {
         }
     }
 
-    private static List<String> clocks(TestRun run) {
+    private static List<String> nodeClockStates(TestRun run) {
         return run.world().nodes().stream().map(node -> node.clock().toString()).toList();
     }
 

@@ -37,7 +37,7 @@ class LiesTest {
                 .anyMatch(it -> it.partition().equals(P3) && it.to() == PartitionStatus.FAILED);
     }
 
-    private static TestRun coverUp(Settings settings) {
+    private static TestRun runWithConcealedCrash(Settings settings) {
         return new TestRun(settings)
                 .at(500, new CoverUp(nodes(1), List.of(P3)))
                 .at(1200, crash(3))
@@ -45,8 +45,8 @@ class LiesTest {
     }
 
     @Test
-    void oneLiarHidesACrashFromAMonitorOfHeartbeats() {
-        var run = coverUp(Settings.of(7).withHeartbeats());
+    void oneLiarHidesACrashFromAHeartbeatDetector() {
+        var run = runWithConcealedCrash(Settings.of(7).withHeartbeats());
         assertThat(isP3DeclaredFailed(run)).isFalse();
         assertThat(run.count(FaultTookEffect.class)).isEqualTo(2);
         assertThat(
@@ -59,7 +59,10 @@ class LiesTest {
 
     @Test
     void oneLiarCannotHideACrashFromMembersThatAgreeOnViews() {
-        assertThat(isP3DeclaredFailed(coverUp(Settings.of(7).with(GroupOfViews.withTolerance(2)))))
+        assertThat(
+                        isP3DeclaredFailed(
+                                runWithConcealedCrash(
+                                        Settings.of(7).with(GroupOfViews.withTolerance(2)))))
                 .isTrue();
     }
 

@@ -40,7 +40,7 @@ class RolesTest {
         return cast.hasRole("leader", "zk1");
     }
 
-    private static Printed line(String text) {
+    private static Printed printedLine(String text) {
         return new Printed(text, false);
     }
 
@@ -55,17 +55,18 @@ class RolesTest {
     @Test
     void aProgramHasARoleFromTheStartLogLineUntilTheEndLogLine() {
         var rule = rule(Optional.empty(), "/^I lead/", "I follow");
-        assertThat(isLeaderAfter(rule, line("Do I lead?"))).isFalse();
-        assertThat(isLeaderAfter(rule, line("I lead now"), line("still"))).isTrue();
-        assertThat(isLeaderAfter(rule, line("I lead now"), line("I follow"))).isFalse();
+        assertThat(isLeaderAfter(rule, printedLine("Do I lead?"))).isFalse();
+        assertThat(isLeaderAfter(rule, printedLine("I lead now"), printedLine("still"))).isTrue();
+        assertThat(isLeaderAfter(rule, printedLine("I lead now"), printedLine("I follow")))
+                .isFalse();
     }
 
     @Test
     void aRuleWithAPortAndALogLineRequiresBoth() {
         var rule = rule(PORT, "lead");
         assertThat(isLeaderAfter(rule, new PortOpened(2888))).isFalse();
-        assertThat(isLeaderAfter(rule, line("lead"))).isFalse();
-        assertThat(isLeaderAfter(rule, line("lead"), new PortOpened(2888))).isTrue();
+        assertThat(isLeaderAfter(rule, printedLine("lead"))).isFalse();
+        assertThat(isLeaderAfter(rule, printedLine("lead"), new PortOpened(2888))).isTrue();
     }
 
     @Test

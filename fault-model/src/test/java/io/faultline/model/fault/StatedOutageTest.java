@@ -50,7 +50,7 @@ class StatedOutageTest {
     }
 
     @Test
-    void aRestartThatTakesNoTimeIsOverAtOnce() {
+    void aRestartOfZeroDurationEndsImmediately() {
         for (boolean rolling : List.of(false, true)) {
             var run =
                     run().at(
@@ -73,26 +73,26 @@ class StatedOutageTest {
     /// Of a crash that has an end, and of one that has none.
     @Test
     void aRecoveryRestartsACrashedNodeOnlyIfTheStartsSettingAllowsIt() {
-        assertThat(crashesAndRestarts(crashed(Starts.ANY, true)))
+        assertThat(crashesAndRestarts(runWithCrash(Starts.ANY, true)))
                 .last()
                 .isEqualTo("5825 NodeRestarted n1 2");
-        assertThat(crashesAndRestarts(crashed(Starts.ANY, false)))
+        assertThat(crashesAndRestarts(runWithCrash(Starts.ANY, false)))
                 .last()
                 .isEqualTo("5825 NodeRestarted n1 2");
-        assertThat(crashesAndRestarts(crashed(Starts.CRASHED, true)))
+        assertThat(crashesAndRestarts(runWithCrash(Starts.CRASHED, true)))
                 .last()
                 .isEqualTo("61000 NodeRestarted n1 2");
-        assertThat(crashesAndRestarts(crashed(Starts.CRASHED, false)))
+        assertThat(crashesAndRestarts(runWithCrash(Starts.CRASHED, false)))
                 .last()
                 .isEqualTo("5825 NodeRestarted n1 2");
-        assertThat(crashesAndRestarts(crashed(Starts.NOTHING, true)))
+        assertThat(crashesAndRestarts(runWithCrash(Starts.NOTHING, true)))
                 .last()
                 .isEqualTo("61000 NodeRestarted n1 2");
-        assertThat(crashesAndRestarts(crashed(Starts.NOTHING, false)))
+        assertThat(crashesAndRestarts(runWithCrash(Starts.NOTHING, false)))
                 .containsExactly("1000 NodeCrashed n1");
     }
 
-    private static TestRun crashed(Starts starts, boolean hasEnd) {
+    private static TestRun runWithCrash(Starts starts, boolean hasEnd) {
         var settings = Settings.of(5).withHeartbeats().recovery("starts", starts);
         var run = new TestRun(settings.withoutMessages(), 1);
         var crash = new Crash(List.of(), N1);

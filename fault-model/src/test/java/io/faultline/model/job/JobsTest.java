@@ -34,7 +34,7 @@ class JobsTest {
         return new Job(name, on, load, Optional.empty());
     }
 
-    private static Jobs jobs(Assignment to, Job... more) {
+    private static Jobs jobSettings(Assignment to, Job... more) {
         var list =
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(i -> job("j" + i, P0, 4 - i))
@@ -56,7 +56,7 @@ class JobsTest {
 
     @Test
     void jobsMoveToTheLeastLoadedShard() {
-        var run = run(jobs(Assignment.LEAST_LOADED, job("big", P1, 4)));
+        var run = run(jobSettings(Assignment.LEAST_LOADED, job("big", P1, 4)));
         assertThat(jobEvents(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .containsExactly(
                         "1000 JobStopped j1 P0",
@@ -72,7 +72,7 @@ class JobsTest {
 
     @Test
     void jobsMoveToTheShardThatCanStartThemFirst() {
-        var run = run(jobs(Assignment.FIRST_FREE, job("big", P1, 4)));
+        var run = run(jobSettings(Assignment.FIRST_FREE, job("big", P1, 4)));
         assertThat(jobEvents(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .contains("2000 JobMoved j1 P1", "2000 JobMoved j2 P2", "2000 JobMoved j3 P1");
     }
@@ -80,7 +80,7 @@ class JobsTest {
     @Test
     void aStrandedJobWaitsUntilASuitableShardIsHealthyAgain() {
         var picky = new Job("picky", P0, 1, Optional.of("gpu"));
-        var run = run(jobs(Assignment.LEAST_LOADED, picky));
+        var run = run(jobSettings(Assignment.LEAST_LOADED, picky));
         assertThat(jobEvents(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .contains(
                         "2000 JobStranded picky",
@@ -90,8 +90,8 @@ class JobsTest {
 
     /// It was not declared failed, so no other partition has its jobs.
     @Test
-    void aPartitionThatIsBackSoonStartsItsJobsAgain() {
-        var run = run(jobs(Assignment.LEAST_LOADED)).during(1000, 3000, CRASH).until(20_000);
+    void aShardThatRestartsBeforeBeingDeclaredFailedRestartsItsOwnJobs() {
+        var run = run(jobSettings(Assignment.LEAST_LOADED)).during(1000, 3000, CRASH).until(20_000);
         assertThat(jobEvents(run))
                 .containsExactly(
                         "1000 JobStopped j1 P0",
@@ -105,7 +105,7 @@ class JobsTest {
     @Test
     void aShardThatRestartsWhileTheSchedulerIsDownGetsItsJobsWhenTheSchedulerReturns() {
         var run =
-                run(jobs(Assignment.LEAST_LOADED))
+                run(jobSettings(Assignment.LEAST_LOADED))
                         .during(1000, 3000, CRASH)
                         .during(2000, 4000, new Crash(List.of(), Selector.of(Topology.COORDINATOR)))
                         .until(10_000);
@@ -115,15 +115,15 @@ class JobsTest {
     /// The partition never was down.
     @Test
     void jobsOfAShardWronglyDeclaredFailedMoveWhileTheyAreStillRunning() {
-        var run = run(jobs(Assignment.LEAST_LOADED)).twoReports(2000, 0).until(20_000);
+        var run = run(jobSettings(Assignment.LEAST_LOADED)).twoReports(2000, 0).until(20_000);
         assertThat(jobEvents(run))
                 .contains("2000 JobMoved j1 P1", "2225 JobStopped j1 P0", "7000 JobStarted j1 P1");
     }
 
     @Test
-    void twoJobsOfOneNameAreRefused() {
+    void duplicateJobNamesAreRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> jobs(Assignment.LEAST_LOADED, job("j1", P2, 1)))
+                .isThrownBy(() -> jobSettings(Assignment.LEAST_LOADED, job("j1", P2, 1)))
                 .withMessage("job names must be unique; got 'j1' twice");
     }
 }

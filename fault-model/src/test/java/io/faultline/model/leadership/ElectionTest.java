@@ -36,14 +36,14 @@ import java.util.stream.Stream;
 @Tag("precision")
 class ElectionTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
 
     private static Settings settings(int members, Object... changes) {
         return Settings.of(members)
-                .protocol("leadership", RecordCopier.in(Elections.ofFive(), changes));
+                .protocol("leadership", RecordCopier.in(Elections.fiveMemberElection(), changes));
     }
 
     private static TestRun run(Settings settings, long seed) {
@@ -51,19 +51,19 @@ class ElectionTest {
     }
 
     /// The leader and another member against three.
-    private static final NetworkSplit TWO_AGAINST_THREE =
+    private static final NetworkSplit LEADER_IN_MINORITY_SPLIT =
             new NetworkSplit(List.of(List.of(N0, N1)), false, List.of());
 
     /// What comes of a split from 32 s to 90 s.
     ///
-    /// @param elected when the majority has elected a leader, in seconds
-    private record Resolution(TestRun run, double elected) {
+    /// @param electedAtSeconds when the majority has elected a leader, in seconds
+    private record Resolution(TestRun run, double electedAtSeconds) {
 
-        static Resolution of(Distribution latency, long seed) {
+        static Resolution simulate(Distribution latency, long seed) {
             var settings =
                     settings(5).topology("network", Settings.network(latency, Probability.NEVER));
             var run = ElectionTest.run(settings, seed);
-            run.during(32_000, 90_000, TWO_AGAINST_THREE).until(95_000);
+            run.during(32_000, 90_000, LEADER_IN_MINORITY_SPLIT).until(95_000);
             return new Resolution(
                     run,
                     run.trace().stream()
@@ -85,10 +85,13 @@ class ElectionTest {
     void theMajorityElectsALeaderTenToTwentySecondsAfterTheLastHeartbeat() {
         var all =
                 Replications.run(
-                        PRECISE ? 1000 : 300, 34, seed -> Resolution.of(Settings.millis(0), seed));
-        assertThat(Replications.of(all, Resolution::elected).mean())
-                .isCloseTo(42.5, within(PRECISE ? 0.2 : 0.35));
-        assertThat(all).allMatch(one -> one.elected() >= 40 && one.elected() <= 50);
+                        IS_VALIDATION_RUN ? 1000 : 300,
+                        34,
+                        seed -> Resolution.simulate(Settings.millis(0), seed));
+        assertThat(Replications.of(all, Resolution::electedAtSeconds).mean())
+                .isCloseTo(42.5, within(IS_VALIDATION_RUN ? 0.2 : 0.35));
+        assertThat(all)
+                .allMatch(one -> one.electedAtSeconds() >= 40 && one.electedAtSeconds() <= 50);
         for (var one : all) {
             assertThat(one.run().brief(LeaderSteppedDown.class))
                     .containsExactly("90000 LeaderSteppedDown n0 1 LATER_TERM");
@@ -103,11 +106,13 @@ class ElectionTest {
     void aLatencyOf20MillisecondsCausesSplitVotesInAboutSixOfAThousandElections() {
         var all =
                 Replications.run(
-                        PRECISE ? 4000 : 600, 20, seed -> Resolution.of(Settings.millis(20), seed));
+                        IS_VALIDATION_RUN ? 4000 : 600,
+                        20,
+                        seed -> Resolution.simulate(Settings.millis(20), seed));
         assertThat(all.stream().filter(Resolution::hasSplitVote).count())
-                .isBetween(PRECISE ? 12L : 1L, PRECISE ? 38L : 12L);
+                .isBetween(IS_VALIDATION_RUN ? 12L : 1L, IS_VALIDATION_RUN ? 38L : 12L);
         assertThat(all.stream().filter(one -> !one.hasSplitVote()))
-                .allMatch(one -> one.elected() >= 40 && one.elected() <= 50.1);
+                .allMatch(one -> one.electedAtSeconds() >= 40 && one.electedAtSeconds() <= 50.1);
     }
 
     private static boolean hasOneLeaderPerTerm(TestRun run) {
@@ -202,7 +207,7 @@ class ElectionTest {
         var resigning = settings(5, "resign", Optional.of(Duration.ofSeconds(8)));
         assertThat(
                         new TestRun(resigning)
-                                .during(32_000, 90_000, TWO_AGAINST_THREE)
+                                .during(32_000, 90_000, LEADER_IN_MINORITY_SPLIT)
                                 .until(89_000)
                                 .brief(LeaderSteppedDown.class))
                 .containsExactly("38000 LeaderSteppedDown n0 1 NO_MAJORITY");
@@ -270,13 +275,15 @@ class ElectionTest {
     }
 
     @Test
-    void settingsThatMakeNoSenseAreRefused() {
+    void invalidElectionSettingsAreRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RecordCopier.in(Elections.ofFive(), "ineligible", List.of(N0)))
+                .isThrownBy(() ->
+                        RecordCopier.in(Elections.fiveMemberElection(), "ineligible", List.of(N0)))
                 .withMessage("first must not be an ineligible member; got n0");
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> RecordCopier.in(Elections.ofFive(), "timeout", Settings.millis(0)))
+                .isThrownBy(() ->
+                        RecordCopier.in(
+                                Elections.fiveMemberElection(), "timeout", Settings.millis(0)))
                 .withMessage("timeout must be longer than 0");
     }
 }

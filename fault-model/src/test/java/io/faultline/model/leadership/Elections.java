@@ -18,7 +18,7 @@ public final class Elections {
     private Elections() {}
 
     /// With n0 as the first leader.
-    public static Election ofFive() {
+    public static Election fiveMemberElection() {
         return new Election(
                 Duration.ofSeconds(5),
                 new Uniform(10e9, 20e9),
@@ -38,7 +38,7 @@ public final class Elections {
     }
 
     /// The first member leads that is there, as far as each believes.
-    public static LowestId withoutVotes() {
+    public static LowestId lowestIdLeadership() {
         return new LowestId(PRESENCE, HANDOVER);
     }
 }

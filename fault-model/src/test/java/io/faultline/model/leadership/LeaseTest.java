@@ -58,7 +58,7 @@ class LeaseTest {
     }
 
     @Test
-    void aHolderThatStopsEarlyLeavesAGapAndOneThatStopsLateAnOverlap() {
+    void steppingDownBeforeLeaseExpiryLeavesNoLeaderAndAfterExpiryTwoLeaders() {
         var early = run("valid", Optional.of(Duration.ofSeconds(25))).at(12_000, N0_ISOLATED);
         assertThat(leadershipEvents(early.until(60_000)))
                 .contains("35000 LeaderSteppedDown n0 1 LEASE_OVER", "40000 LeaderElected n1 2");

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 /// Members that lead if they come first, as they believe.
 class RankedTest {
 
-    private static final NetworkSplit TWO_AGAINST_THREE =
+    private static final NetworkSplit TWO_AGAINST_THREE_SPLIT =
             new NetworkSplit(
                     List.of(List.of(new NodeId("n0"), new NodeId("n1"))), false, List.of());
 
@@ -35,8 +35,8 @@ class RankedTest {
     @Test
     void bothSidesOfASplitNetworkHaveALeader() {
         var run =
-                run(Elections.withoutVotes())
-                        .during(12_500, 40_500, TWO_AGAINST_THREE)
+                run(Elections.lowestIdLeadership())
+                        .during(12_500, 40_500, TWO_AGAINST_THREE_SPLIT)
                         .until(60_000);
         assertThat(run.brief(LeaderElected.class, LeaderSteppedDown.class))
                 .containsExactlyInAnyOrder(
@@ -52,7 +52,7 @@ class RankedTest {
         var presence = RecordCopier.in(Elections.PRESENCE, "majority", true);
         var run =
                 run(new LowestId(presence, Elections.HANDOVER))
-                        .at(12_500, TWO_AGAINST_THREE)
+                        .at(12_500, TWO_AGAINST_THREE_SPLIT)
                         .until(40_000);
         assertThat(run.brief(LeaderElected.class, LeaderSteppedDown.class))
                 .containsExactlyInAnyOrder(
@@ -64,7 +64,7 @@ class RankedTest {
     @Test
     void theHighestRankedMemberLeadsAgainAfterItsRestart() {
         var run =
-                run(Elections.withoutVotes())
+                run(Elections.lowestIdLeadership())
                         .during(1500, 20_000, new Crash(List.of(), Selector.of(new NodeId("n0"))))
                         .until(30_000);
         assertThat(run.trace().all(LeaderElected.class).map(won -> won.node().name()))
@@ -82,7 +82,7 @@ class RankedTest {
     }
 
     @Test
-    void onARingTheLeadChangesWithTheView() {
+    void withRingOrderTheFirstMemberOfEachNewViewBecomesLeader() {
         var ring = new RingOrder(Elections.PRESENCE, Elections.HANDOVER);
         var all = new BitSet();
         all.set(0, 5);

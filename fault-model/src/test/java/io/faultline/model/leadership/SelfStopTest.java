@@ -27,7 +27,7 @@ class SelfStopTest {
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
 
-    private static TestRun split(Optional<Reaction> reaction) {
+    private static TestRun runWithNetworkSplit(Optional<Reaction> reaction) {
         var members =
                 reaction.map(does ->
                         new MemberSettings(
@@ -45,7 +45,7 @@ class SelfStopTest {
                                 Optional.empty()));
         var settings =
                 Settings.of(5)
-                        .protocol("leadership", Elections.ofFive())
+                        .protocol("leadership", Elections.fiveMemberElection())
                         .protocol("members", members);
         return new TestRun(settings.withoutMessages(), 1)
                 .during(
@@ -55,7 +55,7 @@ class SelfStopTest {
                 .until(120_000);
     }
 
-    private static boolean asksForVotes(TestRun run) {
+    private static boolean n1RequestsVotesDuringSplit(TestRun run) {
         return run.trace().stream()
                 .filter(entry -> entry.time().nanos() < 90_000_000_000L)
                 .anyMatch(entry ->
@@ -65,16 +65,19 @@ class SelfStopTest {
     @Test
     void aLeaderWithoutAQuorumStepsDownAndItsFollowerStartsNoElection() {
         for (var reaction : List.of(Reaction.STEP_DOWN, Reaction.REFUSE_ALL, Reaction.PAUSE)) {
-            var run = split(Optional.of(reaction));
+            var run = runWithNetworkSplit(Optional.of(reaction));
             assertThat(run.brief(LeaderSteppedDown.class))
                     .containsExactly("35000 LeaderSteppedDown n0 1 NO_MAJORITY");
-            assertThat(asksForVotes(run)).isFalse();
+            assertThat(n1RequestsVotesDuringSplit(run)).isFalse();
         }
     }
 
     @Test
     void withoutSelfStopAMinorityLeaderStepsDownOnlyWhenItSeesALaterTerm() {
-        for (var run : List.of(split(Optional.empty()), split(Optional.of(Reaction.REFUTE)))) {
+        for (var run :
+                List.of(
+                        runWithNetworkSplit(Optional.empty()),
+                        runWithNetworkSplit(Optional.of(Reaction.REFUTE)))) {
             assertThat(run.brief(LeaderSteppedDown.class))
                     .containsExactly("90000 LeaderSteppedDown n0 1 LATER_TERM");
         }

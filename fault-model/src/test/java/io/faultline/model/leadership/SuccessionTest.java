@@ -46,7 +46,7 @@ class SuccessionTest {
     private static Settings settings(State state, Object... changes) {
         var election =
                 RecordCopier.in(
-                        Elections.ofFive(),
+                        Elections.fiveMemberElection(),
                         "heartbeat",
                         Duration.ofMillis(500),
                         "timeout",
@@ -56,7 +56,7 @@ class SuccessionTest {
         return Settings.of(5).protocol("leadership", RecordCopier.in(election, changes));
     }
 
-    private static boolean isComplete(PhaseEntered entered) {
+    private static boolean isRecoveryComplete(PhaseEntered entered) {
         return entered.phase() == RecoveryPhase.COMPLETE;
     }
 
@@ -99,7 +99,7 @@ class SuccessionTest {
 
     /// Its own partition is recovered by its successor, and its node started again by that.
     @Test
-    void aLeaderThatCrashesIsRecoveredByTheNext() {
+    void theShardOfACrashedLeaderIsRecoveredByItsSuccessor() {
         var run =
                 new TestRun(settings(State.REPLICATED).withHeartbeats())
                         .at(1200, new Crash(List.of(), LEADER))
@@ -122,7 +122,7 @@ class SuccessionTest {
                         .at(1000, new Confirm(TestRun.partitions(3), Optional.empty()))
                         .at(1160, new Crash(List.of(), N0))
                         .until(12_000);
-        assertThat(run.trace().all(PhaseEntered.class).filter(SuccessionTest::isComplete))
+        assertThat(run.trace().all(PhaseEntered.class).filter(SuccessionTest::isRecoveryComplete))
                 .extracting(PhaseEntered::partition)
                 .contains(TestRun.partitions(3).getFirst());
         int[] owned = {1000, 1000, 1000, 1000, 1000};

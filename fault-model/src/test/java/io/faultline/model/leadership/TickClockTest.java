@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TickClockTest {
 
     private static final TickClock PERIOD_100 = new TickClock(30, 100);
-    private static final TickClock EXACT = new TickClock(0, 1);
+    private static final TickClock TICKLESS_CLOCK = new TickClock(0, 1);
 
     @ParameterizedTest
     @CsvSource({"30,1000", "31,999", "129,901", "130,1000"})
@@ -22,8 +22,8 @@ class TickClockTest {
 
     @Test
     void withoutTicksATimeoutExpiresAtTheExactTime() {
-        assertThat(EXACT.nanosUntilExpiry(1000, 31)).isEqualTo(1000);
-        assertThat(EXACT.hasElapsed(1000, 31, 1030)).isFalse();
-        assertThat(EXACT.hasElapsed(1000, 31, 1031)).isTrue();
+        assertThat(TICKLESS_CLOCK.nanosUntilExpiry(1000, 31)).isEqualTo(1000);
+        assertThat(TICKLESS_CLOCK.hasElapsed(1000, 31, 1030)).isFalse();
+        assertThat(TICKLESS_CLOCK.hasElapsed(1000, 31, 1031)).isTrue();
     }
 }

@@ -57,7 +57,7 @@ class LockstepTest {
     }
 
     @Test
-    void aPartitionThatIsBackJoinsTheOthers() {
+    void aRestartedShardCatchesUpWithTheSliceOfItsNeighbours() {
         var run =
                 run(3).during(50, 2000, new Crash(TestRun.partitions(2), Selector.NOBODY))
                         .until(5000);

@@ -42,7 +42,7 @@ class HealthChecksTest {
 
     @ParameterizedTest
     @EnumSource(Path.class)
-    void aNodeThatDoesNotAnswerThreeTimesIsKilledAndStartedAgain(Path path) {
+    void aNodeThatFailsThreeHealthChecksIsKilledAndRestarted(Path path) {
         var run = run(path).during(5_000, 33_000, new Pause(N1)).until(90_000);
 
         assertThat(run.brief(NodeCrashed.class, NodeRestarted.class))

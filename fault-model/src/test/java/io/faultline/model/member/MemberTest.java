@@ -83,7 +83,7 @@ class MemberTest {
                     List.of());
     private static final Fault CRASH = new Crash(List.of(), N1);
 
-    private static MemberSettings members(Object... changes) {
+    private static MemberSettings memberSettings(Object... changes) {
         var none =
                 new MemberSettings(
                         Optional.of(Reaction.REFUSE_ALL),
@@ -95,7 +95,7 @@ class MemberTest {
         return RecordCopier.in(none, changes);
     }
 
-    private static Optional<Contact> contact(Reaction reaction, Contact.Until until) {
+    private static Optional<Contact> contactSettings(Reaction reaction, Contact.Until until) {
         return Optional.of(
                 new Contact(
                         reaction,
@@ -130,7 +130,7 @@ class MemberTest {
             value = Reaction.class,
             names = {"STEP_DOWN", "REFUSE_WRITES", "REFUSE_ALL"})
     void aMemberDeclaredFailedStopsItselfUntilItIsRecovered(Reaction reaction) {
-        var run = runAccused(members("declaredFailed", Optional.of(reaction))).until(20_000);
+        var run = runAccused(memberSettings("declaredFailed", Optional.of(reaction))).until(20_000);
         assertThat(memberEvents(run))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED " + reaction,
@@ -139,7 +139,9 @@ class MemberTest {
 
     @Test
     void aMemberThatExitsStaysDownUntilARecoveryRestartsItsNode() {
-        var run = runAccused(members("declaredFailed", Optional.of(Reaction.EXIT))).until(20_000);
+        var run =
+                runAccused(memberSettings("declaredFailed", Optional.of(Reaction.EXIT)))
+                        .until(20_000);
         assertThat(memberEvents(run))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED EXIT",
@@ -152,7 +154,7 @@ class MemberTest {
     void aRecoveryCannotRestartANodeBeforeTheRestartDelayOfItsMember() {
         var run =
                 runAccused(
-                                members(
+                                memberSettings(
                                         "declaredFailed",
                                         Optional.of(Reaction.EXIT),
                                         "restart",
@@ -169,7 +171,7 @@ class MemberTest {
     /// A contradiction counts as a heartbeat, so silence is measured from there.
     @Test
     void aMemberThatRefutesSuspicionIsNeverDeclaredFailed() {
-        var refuting = members("declaredFailed", Optional.of(Reaction.REFUTE));
+        var refuting = memberSettings("declaredFailed", Optional.of(Reaction.REFUTE));
         var run = runAccused(refuting).until(20_000);
         assertThat(run.brief(StatusChanged.class))
                 .containsExactly(
@@ -187,7 +189,7 @@ class MemberTest {
         "BY_HEARTBEAT, 6300 StatusChanged P1 FAILED HEALTHY HEARD"
     })
     void aRefutationHealsAFailedShardOnlyIfHealingIsByHeartbeat(Healing healing, String back) {
-        var refuting = settings(members("declaredFailed", Optional.of(Reaction.REFUTE)));
+        var refuting = settings(memberSettings("declaredFailed", Optional.of(Reaction.REFUTE)));
         var run =
                 new TestRun(refuting.suspicion("healing", healing))
                         .during(1200, 6150, ISOLATION)
@@ -202,7 +204,7 @@ class MemberTest {
         for (var reaction : List.of(Reaction.REFUTE, Reaction.STEP_DOWN, Reaction.REFUSE_ALL)) {
             var causes = new ArrayList<SelfStopCause>();
             new TestRun(
-                            settings(members("declaredFailed", Optional.of(reaction))),
+                            settings(memberSettings("declaredFailed", Optional.of(reaction))),
                             new Lead(causes))
                     .during(1200, 6200, ISOLATION)
                     .until(20_000);
@@ -224,17 +226,17 @@ class MemberTest {
 
     @Entity
     static class Leader extends Actor {
-        private final List<SelfStopCause> causes;
+        private final List<SelfStopCause> stopCauses;
 
-        Leader(Node host, List<SelfStopCause> causes) {
+        Leader(Node host, List<SelfStopCause> stopCauses) {
             super("leader", host);
-            this.causes = causes;
+            this.stopCauses = stopCauses;
         }
 
         @Override
         @NonEvent
         public void stepDown(SelfStopCause cause) {
-            causes.add(cause);
+            stopCauses.add(cause);
         }
 
         @Override
@@ -247,10 +249,12 @@ class MemberTest {
     @Test
     void peersRelayAFailureDeclarationToAMemberCutOffFromTheCoordinator() {
         var apart = new PartialSplit(N1, COORDINATOR, List.of());
-        var listening = members("noQuorum", contact(Reaction.REFUSE_ALL, Contact.Until.QUORUM));
+        var listening =
+                memberSettings(
+                        "noQuorum", contactSettings(Reaction.REFUSE_ALL, Contact.Until.QUORUM));
         assertThat(
                         memberEvents(
-                                new TestRun(settings(members()))
+                                new TestRun(settings(memberSettings()))
                                         .during(1200, 60_000, apart)
                                         .until(59_999)))
                 .isEmpty();
@@ -264,7 +268,11 @@ class MemberTest {
 
     @Test
     void aMemberRemembersAcrossACrashThatItWasDeclaredFailed() {
-        assertThat(memberEvents(runAccused(members()).during(6200, 6210, CRASH).until(20_000)))
+        assertThat(
+                        memberEvents(
+                                runAccused(memberSettings())
+                                        .during(6200, 6210, CRASH)
+                                        .until(20_000)))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED REFUSE_ALL",
                         "6200 NodeCrashed n1",
@@ -277,7 +285,7 @@ class MemberTest {
     /// The last signs of life came at 1000; more than 3 s have passed at the look at 5000.
     @Test
     void aMemberWithoutAQuorumStopsUntilItRegainsTheQuorum() {
-        var run = split(Reaction.REFUSE_ALL, new AtOnce()).until(40_000);
+        var run = runWithNetworkSplit(Reaction.REFUSE_ALL, new AtOnce()).until(40_000);
         assertThat(memberEvents(run))
                 .containsExactly(
                         "5000 SelfStopped n0 NO_QUORUM REFUSE_ALL",
@@ -286,11 +294,11 @@ class MemberTest {
                         "10000 MemberReturned n1 AT_ONCE 5000");
     }
 
-    private static TestRun split(Reaction reaction, Returning returns) {
+    private static TestRun runWithNetworkSplit(Reaction reaction, Returning returns) {
         return runIgnoringVerdicts(
-                        members(
+                        memberSettings(
                                 "noQuorum",
-                                contact(reaction, Contact.Until.QUORUM),
+                                contactSettings(reaction, Contact.Until.QUORUM),
                                 "returns",
                                 returns))
                 .during(1200, 9200, SPLIT);
@@ -317,9 +325,9 @@ class MemberTest {
     /// n1 cannot talk to the other members, but to the coordinator.
     private static TestRun runSplitFromPeers(Reaction reaction, Returning returns) {
         return runIgnoringVerdicts(
-                        members(
+                        memberSettings(
                                 "noQuorum",
-                                contact(reaction, Contact.Until.QUORUM),
+                                contactSettings(reaction, Contact.Until.QUORUM),
                                 "returns",
                                 returns))
                 .during(1200, 9200, SPLIT_FROM_PEERS);
@@ -362,7 +370,7 @@ class MemberTest {
     @CsvSource({"STEP_DOWN, 0", "REFUSE_WRITES, 25", "REFUSE_ALL, 100"})
     void onlyTheStoppedMemberRejectsOperationsAndOnlyUntilItReturns(
             Reaction reaction, int refused) {
-        var members = members("noQuorum", contact(reaction, Contact.Until.QUORUM));
+        var members = memberSettings("noQuorum", contactSettings(reaction, Contact.Until.QUORUM));
         var asked = settings(RecordCopier.in(members, "declaredFailed", Optional.empty()));
         var clients =
                 RecordCopier.in(
@@ -388,7 +396,9 @@ class MemberTest {
     /// Whoever was refused asks again for the same.
     @Test
     void aRejectedWriteIsRetriedAsAWrite() {
-        var members = members("noQuorum", contact(Reaction.REFUSE_WRITES, Contact.Until.QUORUM));
+        var members =
+                memberSettings(
+                        "noQuorum", contactSettings(Reaction.REFUSE_WRITES, Contact.Until.QUORUM));
         var asked = settings(RecordCopier.in(members, "declaredFailed", Optional.empty()));
         var clients =
                 RecordCopier.in(
@@ -411,7 +421,9 @@ class MemberTest {
     void aMemberThatWaitsForAllPeersDoesNotReturnWhileOnePeerIsDead(
             Contact.Until until, int returned) {
         var run =
-                runIgnoringVerdicts(members("noQuorum", contact(Reaction.REFUSE_ALL, until)))
+                runIgnoringVerdicts(
+                                memberSettings(
+                                        "noQuorum", contactSettings(Reaction.REFUSE_ALL, until)))
                         .during(1200, 9200, ISOLATION)
                         .at(3000, new Wipe(Selector.of(new NodeId("n4"))))
                         .until(40_000);
@@ -437,7 +449,7 @@ class MemberTest {
         var lease =
                 new MemberLease(
                         Reaction.REFUSE_ALL, Duration.ofSeconds(1), Duration.ofMillis(lasts));
-        return runIgnoringVerdicts(members("leaseOver", Optional.of(lease)));
+        return runIgnoringVerdicts(memberSettings("leaseOver", Optional.of(lease)));
     }
 
     @Test
@@ -458,7 +470,7 @@ class MemberTest {
                 new MemberLease(Reaction.REFUSE_ALL, Duration.ofSeconds(1), Duration.ofSeconds(3));
         var settings =
                 settings(
-                        members(
+                        memberSettings(
                                 "declaredFailed",
                                 Optional.empty(),
                                 "leaseOver",
@@ -543,7 +555,7 @@ class MemberTest {
     /// It was declared failed and recovered before it had a quorum again.
     @Test
     void aMemberAlreadyDeclaredFailedRejoinsAsNewWithoutASecondRecovery() {
-        var run = split(Reaction.REFUSE_ALL, new AsNew()).until(40_000);
+        var run = runWithNetworkSplit(Reaction.REFUSE_ALL, new AsNew()).until(40_000);
         assertThat(run.brief(MemberReturned.class, StatusChanged.class))
                 .containsExactly(
                         "3100 StatusChanged P0 HEALTHY SUSPECTED HEARTBEAT_MISS",
@@ -570,16 +582,20 @@ class MemberTest {
     @CsvSource({"2, 60, 1", "2, 15, 0", "3, 60, 0"})
     void aMemberThatStopsTooOftenExitsPermanently(int times, int within, int exits) {
         var patience = new Patience(times, Duration.ofSeconds(within), Optional.empty());
-        var run = flapping(patience).at(50_000, new OperatorHeal(new PartitionId(1))).until(90_000);
+        var run =
+                runWithRepeatedIsolation(patience)
+                        .at(50_000, new OperatorHeal(new PartitionId(1)))
+                        .until(90_000);
         assertThat(run.count(SelfStopped.class)).isEqualTo(3);
         assertThat(run.count(NodeCrashed.class)).isEqualTo(exits);
         assertThat(run.count(NodeRestarted.class)).isZero();
         assertThat(run.count(MemberReturned.class)).isEqualTo(3 - exits);
     }
 
-    private static TestRun flapping(Patience patience) {
-        var contact = contact(Reaction.REFUSE_ALL, Contact.Until.QUORUM);
-        return runIgnoringVerdicts(members("noQuorum", contact, "patience", Optional.of(patience)))
+    private static TestRun runWithRepeatedIsolation(Patience patience) {
+        var contact = contactSettings(Reaction.REFUSE_ALL, Contact.Until.QUORUM);
+        return runIgnoringVerdicts(
+                        memberSettings("noQuorum", contact, "patience", Optional.of(patience)))
                 .during(1200, 9200, ISOLATION)
                 .during(11_200, 19_200, ISOLATION)
                 .during(21_200, 29_200, ISOLATION);
@@ -590,7 +606,8 @@ class MemberTest {
         var away = Optional.of(Duration.ofSeconds(30));
         assertThat(
                         memberEvents(
-                                flapping(new Patience(2, Duration.ofMinutes(1), away))
+                                runWithRepeatedIsolation(
+                                                new Patience(2, Duration.ofMinutes(1), away))
                                         .until(90_000)))
                 .endsWith(
                         "25000 SelfStopped n1 NO_QUORUM EXIT",
@@ -600,13 +617,13 @@ class MemberTest {
     }
 
     @Test
-    void settingsThatMakeNoSenseAreRefused() {
+    void invalidMemberSettingsAreRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> members("declaredFailed", Optional.empty()))
+                .isThrownBy(() -> memberSettings("declaredFailed", Optional.empty()))
                 .withMessage(
                         "members must set at least one of declaredFailed, noQuorum and leaseOver");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> members("declaredFailed", Optional.of(Reaction.PAUSE)))
+                .isThrownBy(() -> memberSettings("declaredFailed", Optional.of(Reaction.PAUSE)))
                 .withMessageContaining("pause applies only to noQuorum");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->

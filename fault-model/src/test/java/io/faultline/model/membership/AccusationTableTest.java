@@ -53,7 +53,7 @@ class AccusationTableTest {
     }
 
     @Test
-    void moreThanHalfOfTheCommitteeDecide() {
+    void aViewChangeNeedsVotesFromAMajorityOfTheCommittee() {
         var leaves = new ViewChange(List.of(ACCUSED), List.of());
         var committee = view.committee(7);
         for (int i = 0; i < 3; i++) {
@@ -84,7 +84,7 @@ class AccusationTableTest {
         assertThat(table.apply(join)).isTrue();
         var wanted = table.proposedChange(7, 2);
         assertThat(wanted.joined()).containsExactly(join);
-        table.installView(view.next(wanted));
+        table.installView(view.successor(wanted));
         assertThat(table.apply(join)).isFalse();
         assertThat(table.proposedChange(14, 2)).isEqualTo(ViewChange.NONE);
     }

@@ -43,8 +43,8 @@ class MembershipViewTest {
 
     @Test
     void leaderAndCommitteeDoNotDependOnTheOrderOfViewChanges() {
-        var one = MembershipView.first(10).next(departureOf(3)).next(departureOf(7));
-        var other = MembershipView.first(10).next(departureOf(7)).next(departureOf(3));
+        var one = MembershipView.first(10).successor(departureOf(3)).successor(departureOf(7));
+        var other = MembershipView.first(10).successor(departureOf(7)).successor(departureOf(3));
         for (var order : LeaderOrder.values()) {
             assertThat(one.leader(order).member()).isEqualTo(other.leader(order).member());
         }
@@ -54,17 +54,17 @@ class MembershipViewTest {
     @Test
     void aLeaderKeepsItsTermUntilItLeavesOrRejoins() {
         var first = MembershipView.first(4);
-        assertThat(first.next(departureOf(2)).leader(LeaderOrder.SORTED_ID))
+        assertThat(first.successor(departureOf(2)).leader(LeaderOrder.SORTED_ID))
                 .isEqualTo(new Lead(0, 1));
-        assertThat(first.next(departureOf(0)).leader(LeaderOrder.SORTED_ID))
+        assertThat(first.successor(departureOf(0)).leader(LeaderOrder.SORTED_ID))
                 .isEqualTo(new Lead(1, 2));
         var anew = new ViewChange(List.of(), List.of(new Join(0, 1)));
-        assertThat(first.next(anew).leader(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(0, 2));
+        assertThat(first.successor(anew).leader(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(0, 2));
     }
 
     @Test
     void anEmptyViewHasNoLeader() {
-        var empty = MembershipView.first(2).next(departureOf(0, 1));
+        var empty = MembershipView.first(2).successor(departureOf(0, 1));
         assertThat(empty.leader(LeaderOrder.RING_HASH).member()).isNegative();
         assertThat(empty.leader(LeaderOrder.SORTED_ID).member()).isNegative();
         assertThat(empty.committee(7)).isEmpty();
@@ -72,9 +72,9 @@ class MembershipViewTest {
 
     @Test
     void viewsWithTheSameNumberAreOrderedConsistently() {
-        var one = MembershipView.first(4).next(departureOf(1));
-        var other = MembershipView.first(4).next(departureOf(2));
-        var smaller = MembershipView.first(4).next(departureOf(0, 3));
+        var one = MembershipView.first(4).successor(departureOf(1));
+        var other = MembershipView.first(4).successor(departureOf(2));
+        var smaller = MembershipView.first(4).successor(departureOf(0, 3));
         assertThat(one.supersedes(other)).isNotEqualTo(other.supersedes(one));
         assertThat(one.supersedes(smaller)).isTrue();
         assertThat(smaller.supersedes(one)).isFalse();

@@ -19,49 +19,49 @@ class VoteTallyTest {
                 new TolerancePlusOne().needed(members));
     }
 
-    private static VoteTally votes(int yes, int no) {
+    private static VoteTally tallyWithVotes(int yes, int no) {
         var poll = tally(7);
         for (int member = 0; member < yes + no; member++) {
-            poll.vote(member, 2, member < yes);
+            poll.recordVote(member, 2, member < yes);
         }
         return poll;
     }
 
     @Test
-    void fourEqualVotesDecide() {
-        assertThat(votes(4, 3).decision()).contains(true);
-        assertThat(votes(3, 4).decision()).contains(false);
-        assertThat(votes(3, 3).decision()).isEmpty();
+    void fourMatchingVotesOfSevenDecideTheOutcome() {
+        assertThat(tallyWithVotes(4, 3).decision()).contains(true);
+        assertThat(tallyWithVotes(3, 4).decision()).contains(false);
+        assertThat(tallyWithVotes(3, 3).decision()).isEmpty();
     }
 
     @Test
-    void votesFromOutsideAndFromAnotherViewDoNotCount() {
-        var poll = votes(3, 0);
-        assertThat(poll.vote(7, 2, true)).isEmpty();
-        assertThat(poll.vote(3, 1, true)).isEmpty();
-        assertThat(poll.vote(3, 3, true)).isEmpty();
-        assertThat(poll.votes()).isEqualTo(3);
-        assertThat(poll.vote(3, 2, true)).contains(true);
+    void votesFromNonMembersOrFromAnotherViewAreIgnored() {
+        var poll = tallyWithVotes(3, 0);
+        assertThat(poll.recordVote(7, 2, true)).isEmpty();
+        assertThat(poll.recordVote(3, 1, true)).isEmpty();
+        assertThat(poll.recordVote(3, 3, true)).isEmpty();
+        assertThat(poll.voteCount()).isEqualTo(3);
+        assertThat(poll.recordVote(3, 2, true)).contains(true);
     }
 
     @Test
     void aMemberHasOneVoteHoweverOftenItVotes() {
         var poll = tally(7);
         for (int i = 0; i < 4; i++) {
-            assertThat(poll.vote(5, 2, true)).isEmpty();
+            assertThat(poll.recordVote(5, 2, true)).isEmpty();
         }
-        poll.vote(5, 2, false);
-        assertThat(poll.votes()).isOne();
+        poll.recordVote(5, 2, false);
+        assertThat(poll.voteCount()).isOne();
     }
 
     @Test
-    void ofThreeFiveSevenAndNineMembersAMajorityDecides() {
+    void aMajorityDecidesInCommitteesOfThreeFiveSevenAndNine() {
         assertThat(List.of(1, 2, 3, 5, 7, 9).stream().map(new TolerancePlusOne()::needed))
                 .containsExactly(1, 1, 2, 3, 4, 5);
     }
 
     @Test
-    void ofTwoMembersTheFirstVoteDecides() {
-        assertThat(tally(2).vote(1, 2, false)).contains(false);
+    void theFirstVoteDecidesInACommitteeOfTwo() {
+        assertThat(tally(2).recordVote(1, 2, false)).contains(false);
     }
 }

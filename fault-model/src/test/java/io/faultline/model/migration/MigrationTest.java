@@ -41,12 +41,14 @@ class MigrationTest {
     private static final PartitionId P1 = new PartitionId(1);
     private static final PartitionId P2 = new PartitionId(2);
 
-    private static Settings slow(Settings settings) {
+    private static Settings with20MillisLatency(Settings settings) {
         return settings.with(Settings.network(new Constant(20e6), Probability.NEVER));
     }
 
     private static TestRun run(int partitions, int replicas, Object... changes) {
-        return new TestRun(slow(Migrations.of(partitions, replicas, changes)));
+        return new TestRun(
+                with20MillisLatency(
+                        Migrations.settingsWithMigration(partitions, replicas, changes)));
     }
 
     private static Crash crash(PartitionId partition) {
@@ -164,8 +166,8 @@ class MigrationTest {
     private static TestRun runWithLogLoss(long crash) {
         var run = run(2, 0).at(0, new Migrate(0, P0, P1)).during(crash, 1000, crash(P0)).until(500);
         var owner = run.world().members().getFirst().resident(Holder.class, _ -> true);
-        assertThat(owner.shelf().handovers).hasSize(1);
-        owner.shelf().handovers.clear();
+        assertThat(owner.shelf().outgoingMigrations).hasSize(1);
+        owner.shelf().outgoingMigrations.clear();
         return run.until(2000);
     }
 
@@ -177,7 +179,7 @@ class MigrationTest {
     }
 
     @Test
-    void withoutTheRecordOfADecisionABucketHasTwoOwners() {
+    void losingTheDecisionRecordLeavesABucketWithTwoOwners() {
         assertThat(runWithLogLoss(50).brief(BucketTaken.class))
                 .containsExactly(
                         "60 BucketTaken 0 P1 2 0",
@@ -251,7 +253,8 @@ class MigrationTest {
                         "a bucket must migrate to a different shard; got P1 as both source and"
                                 + " destination");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Migrations.of(2, 0, "total", Duration.ofMillis(99)))
+                .isThrownBy(() ->
+                        Migrations.settingsWithMigration(2, 0, "total", Duration.ofMillis(99)))
                 .withMessage("total must not be shorter than phase");
     }
 }

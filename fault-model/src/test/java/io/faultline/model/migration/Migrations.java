@@ -28,7 +28,7 @@ public final class Migrations {
     /// So many partitions with two buckets each.
     ///
     /// @param changes names of settings of migration, each followed by its value
-    public static Settings of(int partitions, int replicas, Object... changes) {
+    public static Settings settingsWithMigration(int partitions, int replicas, Object... changes) {
         var buckets =
                 new BucketSettings(
                         2 * partitions,

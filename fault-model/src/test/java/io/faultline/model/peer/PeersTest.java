@@ -63,12 +63,12 @@ class PeersTest {
                         .protocol("peers", Optional.of(RecordCopier.in(PEERS, changes))));
     }
 
-    private static List<NodeId> nodes(int... nodes) {
+    private static List<NodeId> nodeIds(int... nodes) {
         return IntStream.of(nodes).mapToObj(node -> new NodeId("n" + node)).toList();
     }
 
-    private static NetworkSplit split(int... group) {
-        return new NetworkSplit(List.of(nodes(group)), false, List.of());
+    private static NetworkSplit networkSplit(int... group) {
+        return new NetworkSplit(List.of(nodeIds(group)), false, List.of());
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class PeersTest {
     /// The last heartbeats are those of 10 s, so that they are silent for more than 15 s at 30 s.
     @Test
     void theMajorityExcludesTheMinorityUntilTheSplitHeals() {
-        var run = run(5).during(12_000, 60_000, split(0, 1)).until(80_000);
+        var run = run(5).during(12_000, 60_000, networkSplit(0, 1)).until(80_000);
         assertThat(run.trace().all(IncidentFound.class))
                 .hasSize(5)
                 .allMatch(found -> found.trouble() == Trouble.NETWORK_SPLIT && found.needed() == 4);
@@ -115,7 +115,7 @@ class PeersTest {
 
     /// Four of five are enough.
     @Test
-    void oneCrashIsNoIncident() {
+    void aSingleCrashAmongFivePeersRaisesNoIncident() {
         var run = run(5).at(12_000, new Crash(TestRun.partitions(4), Selector.NOBODY));
         assertThat(run.until(100_000).count(IncidentFound.class)).isZero();
     }
@@ -127,7 +127,8 @@ class PeersTest {
                 run(5, "heartbeat", Duration.ofSeconds(14))
                         .at(
                                 16_000,
-                                new Incident(nodes(0).getFirst(), Trouble.CRASH, nodes(4), false))
+                                new Incident(
+                                        nodeIds(0).getFirst(), Trouble.CRASH, nodeIds(4), false))
                         .until(40_000);
         assertThat(run.brief(IncidentSolved.class))
                 .containsExactly("20000 IncidentSolved n0 1 ACTIVE_RECONNECTION 4000");
@@ -139,7 +140,8 @@ class PeersTest {
                 run(5).at(12_000, new Crash(TestRun.partitions(4), Selector.NOBODY))
                         .at(
                                 13_000,
-                                new Incident(nodes(0).getFirst(), Trouble.CRASH, nodes(4), false))
+                                new Incident(
+                                        nodeIds(0).getFirst(), Trouble.CRASH, nodeIds(4), false))
                         .until(40_000);
         assertThat(run.brief(RemedyChosen.class, RemedyFailed.class, IncidentSolved.class))
                 .containsExactly(

@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 /// Peers add an operation to their log every second. Every message takes 1 ms.
 class SharedLogTest {
 
-    private static final SharedLog LOG =
+    private static final SharedLog LOG_SETTINGS =
             new SharedLog(
                     Duration.ofSeconds(1),
                     ForkChoice.SEQUENCE_FIRST,
@@ -53,7 +53,7 @@ class SharedLogTest {
                     Duration.ofMillis(1));
 
     private static TestRun run(int nodes) {
-        return run(nodes, RecordCopier.in(PeersTest.PEERS, "log", Optional.of(LOG)));
+        return run(nodes, RecordCopier.in(PeersTest.PEERS, "log", Optional.of(LOG_SETTINGS)));
     }
 
     private static TestRun run(int nodes, Peers peers) {
@@ -63,22 +63,22 @@ class SharedLogTest {
                         .protocol("peers", Optional.of(peers)));
     }
 
-    private static List<NodeId> nodes(int... nodes) {
+    private static List<NodeId> nodeIds(int... nodes) {
         return IntStream.of(nodes).mapToObj(node -> new NodeId("n" + node)).toList();
     }
 
-    private static NetworkSplit split(int... group) {
-        return new NetworkSplit(List.of(nodes(group)), false, List.of());
+    private static NetworkSplit networkSplit(int... group) {
+        return new NetworkSplit(List.of(nodeIds(group)), false, List.of());
     }
 
     private static Selector node(int node) {
-        return Selector.of(nodes(node));
+        return Selector.of(nodeIds(node));
     }
 
     /// From 12 s to 300 s, the two do nothing. The others go on at 30 s.
     @Test
     void aMinorityCatchesUpByDeltasAfterALongSplit() {
-        var run = run(5).during(12_000, 300_000, split(3, 4)).until(320_000);
+        var run = run(5).during(12_000, 300_000, networkSplit(3, 4)).until(320_000);
         assertThat(run.count(OperationsDiscarded.class)).isZero();
         assertThat(run.trace().all(LogChosen.class)).hasSize(5).allMatch(it -> it.compared() == 5);
         assertThat(run.trace().all(LogCaughtUp.class))
@@ -92,7 +92,7 @@ class SharedLogTest {
     /// The two go on by themselves until they notice at 30 s that they are too few.
     @Test
     void theMinorityDiscardsItsDivergentOperationsAfterASplit() {
-        var run = run(5).during(12_000, 60_000, split(0, 1)).until(80_000);
+        var run = run(5).during(12_000, 60_000, networkSplit(0, 1)).until(80_000);
         assertThat(run.trace().all(OperationsDiscarded.class))
                 .extracting(OperationsDiscarded::peer)
                 .containsOnly(new NodeId("n0"), new NodeId("n1"));
@@ -104,7 +104,7 @@ class SharedLogTest {
     /// Each half of four is enough, so both go on.
     @Test
     void oneSideOfAnEvenSplitDiscardsItsOperations() {
-        var run = run(4).during(12_000, 60_000, split(0, 1)).until(80_000);
+        var run = run(4).during(12_000, 60_000, networkSplit(0, 1)).until(80_000);
         assertThat(run.trace().all(OperationsDiscarded.class))
                 .isNotEmpty()
                 .allMatch(it -> it.last() - it.first() > 20);
@@ -126,12 +126,12 @@ class SharedLogTest {
     void aPeerThatLiesAboutItsLogLengthIsExcluded() {
         var run =
                 run(5).during(0, 80_000, new LyingVotes(node(2), 1))
-                        .during(12_000, 60_000, split(3, 4))
+                        .during(12_000, 60_000, networkSplit(3, 4))
                         .until(80_000);
         assertThat(run.trace().all(PeersExcluded.class))
                 .filteredOn(it -> it.remedy() == Remedy.EXCLUSION)
                 .hasSize(4)
-                .allMatch(it -> it.nodes().equals(nodes(2)));
+                .allMatch(it -> it.nodes().equals(nodeIds(2)));
         assertThat(run.count(OperationsDiscarded.class)).isZero();
     }
 
@@ -171,7 +171,8 @@ class SharedLogTest {
                         "limit",
                         Duration.ofSeconds(5),
                         "log",
-                        Optional.of(RecordCopier.in(LOG, "every", Duration.ofMillis(200))));
+                        Optional.of(
+                                RecordCopier.in(LOG_SETTINGS, "every", Duration.ofMillis(200))));
         long discards = 0;
         for (int seed = 0; seed < 60; seed++) {
             var random = new Random(seed);
@@ -193,7 +194,7 @@ class SharedLogTest {
                         from,
                         to,
                         switch (random.nextInt(3)) {
-                            case 0 -> split(one, other);
+                            case 0 -> networkSplit(one, other);
                             case 1 -> new Crash(TestRun.partitions(one), Selector.NOBODY);
                             default ->
                                     new MessageLoss(
@@ -220,7 +221,7 @@ class SharedLogTest {
         logs.put(0, start.extendedBy(5));
         logs.put(1, start.withNewEpoch(2, 1).extendedBy(3));
         logs.put(2, start.withNewEpoch(2, 1).extendedBy(2));
-        assertThat(choice.choose(logs)).isEqualTo(winner);
+        assertThat(choice.chooseWinningPeer(logs)).isEqualTo(winner);
     }
 
     @Test
@@ -240,25 +241,26 @@ class SharedLogTest {
     void catchUpUsesOperationsDeltasOrACheckpointDependingOnTheLag(
             int missing, CatchUpBy by, int sent) {
         var log = OperationLog.EMPTY.withNewEpoch(1, 0).extendedBy(missing);
-        assertThat(CatchUp.between(OperationLog.EMPTY, log, LOG))
+        assertThat(CatchUp.between(OperationLog.EMPTY, log, LOG_SETTINGS))
                 .isEqualTo(new CatchUp(by, missing, sent));
     }
 
     /// Three of five are down, and two are enough. After five minutes n0 gives up waiting. It keeps
     /// what is in the last checkpoint, and gets the rest from n1.
     @Test
-    void inAnEmergencyAPeerGoesBackToACheckpoint() {
+    void emergencyRecoveryRollsAPeerBackToItsLastCheckpoint() {
         var peers =
-                RecordCopier.in(PeersTest.PEERS, "quorum", new Fixed(2), "log", Optional.of(LOG));
+                RecordCopier.in(
+                        PeersTest.PEERS, "quorum", new Fixed(2), "log", Optional.of(LOG_SETTINGS));
         var run =
                 run(5, peers)
                         .at(12_000, new Crash(TestRun.partitions(2, 3, 4), Selector.NOBODY))
                         .at(
                                 20_000,
                                 new Incident(
-                                        nodes(0).getFirst(),
+                                        nodeIds(0).getFirst(),
                                         Trouble.NETWORK_SPLIT,
-                                        nodes(2, 3, 4),
+                                        nodeIds(2, 3, 4),
                                         false))
                         .until(340_000);
         assertThat(run.trace().all(IncidentSolved.class).map(IncidentSolved::remedy))

@@ -36,7 +36,7 @@ import java.util.Optional;
 /// Failures are foreseen, and nodes move out of their way.
 class PredictionTest {
 
-    private static final Prediction EXACT =
+    private static final Prediction PERFECT_PREDICTION =
             new Prediction(
                     Duration.ofMinutes(1),
                     Duration.ofHours(1),
@@ -50,14 +50,14 @@ class PredictionTest {
 
     private static final Crash CRASH_N1 = new Crash(List.of(), Selector.of(new NodeId("n1")));
 
-    private static Settings system(int partitions, Object... changes) {
+    private static Settings settings(int partitions, Object... changes) {
         return Settings.of(partitions)
-                .protocol("prediction", Optional.of(RecordCopier.in(EXACT, changes)));
+                .protocol("prediction", Optional.of(RecordCopier.in(PERFECT_PREDICTION, changes)));
     }
 
     @Test
     void aNodeThatMovesInTimeAvoidsThePredictedCrash() {
-        var run = new TestRun(system(3)).at(1_000_000, CRASH_N1).until(1_100_000);
+        var run = new TestRun(settings(3)).at(1_000_000, CRASH_N1).until(1_100_000);
         assertThat(run.brief(PredictionObserved.class::isInstance))
                 .containsExactly(
                         "420000 MoveBegun n1",
@@ -69,16 +69,16 @@ class PredictionTest {
     }
 
     @Test
-    void aWipeIsForeseenLikeACrash() {
+    void aWipeIsPredictedAndAvoidedLikeACrash() {
         var wipe = new Wipe(Selector.of(new NodeId("n1")));
-        var run = new TestRun(system(3)).at(1_000_000, wipe).until(1_100_000);
+        var run = new TestRun(settings(3)).at(1_000_000, wipe).until(1_100_000);
         assertThat(run.count(FailureAvoided.class)).isOne();
         assertThat(run.count(NodeCrashed.class)).isZero();
     }
 
     @Test
-    void aFailureIsForeseenNoEarlierThanTheHorizon() {
-        var near = system(3, "horizon", Duration.ofMinutes(2));
+    void aFailureIsPredictedOnlyWithinThePredictionHorizon() {
+        var near = settings(3, "horizon", Duration.ofMinutes(2));
         assertThat(
                         new TestRun(near)
                                 .at(1_000_000, CRASH_N1)
@@ -89,7 +89,7 @@ class PredictionTest {
 
     @Test
     void aMoveThatTakesTooLongDoesNotAvoidTheCrash() {
-        var slow = system(3, "takes", Optional.of(Settings.millis(600_000)));
+        var slow = settings(3, "takes", Optional.of(Settings.millis(600_000)));
         var run = new TestRun(slow).at(1_000_000, CRASH_N1).until(1_100_000);
         assertThat(run.brief(PredictionObserved.class::isInstance))
                 .containsExactly("420000 MoveBegun n1", "1000000 FailureMissed n1");
@@ -97,8 +97,8 @@ class PredictionTest {
     }
 
     @Test
-    void aNodeThatMovesRefusesOperations() {
-        var slow = system(1, "takes", Optional.of(Settings.millis(10_000)));
+    void aNodeRejectsOperationsWhileItMovesToAnotherMachine() {
+        var slow = settings(1, "takes", Optional.of(Settings.millis(10_000)));
         var model = slow.with(Settings.workload(10, Settings.millis(1)));
         var run =
                 new TestRun(model, 1)
@@ -116,12 +116,14 @@ class PredictionTest {
     /// So runs with and without it can be compared.
     @Test
     void enablingPredictionDoesNotChangeTheTargetsOfFaults() {
-        var blind = system(20, "recall", Probability.NEVER);
-        var targets = targets(new TestRun(blind));
-        assertThat(targets).hasSize(10).isEqualTo(targets(new TestRun(Settings.of(20))));
+        var blind = settings(20, "recall", Probability.NEVER);
+        var targets = runAndListInjectedFaults(new TestRun(blind));
+        assertThat(targets)
+                .hasSize(10)
+                .isEqualTo(runAndListInjectedFaults(new TestRun(Settings.of(20))));
     }
 
-    private static List<FaultInjected> targets(TestRun run) {
+    private static List<FaultInjected> runAndListInjectedFaults(TestRun run) {
         for (int i = 1; i <= 10; i++) {
             run.during(i * 10_000L, i * 10_000L + 5000, new Crash(List.of(), anyOneNode()));
         }
@@ -153,7 +155,7 @@ class PredictionTest {
 
     private static TestRun runHundredPartitions(double recall, double precision, long seed) {
         var settings =
-                system(
+                settings(
                         100,
                         "recall",
                         new Probability(recall),
@@ -176,27 +178,27 @@ class PredictionTest {
     @Test
     void predictionPaysOffAboveTheClosedFormBreakEvenPrecision() {
         int takes = 3;
-        double move = takes * RATE;
-        double failure = failedRequests(Optional.empty()) / FAILURES;
+        double move = takes * REQUESTS_PER_SECOND;
+        double failure = failedRequests(Optional.empty()) / FAILURE_COUNT;
         double breakEven = move / failure;
         assertThat(breakEven).isBetween(0.4, 0.6);
         for (double precision : new double[] {breakEven / 2, Math.min(1, breakEven * 2)}) {
             double lost = failedRequests(Optional.of(predictor(precision, takes)));
-            double expected = FAILURES * move / precision;
+            double expected = FAILURE_COUNT * move / precision;
             assertThat(lost).isBetween(0.8 * expected, 1.2 * expected);
-            assertThat(lost > failure * FAILURES).isEqualTo(precision < breakEven);
+            assertThat(lost > failure * FAILURE_COUNT).isEqualTo(precision < breakEven);
             // Negative control: moves of half the length, by the same closed form.
             assertThat(failedRequests(Optional.of(predictor(precision, takes / 2.0))))
                     .isLessThan(0.7 * expected);
         }
     }
 
-    private static final int FAILURES = 15;
-    private static final int RATE = 10;
+    private static final int FAILURE_COUNT = 15;
+    private static final int REQUESTS_PER_SECOND = 10;
 
     private static Prediction predictor(double precision, double seconds) {
         return RecordCopier.in(
-                EXACT,
+                PERFECT_PREDICTION,
                 "interval",
                 Duration.ofSeconds(1),
                 "lead",
@@ -222,23 +224,24 @@ class PredictionTest {
                         Optional.empty());
         var workload =
                 RecordCopier.in(
-                        Settings.workload(RATE, Settings.millis(1)),
+                        Settings.workload(REQUESTS_PER_SECOND, Settings.millis(1)),
                         "clients",
                         Optional.of(clients));
         var model =
                 Settings.of(4).withHeartbeats().protocol("prediction", prediction).with(workload);
         var run = new TestRun(RecordCopier.in(model, "observeMessages", false), 1);
-        for (int i = 0; i < FAILURES; i++) {
+        for (int i = 0; i < FAILURE_COUNT; i++) {
             long at = 60_000L * (i + 1);
             run.during(at, at + 30_000, new Crash(List.of(), anyOneNode()));
         }
-        return run.until(60_000L * (FAILURES + 1)).count(RequestFailed.class);
+        return run.until(60_000L * (FAILURE_COUNT + 1)).count(RequestFailed.class);
     }
 
     @Test
     void aPrecisionOfZeroIsRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RecordCopier.in(EXACT, "precision", Probability.NEVER))
+                .isThrownBy(
+                        () -> RecordCopier.in(PERFECT_PREDICTION, "precision", Probability.NEVER))
                 .withMessageContaining("precision must be above 0%");
     }
 
@@ -247,7 +250,7 @@ class PredictionTest {
         OwnPredictor predictor =
                 () -> telemetry -> telemetry.disk().toMillis() > slowest ? 0.9 : 0.1;
         var slow = new SlowDisk(Selector.of(new NodeId("n1")), 5);
-        return new TestRun(system(3, "predictor", Optional.of(predictor)))
+        return new TestRun(settings(3, "predictor", Optional.of(predictor)))
                 .during(300_000, 1_800_000, slow)
                 .at(1_200_000, CRASH_N1)
                 .until(2_400_000);
@@ -271,7 +274,7 @@ class PredictionTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         RecordCopier.in(
-                                EXACT,
+                                PERFECT_PREDICTION,
                                 "recall",
                                 new Probability(0.5),
                                 "predictor",

@@ -24,7 +24,8 @@ class StrayThreadDetectorTest {
         }
     }
 
-    private static Runnable watched() throws IOException, ReflectiveOperationException {
+    private static Runnable instrumentedThreadStarter()
+            throws IOException, ReflectiveOperationException {
         var name = Starter.class.getName();
         byte[] bytes;
         try (var file =
@@ -46,7 +47,7 @@ class StrayThreadDetectorTest {
 
     @Test
     void aThreadStartedOutsideAProgramIsReportedAsStray() throws Exception {
-        var starter = watched();
+        var starter = instrumentedThreadStarter();
         starter.run(); // Outside of a run it may have threads.
         var simulation = new Simulation(1);
         simulation.within(starter);

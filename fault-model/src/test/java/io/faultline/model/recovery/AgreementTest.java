@@ -53,7 +53,7 @@ class AgreementTest {
     }
 
     @Test
-    void aControllerThatIsCutOffFromTheMajorityRecoversNobody() {
+    void aControllerCutOffFromTheMajorityRecoversNoShard() {
         var run = run(Agreement.MAJORITY);
         run.during(500, 9000, isolate("n0", "n1")).twoReports(1000, 3).until(8000);
         assertThat(run.brief(LockGranted.class, Paused.class))
@@ -65,7 +65,7 @@ class AgreementTest {
     /// The judgement takes effect at 1020, the request for a permit at 1040, and its return 20 ms
     /// after the end of the attempt.
     @Test
-    void eachStepTakesEffectOneRoundTripLater() {
+    void agreeingOnEachStepDelaysEveryStepByOneRoundTrip() {
         var run = run(Agreement.EACH_STEP).twoReports(1000, 0).until(5000);
         assertThat(
                         run.brief(
@@ -89,7 +89,7 @@ class AgreementTest {
     }
 
     @Test
-    void withoutAMajorityNoPermitIsGiven() {
+    void noRecoveryPermitIsGrantedWithoutAMajority() {
         var run = run(Agreement.EACH_STEP);
         run.during(500, 9000, isolate("n0", "n1")).twoReports(1000, 3).until(8000);
         assertThat(run.count(LockGranted.class)).isZero();
@@ -105,7 +105,7 @@ class AgreementTest {
     }
 
     @Test
-    void aRecoveryThatIsNotNeededAnyMoreGivesItsPermitBack() {
+    void aRecoveryThatIsNoLongerNeededReleasesItsPermit() {
         var run = run(Agreement.MAJORITY);
         run.twoReports(1000, 3).at(1010, new OperatorHeal(new PartitionId(3))).until(5000);
         assertThat(run.brief(LockReleased.class, Paused.class))
@@ -115,7 +115,7 @@ class AgreementTest {
     /// The second attempt has its permit and waits for the majority when P3 is healed and fails
     /// again.
     @Test
-    void anAttemptThatWaitsForAgreementKeepsItsNumberWhenItsPartitionFailsAgain() {
+    void anAttemptAwaitingAgreementKeepsItsAttemptNumberWhenItsShardFailsAgain() {
         var run = run(Agreement.MAJORITY);
         run.at(0, new FailingRecovery(List.of(), Optional.of(1), RecoveryPhase.DETECTING))
                 .twoReports(1000, 3)

@@ -60,7 +60,7 @@ class BucketsTest {
 
     private static final long TERM_2 = 1L << 32;
 
-    private static BucketSettings buckets(int count, int replicas) {
+    private static BucketSettings bucketSettings(int count, int replicas) {
         return new BucketSettings(
                 count, replicas, Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
     }
@@ -78,7 +78,7 @@ class BucketsTest {
 
     @Test
     void replicasAreDistributedAcrossTheOtherShards() {
-        assertThat(new TestRun(settings(buckets(8, 2))).until(1).brief(BucketPlaced.class))
+        assertThat(new TestRun(settings(bucketSettings(8, 2))).until(1).brief(BucketPlaced.class))
                 .containsExactly(
                         "0 BucketPlaced 0 P0 [P1, P2] 500",
                         "0 BucketPlaced 1 P0 [P3, P1] 500",
@@ -92,7 +92,7 @@ class BucketsTest {
 
     @Test
     void aReplicaTakesOverABucketUntilItsOwnerReturns() {
-        var run = p1Crashes(settings(buckets(8, 1))).until(1000);
+        var run = runWithP1Crash(settings(bucketSettings(8, 1))).until(1000);
         assertThat(run.brief(BucketTaken.class, BucketReleased.class))
                 .containsExactly(
                         "153 BucketTaken 2 P0 2 0",
@@ -109,7 +109,7 @@ class BucketsTest {
                         "227 EntitiesMoved P2 P1 500");
     }
 
-    private static TestRun p1Crashes(Settings settings) {
+    private static TestRun runWithP1Crash(Settings settings) {
         return new TestRun(settings).at(0, crash(1)).twoReports(0, 1);
     }
 
@@ -117,7 +117,7 @@ class BucketsTest {
     /// epoch, when it is told how things stand.
     @Test
     void bucketsWithoutReplicasWaitForTheirOwner() {
-        var run = p1Crashes(settings(buckets(8, 0))).until(1000);
+        var run = runWithP1Crash(settings(bucketSettings(8, 0))).until(1000);
         assertThat(run.brief(BucketTaken.class, BucketReleased.class))
                 .containsExactly("154 BucketTaken 2 P1 1 0", "154 BucketTaken 3 P1 1 0");
         assertThat(run.count(EntitiesMoved.class)).isZero();
@@ -127,7 +127,7 @@ class BucketsTest {
     @Test
     void anIsolatedOwnerKeepsServingReassignedBucketsUntilItIsNotified() {
         var run =
-                new TestRun(settings(buckets(8, 1)))
+                new TestRun(settings(bucketSettings(8, 1)))
                         .during(0, 2000, new Isolation(node(1), Direction.BOTH, List.of()))
                         .twoReports(0, 1)
                         .until(10_000);
@@ -148,7 +148,7 @@ class BucketsTest {
     @Test
     void anOwnerThatMissedItsReplacementReacquiresItsBucketsInANewEpoch() {
         var run =
-                new TestRun(settings(buckets(8, 1)))
+                new TestRun(settings(bucketSettings(8, 1)))
                         .during(
                                 0,
                                 1000,
@@ -174,7 +174,7 @@ class BucketsTest {
     @Test
     void aBucketIsLostWithTheLastMachineThatHasACopy() {
         var run =
-                new TestRun(settings(buckets(8, 1)))
+                new TestRun(settings(bucketSettings(8, 1)))
                         .at(10, new Wipe(node(1)))
                         .at(20, new Wipe(node(0)))
                         .until(1000);
@@ -208,7 +208,9 @@ class BucketsTest {
                         Duration.ofMillis(2),
                         100);
         var run =
-                p1Crashes(settings(buckets(8, 1)).recovery("transfer", Optional.of(costs)))
+                runWithP1Crash(
+                                settings(bucketSettings(8, 1))
+                                        .recovery("transfer", Optional.of(costs)))
                         .until(10_000);
         assertThat(run.brief(TransferCompleted.class))
                 .containsExactly("2256 TransferCompleted P1 REBALANCING 1000 2104");
@@ -236,10 +238,10 @@ class BucketsTest {
     /// P1 is gone, and P2 and P3 have taken its buckets over, when another controller gets the
     /// mandate. It finds nothing at P1 to give away, and what it decides later has higher epochs.
     @Test
-    void aControllerOfALaterTermLearnsFromPartitionsWhichBucketsTheyHave() {
+    void aNewControllerLearnsBucketOwnershipFromTheShards() {
         var run =
                 new TestRun(
-                                settings(buckets(8, 2))
+                                settings(bucketSettings(8, 2))
                                         .protocol(
                                                 "handlers",
                                                 Map.of("B", new NodeId("n3")),
@@ -248,7 +250,7 @@ class BucketsTest {
                         .at(0, new Wipe(node(1)))
                         .twoReports(0, 1)
                         .at(500, new Confirm(TestRun.partitions(1), Optional.of("B")))
-                        .with(BucketsTest::bTakesOver)
+                        .with(BucketsTest::scheduleTakeoverByControllerB)
                         .at(1100, new Confirm(TestRun.partitions(0), Optional.of("B")))
                         .until(2000);
         var byB =
@@ -268,7 +270,7 @@ class BucketsTest {
                 .containsExactly(2L, 2L, TERM_2 + 1, TERM_2 + 1, TERM_2 + 2, TERM_2 + 2);
     }
 
-    private static void bTakesOver(World world) {
+    private static void scheduleTakeoverByControllerB(World world) {
         var b = (Coordinator) world.handler(Optional.of("B"));
         Kronos.after(1_000_000_000, Turn.TIMER.ofNobody(), () -> b.takeMandate(2));
     }
@@ -277,10 +279,10 @@ class BucketsTest {
         return Selector.of(new NodeId("n" + number));
     }
 
-    private static TestRun chaos(long seed) {
+    private static TestRun runWithRandomFaults(long seed) {
         var random = new RandomStreams(seed).stream("faults");
         var settings =
-                settings(buckets(8, 1 + (int) (seed % 2)))
+                settings(bucketSettings(8, 1 + (int) (seed % 2)))
                         .with(Settings.network(new Uniform(1e6, 20e6), new Probability(0.05)))
                         .with(
                                 new HeartbeatTimeout(
@@ -293,7 +295,7 @@ class BucketsTest {
         var run = new TestRun(settings, seed);
         for (int fault = 0; fault < 6; fault++) {
             int at = random.nextInt(60_000);
-            run.during(at, at + 1 + random.nextInt(12_000), fault(random.nextInt(12)));
+            run.during(at, at + 1 + random.nextInt(12_000), faultByIndex(random.nextInt(12)));
         }
         run.during(
                 0,
@@ -311,7 +313,7 @@ class BucketsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 163, 238, 239, 309, 444, 568})
     void everySurvivingBucketEndsUpWithExactlyOneOwnerAfterRandomFaults(long seed) {
-        var run = chaos(seed);
+        var run = runWithRandomFaults(seed);
         var served = new TreeMap<Integer, List<PartitionId>>();
         var lost = new TreeSet<Integer>();
         var epochs = new HashMap<List<Long>, PartitionId>();
@@ -346,7 +348,7 @@ class BucketsTest {
         assertThat(replicas.values()).allMatch(all -> all.size() == 1 + (int) (seed % 2));
     }
 
-    private static Fault fault(int number) {
+    private static Fault faultByIndex(int number) {
         var node = node(number % 4);
         return switch (number / 4) {
             case 0 -> new Crash(List.of(), node);

@@ -110,7 +110,7 @@ class RecoveryThrottleTest {
     }
 
     @Test
-    void withoutASpreadEveryRecoveryCountsAgainstTheLimitOfEveryNode() {
+    void withUnlimitedSpreadEveryRecoveryCountsAgainstTheConcurrencyLimitOfEveryNode() {
         var perNode = settings("perNode", Optional.of(2));
         assertThat(
                         new TestRun(perNode)
@@ -160,7 +160,7 @@ class RecoveryThrottleTest {
                         "1225 LockGranted P2 125");
     }
 
-    private static Settings zones(Healing healing, Object... brakes) {
+    private static Settings twoZoneSettings(Healing healing, Object... brakes) {
         return settings(brakes)
                 .withHeartbeats()
                 .topology("zones", 2)
@@ -172,7 +172,7 @@ class RecoveryThrottleTest {
     private static final Selector Z1 =
             Selector.of(new NodeId("n4"), new NodeId("n5"), new NodeId("n6"), new NodeId("n7"));
 
-    private static final Fault DOWN = new Crash(List.of(), Z1);
+    private static final Fault ZONE_CRASH = new Crash(List.of(), Z1);
     private static final Fault ISOLATION = new Isolation(Z1, Direction.BOTH, List.of());
 
     static Stream<Arguments> floors() {
@@ -184,7 +184,9 @@ class RecoveryThrottleTest {
     @ParameterizedTest
     @MethodSource("floors")
     void recoveriesOfAWholeFailedZoneWaitUntilItsHeartbeatsResume(String name, Object floor) {
-        var run = new TestRun(zones(Healing.BY_RECOVERY, name, floor)).during(1200, 20_200, DOWN);
+        var run =
+                new TestRun(twoZoneSettings(Healing.BY_RECOVERY, name, floor))
+                        .during(1200, 20_200, ZONE_CRASH);
         assertThat(recoveryEvents(run.until(60_000)))
                 .containsExactly(
                         "6100 RecoveryHeldBack P4 FLOOR",
@@ -195,7 +197,8 @@ class RecoveryThrottleTest {
                         "20500 LockGranted P5 14400",
                         "20500 LockGranted P6 14400",
                         "20500 LockGranted P7 14400");
-        var unbraked = new TestRun(zones(Healing.BY_RECOVERY)).during(1200, 20_200, DOWN);
+        var unbraked =
+                new TestRun(twoZoneSettings(Healing.BY_RECOVERY)).during(1200, 20_200, ZONE_CRASH);
         assertThat(unbraked.until(60_000).brief(NodeRestarted.class))
                 .startsWith("6325 NodeRestarted n4 2");
     }
@@ -204,7 +207,7 @@ class RecoveryThrottleTest {
     @MethodSource("floors")
     void throttlingAvoidsMovingEntitiesOfAZoneThatReconnects(String name, Object floor) {
         var run =
-                new TestRun(zones(Healing.BY_HEARTBEAT, name, floor))
+                new TestRun(twoZoneSettings(Healing.BY_HEARTBEAT, name, floor))
                         .during(1200, 20_200, ISOLATION);
         assertThat(run.until(60_000).count(EntitiesMoved.class)).isZero();
         assertThat(run.count(PhaseEntered.class)).isZero();
@@ -214,14 +217,15 @@ class RecoveryThrottleTest {
                         "20500 LockWithdrawn P5",
                         "20500 LockWithdrawn P6",
                         "20500 LockWithdrawn P7");
-        var unbraked = new TestRun(zones(Healing.BY_HEARTBEAT)).during(1200, 20_200, ISOLATION);
+        var unbraked =
+                new TestRun(twoZoneSettings(Healing.BY_HEARTBEAT)).during(1200, 20_200, ISOLATION);
         assertThat(unbraked.until(60_000).count(EntitiesMoved.class)).isPositive();
     }
 
     /// One node is lost of a zone, so the zone is not whole.
     @Test
     void recoveriesInAPartlyFailedZoneAreNotThrottled() {
-        var zone = zones(Healing.BY_RECOVERY, "notWhole", Optional.of(Domain.ZONE));
+        var zone = twoZoneSettings(Healing.BY_RECOVERY, "notWhole", Optional.of(Domain.ZONE));
         var run = new TestRun(zone).at(1200, new Crash(TestRun.partitions(4, 5, 6), NOBODY));
         assertThat(recoveryEvents(run.until(60_000)))
                 .hasSize(3)
@@ -258,7 +262,7 @@ class RecoveryThrottleTest {
     }
 
     @Test
-    void settingsThatMakeNoSenseAreRefused() {
+    void invalidThrottleSettingsAreRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings("burst", 2))
                 .withMessage("burst requires rate");

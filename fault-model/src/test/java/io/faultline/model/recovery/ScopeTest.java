@@ -32,7 +32,7 @@ class ScopeTest {
     private static final Scope ROLLING = new Rolling(200, Duration.ZERO);
     private static final Scope PARTIAL = new Partial(new Probability(0.4));
 
-    private static Settings system(Scope scope) {
+    private static Settings settings(Scope scope) {
         return Settings.of(5)
                 .suspicion("policy", SuspicionPolicy.COUNTING)
                 .recovery("scope", scope);
@@ -40,7 +40,7 @@ class ScopeTest {
 
     /// How long each entity of P0 is out of service, in milliseconds, for all together.
     private static double downtimeMillis(Scope scope) {
-        var run = new TestRun(system(scope)).twoReports(0, 0).until(1000);
+        var run = new TestRun(settings(scope)).twoReports(0, 0).until(1000);
         double sum = 0;
         for (var entry : run.trace()) {
             double millis = entry.time().nanos() / 1e6;
@@ -56,14 +56,14 @@ class ScopeTest {
     }
 
     @Test
-    void entitiesAreBackEarlierOnAverageInARollingRecovery() {
+    void aRollingRecoveryHasLessEntityDowntimeThanAWholeShardRecovery() {
         assertThat(downtimeMillis(ROLLING)).isEqualTo(155_000);
         assertThat(downtimeMillis(new Whole())).isEqualTo(225_000);
     }
 
     @Test
     void aPartlyRecoveredShardRejectsOperationsOnUnrestoredEntities() {
-        var model = system(PARTIAL).with(Settings.workload(200, Settings.millis(0.1)));
+        var model = settings(PARTIAL).with(Settings.workload(200, Settings.millis(0.1)));
         var run = new TestRun(model, 1).twoReports(0, 0).until(10_000);
         long done = countForP0(run, OperationCompleted.class);
         long refused = countForP0(run, OperationRejected.class);
@@ -80,7 +80,7 @@ class ScopeTest {
     @Test
     void anOperatorRetryRestoresTheRemainingEntities() {
         var run =
-                new TestRun(system(PARTIAL))
+                new TestRun(settings(PARTIAL))
                         .twoReports(0, 0)
                         .at(1000, new OperatorRetry(P0))
                         .at(2000, new OperatorRetry(P0))
@@ -93,9 +93,9 @@ class ScopeTest {
     /// Clients meet five short pauses in place of a long one, and a node that is up after the
     /// first.
     @Test
-    void operationsGoOnBetweenTheBatches() {
+    void operationsResumeBetweenTheBatchesOfARollingRecovery() {
         var gap = new Rolling(200, Duration.ofSeconds(1));
-        var model = system(gap).with(Settings.workload(200, Settings.millis(0.1)));
+        var model = settings(gap).with(Settings.workload(200, Settings.millis(0.1)));
         var crash = new Crash(List.of(), Selector.of(new NodeId("n0")));
         var run = new TestRun(model, 1).at(0, crash).twoReports(1000, 0).until(10_000);
         assertThat(run.brief(Paused.class))
@@ -116,7 +116,7 @@ class ScopeTest {
     void aScopeIsRejectedForAStrategyThatMovesNoEntities() {
         assertThatIllegalArgumentException()
                 .isThrownBy(
-                        () -> system(ROLLING).recovery("strategy", new Noop(Settings.millis(1))))
+                        () -> settings(ROLLING).recovery("strategy", new Noop(Settings.millis(1))))
                 .withMessageContaining(
                         "recovery.scope must not be combined with migration; it applies only to"
                                 + " strategies that move entities");

@@ -57,7 +57,7 @@ class StopsTest {
     }
 
     @Test
-    void aRecoveryPausesEveryShardIfStopsIsAll() {
+    void aRecoveryPausesEveryShardIfConfiguredToStopAll() {
         var run =
                 run(Stops.ALL)
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -80,7 +80,7 @@ class StopsTest {
     /// The second recovery begins while the first is under way, and the first partition fails again
     /// while the second is recovered.
     @Test
-    void recoveriesThatOverlapStopTheirOwnPartitionsOnly() {
+    void overlappingRecoveriesPauseOnlyTheirOwnShards() {
         var run = run(Stops.FAILED).twoReports(1000, 1).twoReports(1200, 2).twoReports(1300, 1);
         run.until(8000);
         assertThat(run.trace().all(AttemptFinished.class)).hasSize(3);

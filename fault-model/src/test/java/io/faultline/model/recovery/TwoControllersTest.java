@@ -43,7 +43,7 @@ class TwoControllersTest {
         }
     }
 
-    private static TestRun withDeputySince(long millis) {
+    private static TestRun runWithDeputyAppointedAt(long millis) {
         return new TestRun(Settings.of(5), new DeputySettings(Duration.ofMillis(millis)));
     }
 
@@ -76,7 +76,7 @@ class TwoControllersTest {
     @Test
     void eachControllerHasItsOwnViewAndRecoveries() {
         var run =
-                withDeputySince(0)
+                runWithDeputyAppointedAt(0)
                         .at(1000, confirmFailure(1))
                         .at(1100, confirmFailure(3, "Deputy"))
                         .until(3000);
@@ -95,15 +95,15 @@ class TwoControllersTest {
     }
 
     @Test
-    void onlyTheTermOfAnAdditionalControllerIsRecorded() {
-        assertThat(withDeputySince(700).until(1000).brief(MandateTaken.class))
+    void theTraceRecordsTheStartOfATermOnlyForAnAdditionalController() {
+        assertThat(runWithDeputyAppointedAt(700).until(1000).brief(MandateTaken.class))
                 .containsExactly("700 MandateTaken Deputy 2");
         assertThat(new TestRun(Settings.of(5)).until(1000).count(MandateTaken.class)).isZero();
     }
 
     @Test
     void aControllerStartsRecoveriesOnlyOnceItsTermBegins() {
-        var run = withDeputySince(2000).at(1000, confirmFailure(3, "Deputy")).until(4000);
+        var run = runWithDeputyAppointedAt(2000).at(1000, confirmFailure(3, "Deputy")).until(4000);
         assertThat(observedBy(run, "Deputy", QuorumJudged.class))
                 .containsExactly("1000 P3 4", "2000 P3 4");
         assertThat(observedBy(run, "Deputy", PhaseEntered.class))
@@ -115,7 +115,7 @@ class TwoControllersTest {
     @Test
     void shardsIgnorePauseRequestsFromAStaleTerm() {
         var run =
-                withDeputySince(0)
+                runWithDeputyAppointedAt(0)
                         .at(1000, confirmFailure(1))
                         .at(2000, confirmFailure(3, "Deputy"))
                         .at(3000, confirmFailure(1))
@@ -138,7 +138,7 @@ class TwoControllersTest {
         assertThat(List.of("recovery of P1", "recovery of P1 by Deputy", "Deputy", "barrier"))
                 .extracting(Recovery::controllerOf)
                 .containsExactly("coordinator", "Deputy", "Deputy", "barrier");
-        var run = withDeputySince(0).at(1000, confirmFailure(3, "Deputy")).until(2000);
+        var run = runWithDeputyAppointedAt(0).at(1000, confirmFailure(3, "Deputy")).until(2000);
         assertThat(run.trace().stream().map(Trace.Entry::actor))
                 .contains("recovery of P3 by Deputy")
                 .doesNotContain("recovery of P3");

@@ -50,7 +50,7 @@ class UnreachableNodeTest {
             new TransferSettings(
                     new Bytes(1), new Bandwidth(new Bytes(1_000_000)), Duration.ZERO, 1000);
 
-    private static TestRun p1Fails(Object... recovery) {
+    private static TestRun runWithP1Failure(Object... recovery) {
         return new TestRun(
                         Settings.of(4)
                                 .suspicion("policy", SuspicionPolicy.COUNTING)
@@ -58,7 +58,7 @@ class UnreachableNodeTest {
                 .twoReports(1000, 1);
     }
 
-    private static List<String> attempts(TestRun run) {
+    private static List<String> finishedAttempts(TestRun run) {
         return run.brief(AttemptFinished.class);
     }
 
@@ -83,9 +83,9 @@ class UnreachableNodeTest {
 
     @Test
     void aReachableShardIsRecoveredAsSoonAsThePhasesEnd() {
-        assertThat(attempts(p1Fails().until(60_000)))
+        assertThat(finishedAttempts(runWithP1Failure().until(60_000)))
                 .containsExactly("1225 AttemptFinished P1 1 true false");
-        assertThat(attempts(p1Fails().at(500, CRASH).until(60_000)))
+        assertThat(finishedAttempts(runWithP1Failure().at(500, CRASH).until(60_000)))
                 .containsExactly("1225 AttemptFinished P1 1 true false");
     }
 
@@ -94,13 +94,13 @@ class UnreachableNodeTest {
     @ParameterizedTest
     @MethodSource("everythingThatSilencesANode")
     void anUnreachableShardIsRecoveredOnlyAfterTheFaultEnds(Fault fault) {
-        var run = p1Fails().during(500, 40_000, fault).until(39_999);
-        assertThat(attempts(run)).containsExactly("6000 AttemptFinished P1 1 false false");
+        var run = runWithP1Failure().during(500, 40_000, fault).until(39_999);
+        assertThat(finishedAttempts(run)).containsExactly("6000 AttemptFinished P1 1 false false");
         assertThat(run.brief(Resumed.class)).containsExactly("6000 Resumed 5000");
         assertThat(run.trace().all(EntitiesMoved.class))
                 .isNotEmpty()
                 .noneMatch(moved -> moved.to().equals(P1));
-        assertThat(attempts(run.until(60_000)))
+        assertThat(finishedAttempts(run.until(60_000)))
                 .hasSize(2)
                 .last()
                 .asString()
@@ -116,7 +116,8 @@ class UnreachableNodeTest {
     @ParameterizedTest
     @MethodSource("strategies")
     void noStrategyRecoversAnUnreachableShard(Strategy strategy) {
-        var run = p1Fails("strategy", strategy).during(500, 40_000, ISOLATION).until(39_999);
+        var run =
+                runWithP1Failure("strategy", strategy).during(500, 40_000, ISOLATION).until(39_999);
         assertThat(isRecovered(run)).isFalse();
         assertThat(isRecovered(run.until(60_000))).isTrue();
     }
@@ -124,7 +125,10 @@ class UnreachableNodeTest {
     @Test
     void aCrashedNodeIsNotRestartedWhileItIsIsolated() {
         for (var transfer : List.of(Optional.empty(), Optional.of(TRANSFER))) {
-            var run = p1Fails("transfer", transfer).during(500, 40_000, ISOLATION).at(600, CRASH);
+            var run =
+                    runWithP1Failure("transfer", transfer)
+                            .during(500, 40_000, ISOLATION)
+                            .at(600, CRASH);
             assertThat(run.until(39_999).count(NodeRestarted.class)).isZero();
             assertThat(isRecovered(run.until(60_000))).isTrue();
             assertThat(run.count(NodeRestarted.class)).isOne();
@@ -132,17 +136,17 @@ class UnreachableNodeTest {
     }
 
     @Test
-    void aCutInTheMiddleOfALongRecoveryIsNoticed() {
+    void isolatingANodeDuringALongRecoveryFailsTheAttempt() {
         var slow =
                 new PhaseDurations(
                         Settings.millis(100),
                         Settings.millis(2000),
                         Settings.millis(2000),
                         Settings.millis(0));
-        assertThat(attempts(p1Fails("phases", slow).until(20_000)))
+        assertThat(finishedAttempts(runWithP1Failure("phases", slow).until(20_000)))
                 .containsExactly("5100 AttemptFinished P1 1 true false");
         for (long cut = 1050; cut < 4900; cut += 250) {
-            var run = p1Fails("phases", slow).during(cut, 40_000, ISOLATION).until(39_999);
+            var run = runWithP1Failure("phases", slow).during(cut, 40_000, ISOLATION).until(39_999);
             assertThat(isRecovered(run)).as("cut off at %s", cut).isFalse();
         }
     }
@@ -152,15 +156,16 @@ class UnreachableNodeTest {
         var far = Settings.of(4).with(Settings.network(Settings.millis(400), Probability.NEVER));
         var run =
                 new TestRun(far.suspicion("policy", SuspicionPolicy.COUNTING)).twoReports(1000, 1);
-        assertThat(attempts(run.until(20_000)))
+        assertThat(finishedAttempts(run.until(20_000)))
                 .containsExactly("2025 AttemptFinished P1 1 true false");
     }
 
     @Test
     void aRestartedCoordinatorProbesAgainForAResponseItMissed() {
         var coordinator = new Crash(List.of(), Selector.of(Topology.COORDINATOR));
-        var run = p1Fails().during(500, 10_000, ISOLATION).during(9000, 30_000, coordinator);
-        assertThat(attempts(run.until(30_500)))
+        var run =
+                runWithP1Failure().during(500, 10_000, ISOLATION).during(9000, 30_000, coordinator);
+        assertThat(finishedAttempts(run.until(30_500)))
                 .containsExactly(
                         "6000 AttemptFinished P1 1 false false",
                         "30225 AttemptFinished P1 2 true false");
@@ -171,7 +176,7 @@ class UnreachableNodeTest {
     @Test
     void aRecoveryRestartsACrashedNodeOnceItsRestartFaultEnds() {
         var run =
-                p1Fails()
+                runWithP1Failure()
                         .at(500, new Restart(N1, Settings.millis(20_000), false, Restart.Await.UP))
                         .at(600, CRASH)
                         .until(60_000);

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class ReplicaPlacerTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
 
     private static RandomStream randomStream(String name) {
         return new RandomStreams(5).stream(name);
@@ -46,11 +46,11 @@ class ReplicaPlacerTest {
     @ParameterizedTest
     @EnumSource(Placement.class)
     void replicasSpanAsManyFailureDomainsAsPossible(Placement placement) {
-        assertThat(placer(12, 4).place(50, placement, randomStream("placement")))
+        assertThat(placer(12, 4).placeReplicas(50, placement, randomStream("placement")))
                 .allSatisfy(ranks ->
                         assertThat(IntStream.of(ranks).map(rank -> rank / 3).distinct().count())
                                 .isEqualTo(3));
-        assertThat(placer(12, 2).place(50, placement, randomStream("placement")))
+        assertThat(placer(12, 2).placeReplicas(50, placement, randomStream("placement")))
                 .allSatisfy(ranks ->
                         assertThat(IntStream.of(ranks).map(rank -> rank / 6).distinct().count())
                                 .isEqualTo(2));
@@ -58,7 +58,7 @@ class ReplicaPlacerTest {
 
     @Test
     void inOrderPlacementUsesConsecutiveRanksStartingWithTheLowest() {
-        assertThat(placer(5, 1).place(4, Placement.IN_ORDER, randomStream("placement")))
+        assertThat(placer(5, 1).placeReplicas(4, Placement.IN_ORDER, randomStream("placement")))
                 .containsExactly(
                         new int[] {0, 1, 2},
                         new int[] {1, 2, 3},
@@ -68,7 +68,8 @@ class ReplicaPlacerTest {
 
     @Test
     void copysetPlacementUsesTheMinimumNumberOfReplicaSets() {
-        var sets = placer(120, 1).place(1000, Placement.COPYSETS, randomStream("placement"));
+        var sets =
+                placer(120, 1).placeReplicas(1000, Placement.COPYSETS, randomStream("placement"));
         assertThat(sets.stream().map(Arrays::toString).distinct()).hasSize(40);
         assertThat(sets.stream().flatMapToInt(IntStream::of).distinct()).hasSize(120);
     }
@@ -77,11 +78,12 @@ class ReplicaPlacerTest {
     /// same is true only if there are as few sets.
     @Test
     void theDataLossProbabilityOfCopysetsMatchesTheClosedForm() {
-        int trials = PRECISE ? 2_000_000 : 200_000;
-        var sets = placer(120, 1).place(40, Placement.COPYSETS, randomStream("placement"));
+        int trials = IS_VALIDATION_RUN ? 2_000_000 : 200_000;
+        var sets = placer(120, 1).placeReplicas(40, Placement.COPYSETS, randomStream("placement"));
         var lost = new Proportion(trialsWithLoss(sets, 120, 8, trials), trials);
-        assertThat(lost.judge(0.00797009, PRECISE ? 0.025 : 0.08)).isEqualTo(Verdict.AGREES);
-        var random = placer(120, 1).place(80, Placement.RANDOM, randomStream("placement"));
+        assertThat(lost.judge(0.00797009, IS_VALIDATION_RUN ? 0.025 : 0.08))
+                .isEqualTo(Verdict.AGREES);
+        var random = placer(120, 1).placeReplicas(80, Placement.RANDOM, randomStream("placement"));
         assertThat(
                         new Proportion(trialsWithLoss(random, 120, 8, trials), trials)
                                 .judge(0.00797009, 1))
@@ -112,17 +114,17 @@ class ReplicaPlacerTest {
     @Test
     void aLargerScatterWidthSpreadsReplicasAndRaisesTheLossProbability() {
         assertThat(lossProbability(120, 8, 1)).isCloseTo(0.00797009, within(1e-8));
-        int drawn = PRECISE ? 4000 : 400;
+        int drawn = IS_VALIDATION_RUN ? 4000 : 400;
         int trials = 500;
         long losses = 0;
         var chance = randomStream("permutations");
         for (int i = 0; i < drawn; i++) {
-            var sets = placer(120, 1, 5).place(200, Placement.COPYSETS, chance);
+            var sets = placer(120, 1, 5).placeReplicas(200, Placement.COPYSETS, chance);
             assertThat(neighbourCount(sets, i % 120)).isBetween(5L, 10L);
             losses += trialsWithLoss(sets, 120, 8, trials, chance);
         }
         var lost = new Proportion(losses, drawn * trials);
-        double precision = PRECISE ? 0.02 : 0.06;
+        double precision = IS_VALIDATION_RUN ? 0.02 : 0.06;
         assertThat(lost.judge(lossProbability(120, 8, 5), precision)).isEqualTo(Verdict.AGREES);
         // Negative control: one permutation less.
         assertThat(lost.judge(lossProbability(120, 8, 4), precision)).isEqualTo(Verdict.DISAGREES);
@@ -143,13 +145,16 @@ class ReplicaPlacerTest {
     @Test
     @Tag("slow")
     void dataLossProbabilitiesMatchTheCopysetsPaper() {
-        var sets = placer(5000, 1).place(1666, Placement.COPYSETS, randomStream("placement"));
+        var sets =
+                placer(5000, 1).placeReplicas(1666, Placement.COPYSETS, randomStream("placement"));
         assertThat(
                         new Proportion(trialsWithLoss(sets, 5000, 50, 3_000_000), 3_000_000)
                                 .judge(0.001567, 0.05))
                 .isEqualTo(Verdict.AGREES);
         assertThat(lossProbability(10_000_000)).isCloseTo(0.99992, within(1e-5));
-        var random = placer(5000, 1).place(10_000_000, Placement.RANDOM, randomStream("placement"));
+        var random =
+                placer(5000, 1)
+                        .placeReplicas(10_000_000, Placement.RANDOM, randomStream("placement"));
         assertThat(trialsWithLoss(random, 5000, 50, 100)).isGreaterThanOrEqualTo(99);
         assertThat(
                         new Proportion(
@@ -183,7 +188,7 @@ class ReplicaPlacerTest {
                 order[i] = rank;
                 out[rank] = true;
             }
-            losses += sets.stream().anyMatch(set -> isLost(set, out)) ? 1 : 0;
+            losses += sets.stream().anyMatch(set -> areAllReplicasLost(set, out)) ? 1 : 0;
             for (int i = 0; i < lost; i++) {
                 out[order[i]] = false;
             }
@@ -191,7 +196,7 @@ class ReplicaPlacerTest {
         return losses;
     }
 
-    private static boolean isLost(int[] set, boolean[] out) {
+    private static boolean areAllReplicasLost(int[] set, boolean[] out) {
         for (int rank : set) {
             if (!out[rank]) {
                 return false;

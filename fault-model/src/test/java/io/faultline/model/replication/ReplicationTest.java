@@ -176,7 +176,7 @@ class ReplicationTest {
     /// P0 and P1 confirm a write while P2 is down. Then P0 is lost, and P1 knows of it.
     @Test
     void aQuorumReadSeesAWriteAcknowledgedByAQuorum() {
-        assertThat(readAfterLoss("read", Consistency.QUORUM))
+        assertThat(readEventsAfterWipeOfP0("read", Consistency.QUORUM))
                 .containsExactly("2100 KeyRead 0 1 0 0 100");
     }
 
@@ -193,7 +193,7 @@ class ReplicationTest {
         assertThat(run.brief(KeyRead.class)).containsExactly("2100 KeyRead 0 0 1 1950 100");
     }
 
-    private static List<String> readAfterLoss(Object... changes) {
+    private static List<String> readEventsAfterWipeOfP0(Object... changes) {
         return run(changes)
                 .during(0, 1000, crash(2))
                 .at(10, WRITE)
@@ -217,17 +217,17 @@ class ReplicationTest {
 
     @Test
     void readRepairUpdatesAStaleReplica() {
-        assertThat(storedByP2("readRepair", true))
+        assertThat(versionsStoredByP2("readRepair", true))
                 .containsExactly("2150 VersionStored P2 0 1 2140");
-        assertThat(storedByP2()).isEmpty();
+        assertThat(versionsStoredByP2()).isEmpty();
     }
 
     @Test
     void antiEntropyUpdatesAStaleReplica() {
-        assertThat(storedByP2("compare", Optional.of(Duration.ofSeconds(1)))).hasSize(1);
+        assertThat(versionsStoredByP2("compare", Optional.of(Duration.ofSeconds(1)))).hasSize(1);
     }
 
-    private static List<String> storedByP2(Object... changes) {
+    private static List<String> versionsStoredByP2(Object... changes) {
         return run(changes)
                 .during(0, 1000, crash(2))
                 .at(10, WRITE)

@@ -24,28 +24,28 @@ class ClassLoadingTest {
             var loader = new BusyLoader();
             long start = System.nanoTime();
             loader.loadClass("java.lang.String");
-            System.out.println("found " + hasWorked(start));
+            System.out.println("found " + hasTimePassedSince(start));
             try {
                 loader.loadClass("com.acme.Missing");
             } catch (ClassNotFoundException _) {
-                System.out.println("missing " + hasWorked(start));
+                System.out.println("missing " + hasTimePassedSince(start));
             }
-            work();
-            System.out.println("outside " + hasWorked(start));
+            runBusyLoop();
+            System.out.println("outside " + hasTimePassedSince(start));
         }
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            work();
+            runBusyLoop();
             return super.loadClass(name, resolve);
         }
 
         /// Reading the clock takes a few nanoseconds too.
-        private static boolean hasWorked(long start) {
+        private static boolean hasTimePassedSince(long start) {
             return sum > 0 && System.nanoTime() - start > 100_000;
         }
 
-        private static void work() {
+        private static void runBusyLoop() {
             for (int i = 0; i < 100_000; i++) {
                 sum += i;
             }
@@ -55,7 +55,7 @@ class ClassLoadingTest {
     @Test
     void loopsTakeTimeExceptWhileAClassIsLoaded() {
         var process =
-                ProcessSpecs.plain(
+                ProcessSpecs.minimal(
                         new NodeId("n0"),
                         List.of(Path.of("target/test-classes")),
                         BusyLoader.class.getName(),

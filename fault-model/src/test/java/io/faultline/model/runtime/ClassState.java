@@ -36,45 +36,46 @@ final class ClassState {
 
     static final int PAYLOAD_BYTES = 16 << 20;
 
-    private static final String GENERATED = ClassState.class.getPackageName() + ".Generated";
-    private static final List<String> INITIALISED = new ArrayList<>();
+    private static final String GENERATED_CLASS_NAME =
+            ClassState.class.getPackageName() + ".Generated";
+    private static final List<String> INITIALISATION_LOG = new ArrayList<>();
 
-    private static int starts;
+    private static int startCount;
 
     private ClassState() {}
 
     public static void main(String[] args) throws Throwable {
-        System.out.println("starts: " + ++starts);
+        System.out.println("starts: " + ++startCount);
         switch (args[0]) {
-            case "order" -> order();
-            case "reflection" -> reflection();
-            case "caches" -> caches();
-            case "proxies" -> proxies(args[1], args[2]);
-            case "listen" -> listen();
-            case "generate" -> generate(args[1]);
-            case "resolve" -> resolve(args[1], args[2].split(" "));
-            case "deadlock" -> deadlock();
-            case "lock" -> holdLock();
-            case "block" -> block();
-            case "fail" -> failTwice();
+            case "order" -> printInitialisationOrder();
+            case "reflection" -> initialiseByReflection();
+            case "caches" -> printJdkCachedValues();
+            case "proxies" -> createAndUseProxies(args[1], args[2]);
+            case "listen" -> leaveMxBeanListener();
+            case "generate" -> defineClassWithField(args[1]);
+            case "resolve" -> runResolutionSteps(args[1], args[2].split(" "));
+            case "deadlock" -> leaveBlockedThread();
+            case "lock" -> holdClassMonitor();
+            case "block" -> blockInInitialiser();
+            case "fail" -> useBrokenClassTwice();
             default -> throw new IllegalArgumentException(args[0]);
         }
     }
 
     /// Records an initialiser and the three frames that led to it.
-    private static int note(String name) {
-        INITIALISED.add(name);
+    private static int recordInitialiser(String name) {
+        INITIALISATION_LOG.add(name);
         System.out.println(
                 name + " at " + Arrays.asList(new Throwable().getStackTrace()).subList(1, 4));
-        return INITIALISED.size();
+        return INITIALISATION_LOG.size();
     }
 
     interface Constants {
-        int CONSTANT = note("Constants");
+        int CONSTANT = recordInitialiser("Constants");
     }
 
     interface Defaults {
-        int ID = note("Defaults");
+        int ID = recordInitialiser("Defaults");
 
         int get();
 
@@ -84,7 +85,7 @@ final class ClassState {
     }
 
     interface OfLambda {
-        int ID = INITIALISED.add("OfLambda") ? 1 : 0;
+        int ID = INITIALISATION_LOG.add("OfLambda") ? 1 : 0;
 
         int get();
 
@@ -94,11 +95,11 @@ final class ClassState {
     }
 
     static class Parent {
-        static int inherited = note("Parent");
+        static int inherited = recordInitialiser("Parent");
     }
 
     static class Child extends Parent implements Constants, Defaults {
-        static final int ID = note("Child");
+        static final int ID = recordInitialiser("Child");
 
         private final int argument;
 
@@ -113,7 +114,7 @@ final class ClassState {
     }
 
     static class Referenced {
-        static final int ID = note("Referenced");
+        static final int ID = recordInitialiser("Referenced");
 
         static int id() {
             return ID;
@@ -124,58 +125,58 @@ final class ClassState {
         static final int ID = Integer.parseInt("broken");
     }
 
-    private static void order() {
+    private static void printInitialisationOrder() {
         Child.inherited++;
-        INITIALISED.add("inherited " + Child.inherited);
-        new Child(note("argument")).twice();
-        INITIALISED.add("constant " + Child.CONSTANT);
+        INITIALISATION_LOG.add("inherited " + Child.inherited);
+        new Child(recordInitialiser("argument")).twice();
+        INITIALISATION_LOG.add("constant " + Child.CONSTANT);
         IntSupplier reference = Referenced::id;
         OfLambda lambda = () -> 1;
-        INITIALISED.add("linked");
-        INITIALISED.add("sum " + (reference.getAsInt() + lambda.twice()));
+        INITIALISATION_LOG.add("linked");
+        INITIALISATION_LOG.add("sum " + (reference.getAsInt() + lambda.twice()));
         try {
-            INITIALISED.add("parsed " + Broken.ID);
+            INITIALISATION_LOG.add("parsed " + Broken.ID);
         } catch (ExceptionInInitializerError e) {
-            INITIALISED.add(e.getCause().getClass().getSimpleName());
+            INITIALISATION_LOG.add(e.getCause().getClass().getSimpleName());
             e.printStackTrace(System.out);
         }
-        System.out.println("order: " + INITIALISED);
+        System.out.println("order: " + INITIALISATION_LOG);
     }
 
     static class ByName {
-        static final int ID = note("ByName");
+        static final int ID = recordInitialiser("ByName");
     }
 
     static class ByField {
-        static final int ID = note("ByField");
+        static final int ID = recordInitialiser("ByField");
     }
 
     static class ByHandle {
-        static final int ID = note("ByHandle");
+        static final int ID = recordInitialiser("ByHandle");
 
         static void call() {}
     }
 
     static class ByVarHandle {
-        static int id = note("ByVarHandle");
+        static int id = recordInitialiser("ByVarHandle");
     }
 
     static class ByUnsafe {
-        static final int ID = note("ByUnsafe");
+        static final int ID = recordInitialiser("ByUnsafe");
     }
 
     @SuppressWarnings("serial") // The default version is what is tested.
     static class BySerialization implements Serializable {
-        static final int ID = note("BySerialization");
+        static final int ID = recordInitialiser("BySerialization");
     }
 
-    private static void reflection() throws Throwable {
+    private static void initialiseByReflection() throws Throwable {
         var lookup = MethodHandles.lookup();
         Class.forName(ByName.class.getName(), false, ClassState.class.getClassLoader());
         var handle = lookup.findStatic(ByHandle.class, "call", MethodType.methodType(void.class));
         var variable = lookup.findStaticVarHandle(ByVarHandle.class, "id", int.class);
         var field = ByField.class.getDeclaredField("ID");
-        INITIALISED.add("found");
+        INITIALISATION_LOG.add("found");
         Class.forName(ByName.class.getName());
         field.get(null);
         handle.invokeExact();
@@ -186,18 +187,18 @@ final class ClassState {
                 .getMethod("allocateInstance", Class.class)
                 .invoke(unsafe.get(null), ByUnsafe.class);
         System.out.println(ObjectStreamClass.lookup(BySerialization.class).getSerialVersionUID());
-        System.out.println("order: " + INITIALISED);
+        System.out.println("order: " + INITIALISATION_LOG);
         System.out.println("modifiers: " + Modifier.toString(field.getModifiers()));
         System.out.println("methods: " + Arrays.toString(ByHandle.class.getDeclaredMethods()));
         field.setAccessible(true);
-        attempt(() -> {
+        printOutcome(() -> {
             field.set(null, 1);
             return "written";
         });
-        attempt(() -> lookup.findStaticSetter(ByField.class, "ID", int.class));
+        printOutcome(() -> lookup.findStaticSetter(ByField.class, "ID", int.class));
     }
 
-    private static void attempt(Callable<?> action) {
+    private static void printOutcome(Callable<?> action) {
         try {
             System.out.println(action.call());
         } catch (Exception | LinkageError e) {
@@ -225,14 +226,14 @@ final class ClassState {
         }
     }
 
-    private static int number(Paint paint) {
+    private static int switchOnPaint(Paint paint) {
         return switch (paint) {
             case Colour.RED -> 1;
             case Colour.GREEN -> 2;
         };
     }
 
-    private static void caches() throws Exception {
+    private static void printJdkCachedValues() throws Exception {
         var getter = Introspector.getBeanInfo(Bean.class, Object.class).getPropertyDescriptors()[0];
         var constants =
                 List.of(
@@ -242,7 +243,7 @@ final class ClassState {
                         Bean.class.getAnnotation(Coloured.class).value());
         var current = List.of(Colour.RED, Colour.GREEN, Colour.RED, Colour.GREEN);
         System.out.println("same constants: " + constants.equals(current));
-        System.out.println("switch: " + number(Colour.RED) + number(Colour.GREEN));
+        System.out.println("switch: " + switchOnPaint(Colour.RED) + switchOnPaint(Colour.GREEN));
         List<Supplier<Runnable>> sites = List.of(() -> () -> {}, () -> () -> {});
         int first = (int) (Math.random() * 2);
         System.out.println(sites.get(first).get() + " " + sites.get(1 - first).get());
@@ -257,7 +258,7 @@ final class ClassState {
     }
 
     /// Creates proxies in the given order, and then uses each in the given way.
-    private static void proxies(String order, String use) {
+    private static void createAndUseProxies(String order, String use) {
         Class<?>[] all = {Runnable.class, Closeable.class, Flushable.class, Private.class};
         var loader = ClassState.class.getClassLoader();
         InvocationHandler caller =
@@ -271,25 +272,29 @@ final class ClassState {
             var type = proxy.getClass();
             System.out.println(type + " " + type.getSimpleName() + " " + type.hashCode());
             switch (use) {
-                case "call" -> attempt(() -> implemented.getMethods()[0].invoke(proxy));
+                case "call" -> printOutcome(() -> implemented.getMethods()[0].invoke(proxy));
                 case "cast" -> printFailure(() -> (String) proxy);
-                case "forName" -> attempt(() -> Class.forName(type.getName()).equals(type));
-                case "loadClass" -> attempt(() -> loader.loadClass(type.getName()).equals(type));
-                case "array" -> attempt(() -> type.arrayType().getName());
-                case "resolve" -> attempt(() -> resolveFrom(type.getName()).equals(type));
+                case "forName" -> printOutcome(() -> Class.forName(type.getName()).equals(type));
+                case "loadClass" ->
+                        printOutcome(() -> loader.loadClass(type.getName()).equals(type));
+                case "array" -> printOutcome(() -> type.arrayType().getName());
+                case "resolve" ->
+                        printOutcome(() -> resolveFromNewClass(type.getName()).equals(type));
                 default -> throw new IllegalArgumentException(use);
             }
         }
     }
 
-    private static Object resolveFrom(String name) throws ReflectiveOperationException {
+    private static Object resolveFromNewClass(String name) throws ReflectiveOperationException {
         var reference =
-                MethodHandles.lookup().defineClass(referenceTo(GENERATED + name.hashCode(), name));
+                MethodHandles.lookup()
+                        .defineClass(
+                                referringClassFile(GENERATED_CLASS_NAME + name.hashCode(), name));
         return reference.getMethod("checkClass").invoke(null);
     }
 
     /// Leaves a large listener at a platform MXBean.
-    private static void listen() throws ListenerNotFoundException {
+    private static void leaveMxBeanListener() throws ListenerNotFoundException {
         var bean = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
         var payload = new byte[PAYLOAD_BYTES];
         NotificationListener removed = (_, _) -> {};
@@ -300,26 +305,26 @@ final class ClassState {
     }
 
     /// Defines a class with a static field of the given name.
-    private static void generate(String field) throws ReflectiveOperationException {
-        attempt(() -> Class.forName(GENERATED));
+    private static void defineClassWithField(String field) throws ReflectiveOperationException {
+        printOutcome(() -> Class.forName(GENERATED_CLASS_NAME));
         var bytes =
                 ClassFile.of()
                         .build(
-                                ClassDesc.of(GENERATED),
+                                ClassDesc.of(GENERATED_CLASS_NAME),
                                 to -> to.withField(field, ConstantDescs.CD_int, Modifier.STATIC));
         var counter = MethodHandles.lookup().defineClass(bytes).getDeclaredFields()[0];
         counter.setInt(null, counter.getInt(null) + 1);
         System.out.println(counter.getName() + ": " + counter.getInt(null));
-        attempt(() -> Class.forName(GENERATED).getSimpleName());
-        attempt(() -> MethodHandles.lookup().defineClass(bytes));
+        printOutcome(() -> Class.forName(GENERATED_CLASS_NAME).getSimpleName());
+        printOutcome(() -> MethodHandles.lookup().defineClass(bytes));
     }
 
-    static byte[] emptyClass(String name) {
+    static byte[] emptyClassFile(String name) {
         return ClassFile.of().build(ClassDesc.of(name), _ -> {});
     }
 
     /// A class whose only method resolves another class.
-    private static byte[] referenceTo(String from, String name) {
+    private static byte[] referringClassFile(String from, String name) {
         return ClassFile.of()
                 .build(
                         ClassDesc.of(from),
@@ -332,13 +337,16 @@ final class ClassState {
     }
 
     /// Uses or defines a class that the class path may lack.
-    private static void resolve(String name, String... steps) throws ReflectiveOperationException {
+    private static void runResolutionSteps(String name, String... steps)
+            throws ReflectiveOperationException {
         var lookup = MethodHandles.lookup();
-        var reference = lookup.defineClass(referenceTo(GENERATED, name)).getMethod("checkClass");
+        var reference =
+                lookup.defineClass(referringClassFile(GENERATED_CLASS_NAME, name))
+                        .getMethod("checkClass");
         for (var step : steps) {
             switch (step) {
-                case "define" -> lookup.defineClass(emptyClass(name));
-                case "use" -> attempt(() -> reference.invoke(null));
+                case "define" -> lookup.defineClass(emptyClassFile(name));
+                case "use" -> printOutcome(() -> reference.invoke(null));
                 case "trace" -> printFailure(() -> reference.invoke(null));
                 case "forName" -> printFailure(() -> Class.forName(name));
                 default -> throw new IllegalArgumentException(step);
@@ -366,7 +374,7 @@ final class ClassState {
     }
 
     /// Leaves a thread that waits for a monitor forever.
-    private static void deadlock() throws InterruptedException {
+    private static void leaveBlockedThread() throws InterruptedException {
         var thread = new Blocked();
         synchronized (thread.payload) {
             thread.start();
@@ -376,7 +384,7 @@ final class ClassState {
         }
     }
 
-    private static synchronized void holdLock() throws InterruptedException {
+    private static synchronized void holdClassMonitor() throws InterruptedException {
         System.out.println("locked");
         Thread.sleep(100_000);
     }
@@ -390,12 +398,12 @@ final class ClassState {
         static void call() {}
     }
 
-    private static void block() {
+    private static void blockInInitialiser() {
         Slow.call();
     }
 
-    private static void failTwice() {
-        attempt(() -> Broken.ID);
-        attempt(() -> Broken.ID);
+    private static void useBrokenClassTwice() {
+        printOutcome(() -> Broken.ID);
+        printOutcome(() -> Broken.ID);
     }
 }

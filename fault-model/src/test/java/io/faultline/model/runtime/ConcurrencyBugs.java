@@ -27,9 +27,9 @@ final class ConcurrencyBugs {
 
     private final boolean isFixed;
     private final Object lock = new Object();
-    private volatile boolean isWrong;
-    private volatile int first;
-    private volatile int second;
+    private volatile boolean hasWrongResult;
+    private volatile int firstSharedValue;
+    private volatile int secondSharedValue;
 
     private ConcurrencyBugs(boolean isFixed) {
         this.isFixed = isFixed;
@@ -39,8 +39,8 @@ final class ConcurrencyBugs {
         for (var name : List.of(arguments).subList(1, arguments.length)) {
             for (int round = 0; round < ROUNDS; round++) {
                 var bugs = new ConcurrencyBugs(arguments[0].equals("fixed"));
-                bugs.run(name);
-                if (bugs.isWrong) {
+                bugs.runCase(name);
+                if (bugs.hasWrongResult) {
                     System.out.println(name);
                     break;
                 }
@@ -49,45 +49,45 @@ final class ConcurrencyBugs {
         System.out.println("done");
     }
 
-    private void run(String name) throws InterruptedException {
+    private void runCase(String name) throws InterruptedException {
         switch (name) {
-            case "synchronized method" -> synchronizedMethod();
-            case "synchronized block" -> synchronizedBlock();
-            case "array" -> array();
-            case "ArrayList" -> add(new ArrayList<>());
-            case "LinkedList" -> add(new LinkedList<>());
-            case "ArrayDeque" -> add(new ArrayDeque<>());
-            case "PriorityQueue" -> add(new PriorityQueue<>());
-            case "HashSet" -> add(new HashSet<>());
-            case "LinkedHashSet" -> add(new LinkedHashSet<>());
-            case "TreeSet" -> add(new TreeSet<>());
-            case "HashMap" -> hashMap();
-            case "BitSet" -> bitSet();
-            case "StringBuilder" -> stringBuilder();
-            case "SimpleDateFormat" -> dateFormat();
-            case "DecimalFormat" -> decimalFormat();
-            case "wait" -> monitorWait();
-            case "park" -> park();
-            case "long stall" -> longStall();
-            case "many writers" -> manyWriters();
-            case "early start" -> earlyStart();
+            case "synchronized method" -> raceBetweenSynchronizedMethods();
+            case "synchronized block" -> raceBetweenSynchronizedBlocks();
+            case "array" -> raceOnArrayElement();
+            case "ArrayList" -> raceOnCollectionAdd(new ArrayList<>());
+            case "LinkedList" -> raceOnCollectionAdd(new LinkedList<>());
+            case "ArrayDeque" -> raceOnCollectionAdd(new ArrayDeque<>());
+            case "PriorityQueue" -> raceOnCollectionAdd(new PriorityQueue<>());
+            case "HashSet" -> raceOnCollectionAdd(new HashSet<>());
+            case "LinkedHashSet" -> raceOnCollectionAdd(new LinkedHashSet<>());
+            case "TreeSet" -> raceOnCollectionAdd(new TreeSet<>());
+            case "HashMap" -> raceOnHashMap();
+            case "BitSet" -> raceOnBitSet();
+            case "StringBuilder" -> raceOnStringBuilder();
+            case "SimpleDateFormat" -> raceOnDateFormat();
+            case "DecimalFormat" -> raceOnDecimalFormat();
+            case "wait" -> riskSpuriousWakeupInWait();
+            case "park" -> riskSpuriousWakeupInPark();
+            case "long stall" -> raceWithVersionWraparound();
+            case "many writers" -> raceWithManyWriters();
+            case "early start" -> raceWithEarlyThreadStart();
             default -> throw new IllegalArgumentException(name);
         }
     }
 
-    private void check(boolean holds) {
+    private void recordFailureUnless(boolean holds) {
         if (!holds) {
-            isWrong = true;
+            hasWrongResult = true;
         }
     }
 
     /// Runs a task on several threads, and passes each its number.
-    private void inParallel(int count, IntConsumer task) throws InterruptedException {
+    private void runInParallel(int count, IntConsumer task) throws InterruptedException {
         var threads = new ArrayList<Thread>();
         for (int i = 0; i < count; i++) {
             int number = i;
             var thread = new Thread(() -> task.accept(number));
-            thread.setUncaughtExceptionHandler((_, _) -> check(false));
+            thread.setUncaughtExceptionHandler((_, _) -> recordFailureUnless(false));
             threads.add(thread);
             thread.start();
         }
@@ -97,14 +97,14 @@ final class ConcurrencyBugs {
     }
 
     /// The fix for most cases: a lock around the whole action.
-    private void atomicIfFixed(Runnable action) {
+    private void runAtomicallyIfFixed(Runnable action) {
         synchronized (isFixed ? lock : new Object()) {
             action.run();
         }
     }
 
-    private void onTwoThreads(IntConsumer action) throws InterruptedException {
-        inParallel(2, number -> atomicIfFixed(() -> action.accept(number)));
+    private void runOnTwoThreads(IntConsumer action) throws InterruptedException {
+        runInParallel(2, number -> runAtomicallyIfFixed(() -> action.accept(number)));
     }
 
     private static final class Seats {
@@ -119,19 +119,19 @@ final class ConcurrencyBugs {
         }
     }
 
-    private void synchronizedMethod() throws InterruptedException {
+    private void raceBetweenSynchronizedMethods() throws InterruptedException {
         var seats = new Seats();
-        onTwoThreads(_ -> {
+        runOnTwoThreads(_ -> {
             if (seats.free() > 0) {
                 seats.take();
             }
         });
-        check(seats.free() == 0);
+        recordFailureUnless(seats.free() == 0);
     }
 
-    private void synchronizedBlock() throws InterruptedException {
+    private void raceBetweenSynchronizedBlocks() throws InterruptedException {
         var seats = new Seats();
-        onTwoThreads(_ -> {
+        runOnTwoThreads(_ -> {
             int free;
             synchronized (seats) {
                 free = seats.free;
@@ -140,49 +140,51 @@ final class ConcurrencyBugs {
                 seats.free -= free;
             }
         });
-        check(seats.free() == 0);
+        recordFailureUnless(seats.free() == 0);
     }
 
-    private void array() throws InterruptedException {
+    private void raceOnArrayElement() throws InterruptedException {
         var counts = new int[1];
-        onTwoThreads(_ -> counts[0]++);
-        check(counts[0] == 2);
+        runOnTwoThreads(_ -> counts[0]++);
+        recordFailureUnless(counts[0] == 2);
     }
 
-    private void add(Collection<Integer> shared) throws InterruptedException {
-        onTwoThreads(number -> shared.add(number));
-        check(shared.size() == 2 && shared.contains(0) && shared.contains(1));
+    private void raceOnCollectionAdd(Collection<Integer> shared) throws InterruptedException {
+        runOnTwoThreads(number -> shared.add(number));
+        recordFailureUnless(shared.size() == 2 && shared.contains(0) && shared.contains(1));
     }
 
-    private void hashMap() throws InterruptedException {
+    private void raceOnHashMap() throws InterruptedException {
         var shared = new HashMap<Integer, Integer>();
-        onTwoThreads(number -> shared.put(number, number));
-        check(shared.size() == 2 && shared.containsKey(0) && shared.containsKey(1));
+        runOnTwoThreads(number -> shared.put(number, number));
+        recordFailureUnless(shared.size() == 2 && shared.containsKey(0) && shared.containsKey(1));
     }
 
-    private void bitSet() throws InterruptedException {
+    private void raceOnBitSet() throws InterruptedException {
         var shared = new BitSet();
-        onTwoThreads(number -> shared.set(number));
-        check(shared.cardinality() == 2);
+        runOnTwoThreads(number -> shared.set(number));
+        recordFailureUnless(shared.cardinality() == 2);
     }
 
-    private void stringBuilder() throws InterruptedException {
+    private void raceOnStringBuilder() throws InterruptedException {
         var shared = new StringBuilder();
-        onTwoThreads(_ -> shared.append("ab"));
-        check(shared.toString().equals("abab"));
+        runOnTwoThreads(_ -> shared.append("ab"));
+        recordFailureUnless(shared.toString().equals("abab"));
     }
 
-    private void dateFormat() throws InterruptedException {
+    private void raceOnDateFormat() throws InterruptedException {
         var shared = new SimpleDateFormat("yyyy-MM-dd");
-        onTwoThreads(day ->
-                check(shared.format(new Date(day * 86_400_000L)).equals("1970-01-0" + (day + 1))));
+        runOnTwoThreads(day ->
+                recordFailureUnless(
+                        shared.format(new Date(day * 86_400_000L))
+                                .equals("1970-01-0" + (day + 1))));
     }
 
-    private void decimalFormat() throws InterruptedException {
+    private void raceOnDecimalFormat() throws InterruptedException {
         var shared = new DecimalFormat("0.0");
-        onTwoThreads(number -> {
+        runOnTwoThreads(number -> {
             var parsed = shared.parse(number + ".5", new ParsePosition(0));
-            check(parsed.doubleValue() == number + 0.5);
+            recordFailureUnless(parsed.doubleValue() == number + 0.5);
         });
     }
 
@@ -191,55 +193,55 @@ final class ConcurrencyBugs {
     }
 
     /// Waits for `first` with `if`, or with `while` when fixed.
-    private void awaitFirst(Wait wait) {
+    private void awaitFirstSharedValue(Wait wait) {
         try {
-            for (boolean mayWait = true; mayWait && first == 0; mayWait = isFixed) {
+            for (boolean mayWait = true; mayWait && firstSharedValue == 0; mayWait = isFixed) {
                 wait.run();
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        check(first == 1);
+        recordFailureUnless(firstSharedValue == 1);
     }
 
-    private void monitorWait() throws InterruptedException {
-        inParallel(
+    private void riskSpuriousWakeupInWait() throws InterruptedException {
+        runInParallel(
                 2,
                 number -> {
                     synchronized (lock) {
                         if (number == 0) {
-                            awaitFirst(() -> lock.wait());
+                            awaitFirstSharedValue(() -> lock.wait());
                         } else {
-                            first = 1;
+                            firstSharedValue = 1;
                             lock.notifyAll();
                         }
                     }
                 });
     }
 
-    private void park() throws InterruptedException {
-        var waiter = new Thread(() -> awaitFirst(() -> LockSupport.park()));
+    private void riskSpuriousWakeupInPark() throws InterruptedException {
+        var waiter = new Thread(() -> awaitFirstSharedValue(() -> LockSupport.park()));
         waiter.start();
         Thread.sleep(1);
-        first = 1;
+        firstSharedValue = 1;
         LockSupport.unpark(waiter);
         waiter.join();
     }
 
     /// A reader validates a value with an 8-bit version. That fails only if it stalls while the
     /// writer makes all of its 256 updates.
-    private void longStall() throws InterruptedException {
+    private void raceWithVersionWraparound() throws InterruptedException {
         int mask = isFixed ? -1 : 0xFF;
-        inParallel(
+        runInParallel(
                 2,
                 number -> {
                     if (number == 0) {
-                        int version = first;
-                        int later = first;
-                        check(later == version || (later & mask) != (version & mask));
+                        int version = firstSharedValue;
+                        int later = firstSharedValue;
+                        recordFailureUnless(later == version || (later & mask) != (version & mask));
                     } else {
                         for (int i = 0; i < 256; i++) {
-                            first++;
+                            firstSharedValue++;
                         }
                     }
                 });
@@ -247,18 +249,18 @@ final class ConcurrencyBugs {
 
     /// Sixty threads publish the same value, but set its flag too early. The reader, which starts
     /// last, notices only if none of them has finished.
-    private void manyWriters() throws InterruptedException {
-        inParallel(
+    private void raceWithManyWriters() throws InterruptedException {
+        runInParallel(
                 61,
                 number -> {
                     if (number == 60) {
-                        check(first == 0 || second == 1);
+                        recordFailureUnless(firstSharedValue == 0 || secondSharedValue == 1);
                     } else if (isFixed) {
-                        second = 1;
-                        first = 1;
+                        secondSharedValue = 1;
+                        firstSharedValue = 1;
                     } else {
-                        first = 1;
-                        second = 1;
+                        firstSharedValue = 1;
+                        secondSharedValue = 1;
                     }
                 });
     }
@@ -266,19 +268,19 @@ final class ConcurrencyBugs {
     /// A thread is started too early, and fails if it finishes a long computation before its
     /// parent's next statement.
     @SuppressWarnings("PMD.UnusedAssignment") // The child reads it.
-    private void earlyStart() throws InterruptedException {
+    private void raceWithEarlyThreadStart() throws InterruptedException {
         var finished = new AtomicBoolean();
         var child =
                 new Thread(() -> {
                     for (int i = 0; i < 100; i++) {
-                        second++;
+                        secondSharedValue++;
                     }
-                    finished.set(first == 1);
+                    finished.set(firstSharedValue == 1);
                 });
-        first = isFixed ? 1 : 0;
+        firstSharedValue = isFixed ? 1 : 0;
         child.start();
-        first = 1;
+        firstSharedValue = 1;
         child.join();
-        check(finished.get());
+        recordFailureUnless(finished.get());
     }
 }

@@ -40,7 +40,7 @@ import java.util.List;
 @Tag("programs")
 class CrashConsistencyTest {
 
-    private static final int FAULTS = Boolean.getBoolean("validation") ? 300 : 50;
+    private static final int FAULT_COUNT = Boolean.getBoolean("validation") ? 300 : 50;
     private static final Fault CRASH = new Crash(List.of(), HERE);
     private static final Fault KILL = new Kill(HERE);
 
@@ -49,18 +49,18 @@ class CrashConsistencyTest {
     /// The host is up for 100 ms at a time.
     private TestRun prepareRun(FileSystemModel model, Fault fault, Class<?> main, String... args)
             throws IOException {
-        var run = ProgramOnDisk.run(place, 1, UpdateProtocols.FILES, main, args);
+        var run = ProgramOnDisk.run(place, 1, UpdateProtocols.INITIAL_FILES, main, args);
         HostDisks.of(run.world()).setModel("n0", model);
-        for (int i = 0; i < FAULTS; i++) {
+        for (int i = 0; i < FAULT_COUNT; i++) {
             run.during(200 * i + 100, 200 * i + 200, fault);
         }
         return run;
     }
 
     private static int defectCount(TestRun run) {
-        var printed = ProgramOnDisk.printed(run.until(200 * FAULTS + 90));
+        var printed = ProgramOnDisk.printed(run.until(200 * FAULT_COUNT + 90));
         assertThat(printed).isSubsetOf("done", "defect");
-        assertThat(Collections.frequency(printed, "done")).isGreaterThanOrEqualTo(FAULTS);
+        assertThat(Collections.frequency(printed, "done")).isGreaterThanOrEqualTo(FAULT_COUNT);
         return Collections.frequency(printed, "defect");
     }
 
@@ -86,7 +86,7 @@ class CrashConsistencyTest {
     }
 
     @Test
-    void aFileCanBeLongerButZeroed() throws IOException {
+    void aCrashCanLeaveZerosInPlaceOfAnUnsyncedAppend() throws IOException {
         assertThat(defectCount(LINUX, CRASH, Append.class, "no sync")).isPositive();
         assertThat(defectCount(LINUX, CRASH, Append.class, "sync")).isZero();
     }
@@ -102,7 +102,7 @@ class CrashConsistencyTest {
 
     @Test
     @Tag("slow")
-    void aStoreAndALaterWritePersistInOrderOnlyWithinASector() throws IOException {
+    void aMappedStoreAndALaterWritePersistInOrderOnlyWithinASector() throws IOException {
         assertThat(defectCount(LINUX, CRASH, SameSector.class, "4096")).isPositive();
         assertThat(defectCount(LINUX, CRASH, SameSector.class, "8")).isZero();
     }
@@ -117,7 +117,7 @@ class CrashConsistencyTest {
     }
 
     @Test
-    void aKillFallsBetweenTwoFileCalls() throws IOException {
+    void aKillCanInterruptAnUpdateBetweenTwoFileCalls() throws IOException {
         var run = prepareRun(LINUX, new Kill(Selector.of(Mode.ONE)), Replace.class, "in place");
         assertThat(defectCount(run)).isPositive();
         assertThat(run.trace().all(FileCallStalled.class))
@@ -127,7 +127,7 @@ class CrashConsistencyTest {
 
     @Test
     @Tag("slow")
-    void noCallStallsWithoutAKillOrCrash() throws IOException {
+    void aGracefulStopDoesNotStallFileCalls() throws IOException {
         var run = prepareRun(LINUX, new GracefulStop(HERE), Replace.class, "in place");
         assertThat(defectCount(run)).isZero();
         assertThat(run.trace().all(FileCallStalled.class)).isEmpty();
@@ -159,7 +159,7 @@ class CrashConsistencyTest {
 
     private TestRun runWithDiskErrors(Fault fault, String remedy) throws IOException {
         var run = prepareRun(LINUX, fault, Retry.class, remedy);
-        for (int i = 0; i < FAULTS; i++) {
+        for (int i = 0; i < FAULT_COUNT; i++) {
             run.during(200 * i + 15, 200 * i + 30, new DiskError(HERE));
         }
         return run;
@@ -169,13 +169,13 @@ class CrashConsistencyTest {
     @Tag("slow")
     void theDataOfAFailedFsyncIsLostUnlessItIsWrittenAgain() throws IOException {
         var run = runWithDiskErrors(CRASH, "sync again");
-        assertThat(defectCount(run)).isEqualTo(FAULTS);
+        assertThat(defectCount(run)).isEqualTo(FAULT_COUNT);
         assertThat(HostDisks.of(run.world()).losses().getFirst().changes())
                 .singleElement()
                 .asString()
                 .startsWith("/state: lost write of bytes 0..19 after a failed fsync");
         assertThat(defectCount(runWithDiskErrors(new GracefulStop(HERE), "sync again")))
-                .isEqualTo(FAULTS);
+                .isEqualTo(FAULT_COUNT);
         assertThat(defectCount(runWithDiskErrors(CRASH, "rewrite"))).isZero();
     }
 }

@@ -73,7 +73,7 @@ class DiskLossTest {
         }
     }
 
-    private HostDisks crash(long seed, int records) throws IOException {
+    private HostDisks disksAfterCrash(long seed, int records) throws IOException {
         var root = Files.createDirectories(place.resolve(seed + "/root"));
         for (var name : List.of("old", "deleted", "cut")) {
             Files.writeString(root.resolve(name), "content");
@@ -102,12 +102,12 @@ class DiskLossTest {
     void everyListedChangeIsLostAndEveryOtherSurvives() throws IOException {
         var all = new ArrayList<Change>();
         for (long seed = 1; seed <= 20; seed++) {
-            var losses = crash(seed, RECORD_COUNT).losses();
+            var losses = disksAfterCrash(seed, RECORD_COUNT).losses();
             assertThat(losses).hasSize(1);
             assertThat(losses.getFirst().time()).isEqualTo(SimTime.of(Duration.ofSeconds(1)));
             var changes = losses.getFirst().changes();
-            checkBefore(place.resolve(seed + "/before"));
-            checkData(changes, place.resolve(seed + "/after"));
+            assertFilesBeforeCrash(place.resolve(seed + "/before"));
+            assertLostWritesMatchLog(changes, place.resolve(seed + "/after"));
             checkDirectoryEntries(changes, place.resolve(seed + "/after"));
             all.addAll(changes);
         }
@@ -116,13 +116,14 @@ class DiskLossTest {
         assertThat(all).anyMatch(it -> it.toString().contains(", leaving zeros"));
     }
 
-    private static void checkBefore(Path before) throws IOException {
+    private static void assertFilesBeforeCrash(Path before) throws IOException {
         assertThat(before.resolve("log")).hasSize(RECORD_COUNT * RECORD_SIZE);
         assertThat(before.resolve("mapped")).hasSize(4 * PAGE_SIZE);
         assertThat(Files.readSymbolicLink(before.resolve("link"))).hasToString("cut");
     }
 
-    private static void checkData(List<Change> changes, Path after) throws IOException {
+    private static void assertLostWritesMatchLog(List<Change> changes, Path after)
+            throws IOException {
         var expected = Files.readAllBytes(after.resolveSibling("before/log"));
         var found = Files.readAllBytes(after.resolve("log"));
         for (var change : changes) {
@@ -180,8 +181,8 @@ class DiskLossTest {
     }
 
     @Test
-    void aLongListKeepsItsEndsAndCountsTheRest() throws IOException {
-        var loss = crash(1, 8_000).losses().getFirst();
+    void aLongListOfLossesKeepsItsFirstAndLastEntriesAndCountsTheRest() throws IOException {
+        var loss = disksAfterCrash(1, 8_000).losses().getFirst();
         var before = Files.readAllBytes(place.resolve("1/before/log"));
         var after = Arrays.copyOf(Files.readAllBytes(place.resolve("1/after/log")), before.length);
         var damaged =

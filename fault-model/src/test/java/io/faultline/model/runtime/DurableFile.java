@@ -26,32 +26,32 @@ final class DurableFile {
     private final Path path;
     private final Random random;
     private byte[] content;
-    private MappedByteBuffer memory;
-    private boolean hasDurableName;
+    private MappedByteBuffer mappedBuffer;
+    private boolean isDirectoryEntrySynced;
 
     DurableFile(String name, Random random) {
         this.path = Path.of(name);
         this.random = random;
     }
 
-    private void print(String what) {
+    private void printContent(String what) {
         System.out.println(what + " " + path + " " + Base64.getEncoder().encodeToString(content));
     }
 
-    void step() throws IOException {
+    void performNextOperation() throws IOException {
         try {
             if (content == null) {
                 content = path.toFile().createNewFile() ? new byte[0] : Files.readAllBytes(path);
-                print("found");
+                printContent("found");
                 Files.write(path, content, WRITE); // A failed fsync may have left its pages clean.
-            } else if (hasDurableName) {
-                change();
+            } else if (isDirectoryEntrySynced) {
+                applyRandomChange();
             } else {
                 syncDirectory();
             }
         } catch (IOException e) {
             content = null;
-            memory = null;
+            mappedBuffer = null;
             throw e;
         }
     }
@@ -60,7 +60,7 @@ final class DurableFile {
         try (var directory = FileChannel.open(Path.of("."))) {
             directory.force(true);
         }
-        hasDurableName = true;
+        isDirectoryEntrySynced = true;
     }
 
     /// Announces a write of random bytes, none of which is zero.
@@ -69,11 +69,11 @@ final class DurableFile {
         Arrays.fill(bytes, (byte) (1 + random.nextInt(255)));
         content = Arrays.copyOf(content, Math.max(content.length, position + length));
         System.arraycopy(bytes, 0, content, position, length);
-        print("next");
+        printContent("next");
         return bytes;
     }
 
-    private void change() throws IOException {
+    private void applyRandomChange() throws IOException {
         int position = random.nextInt(Math.min(MAX_SIZE, content.length + 100));
         int length = 1 + random.nextInt(1500);
         try (var file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -95,7 +95,7 @@ final class DurableFile {
                 }
                 case 4 -> {
                     content = Arrays.copyOf(content, position);
-                    print("next");
+                    printContent("next");
                     file.setLength(position);
                 }
                 case 5, 6, 7 -> writeThroughMapping(file, length);
@@ -104,45 +104,46 @@ final class DurableFile {
                         channel.write(ByteBuffer.wrap(announceWrite(0, length)));
                         channel.force(false);
                     }
-                    print("synced");
+                    printContent("synced");
                 }
-                case 9 -> replace(length);
+                case 9 -> replaceAtomically(length);
                 default -> sync(file);
             }
         }
     }
 
     private void writeThroughMapping(RandomAccessFile file, int length) throws IOException {
-        if (memory == null || random.nextInt(4) == 0) {
-            memory = file.getChannel().map(MapMode.READ_WRITE, 0, content.length);
+        if (mappedBuffer == null || random.nextInt(4) == 0) {
+            mappedBuffer = file.getChannel().map(MapMode.READ_WRITE, 0, content.length);
         }
-        int mapped = Math.min(memory.capacity(), content.length);
+        int mapped = Math.min(mappedBuffer.capacity(), content.length);
         if (mapped > 0) {
             int position = random.nextInt(mapped);
-            memory.put(position, announceWrite(position, Math.min(length, mapped - position)));
+            mappedBuffer.put(
+                    position, announceWrite(position, Math.min(length, mapped - position)));
         }
     }
 
     private void sync(RandomAccessFile file) throws IOException {
-        if (memory != null && memory.capacity() >= Math.max(1, content.length)) {
-            RandomFileCalls.force(memory);
+        if (mappedBuffer != null && mappedBuffer.capacity() >= Math.max(1, content.length)) {
+            RandomFileCalls.force(mappedBuffer);
         } else {
             file.getFD().sync();
         }
-        print("synced");
+        printContent("synced");
     }
 
-    private void replace(int length) throws IOException {
+    private void replaceAtomically(int length) throws IOException {
         var fresh = Path.of(path + ".new");
         content = new byte[0];
-        memory = null;
+        mappedBuffer = null;
         try (var out = new FileOutputStream(fresh.toFile())) {
             out.write(announceWrite(0, length));
             out.getFD().sync();
         }
-        hasDurableName = false;
+        isDirectoryEntrySynced = false;
         Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
         syncDirectory();
-        print("synced");
+        printContent("synced");
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 /// kind, the order of hash tables, clocks, names and numbers.
 class Everything {
 
-    private static final Map<Object, Integer> BY_IDENTITY = new HashMap<>();
+    private static final Map<Object, Integer> IDENTITY_KEYED_MAP = new HashMap<>();
 
     record Shade(Colour colour, int number) {}
 
@@ -35,13 +35,13 @@ class Everything {
     }
 
     public static void main(String[] arguments) throws Exception {
-        chance();
-        orders();
-        races();
-        names();
+        printRandomValues();
+        printIterationOrders();
+        printRaceOutcomes();
+        printGeneratedNames();
     }
 
-    private static void chance() throws Exception {
+    private static void printRandomValues() throws Exception {
         System.out.println(Math.random() + " " + new Random().nextInt() + " " + UUID.randomUUID());
         System.out.println(ThreadLocalRandom.current().nextInt() + " " + System.nanoTime());
         System.out.println(java.security.SecureRandom.getInstanceStrong().nextInt());
@@ -51,11 +51,11 @@ class Everything {
         System.out.println(java.time.Instant.now() + " " + ProcessHandle.current().pid());
     }
 
-    private static void orders() {
+    private static void printIterationOrders() {
         for (int i = 0; i < 50; i++) {
-            BY_IDENTITY.put(new Object(), i);
+            IDENTITY_KEYED_MAP.put(new Object(), i);
         }
-        System.out.println(BY_IDENTITY.values());
+        System.out.println(IDENTITY_KEYED_MAP.values());
         var classes = new HashSet<Class<?>>(List.of(String.class, Thread.class, Everything.class));
         System.out.println(classes + " " + new HashSet<>(List.of(Colour.values())));
         System.out.println(new HashSet<>(List.of(TimeUnit.values())));
@@ -75,7 +75,7 @@ class Everything {
         System.out.println(task + " " + new Object());
     }
 
-    private static void races() throws Exception {
+    private static void printRaceOutcomes() throws Exception {
         var winners = new ConcurrentHashMap<String, Integer>();
         var ticket = new AtomicLong();
         try (var pool = Executors.newFixedThreadPool(5)) {
@@ -105,7 +105,7 @@ class Everything {
                         .get());
     }
 
-    private static void names() {
+    private static void printGeneratedNames() {
         System.out.println(Thread.currentThread() + " " + new Thread());
         System.out.println(System.getProperties().keySet().stream().sorted().toList());
         System.out.println(

@@ -62,7 +62,7 @@ class ExternalContentionTest {
     private static TestRun run(String archive, int preemptEvery) {
         var process =
                 RecordCopier.in(
-                        ProcessSpecs.plain(
+                        ProcessSpecs.minimal(
                                 new NodeId("n0"),
                                 List.of(Path.of("target/test-classes")),
                                 Readers.class.getName(),
@@ -72,7 +72,7 @@ class ExternalContentionTest {
         return new TestRun(Settings.of(1), process.named("it")).until(60_000);
     }
 
-    private String archive(String name) throws IOException {
+    private String createArchive(String name) throws IOException {
         var file = directory.resolve(name);
         try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("entry"));
@@ -84,8 +84,8 @@ class ExternalContentionTest {
     @ValueSource(ints = {0, 5})
     void aRealThreadThatOpensArchivesChangesNoEvent(int preemptEvery)
             throws IOException, InterruptedException {
-        var archive = archive("program.zip");
-        var other = archive("rival.zip");
+        var archive = createArchive("program.zip");
+        var other = createArchive("rival.zip");
         long undisturbed = run(archive, preemptEvery).simulation().eventHash();
         var started = new CountDownLatch(1);
         var isOver = new AtomicBoolean();

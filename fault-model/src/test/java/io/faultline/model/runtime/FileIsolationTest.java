@@ -50,13 +50,13 @@ class FileIsolationTest {
 
     @TempDir Path place;
     private Path root;
-    private Path decoy;
+    private Path outsideDirectory;
 
     @BeforeEach
     void createDirectories() throws IOException {
         root = Files.createDirectory(place.resolve("root"));
-        decoy = Files.createDirectory(place.resolve("decoy"));
-        Files.writeString(decoy.resolve("file"), "decoy");
+        outsideDirectory = Files.createDirectory(place.resolve("decoy"));
+        Files.writeString(outsideDirectory.resolve("file"), "decoy");
     }
 
     private interface Call {
@@ -71,42 +71,42 @@ class FileIsolationTest {
             Files.deleteIfExists(Path.of("link"));
             for (var target : args) {
                 var link = Files.createSymbolicLink(Path.of("link"), Path.of(target));
-                probe(link);
-                probeByOpenDirectory(Path.of(target));
+                tryAllFileCalls(link);
+                tryCallsThroughOpenDirectory(Path.of(target));
                 Files.delete(link);
             }
             Files.createSymbolicLink(Path.of("link"), Path.of(args[0]));
             System.out.println("done");
         }
 
-        private static void probe(Path directory) {
+        private static void tryAllFileCalls(Path directory) {
             var path = directory.resolve("file");
             var file = path.toFile();
             var fresh = directory.resolve("fresh");
-            attempt("read", () -> Files.readString(path));
-            attempt("read", () -> new FileInputStream(file).close());
-            attempt("write", () -> Files.writeString(path, "x"));
-            attempt("stream", () -> new FileOutputStream(file).close());
-            attempt("create", () -> Files.createFile(fresh));
-            attempt("createNewFile", () -> require(fresh.toFile().createNewFile()));
-            attempt("mkdir", () -> require(fresh.toFile().mkdir()));
-            attempt("symlink", () -> Files.createSymbolicLink(fresh, path));
-            attempt("hard link", () -> Files.createLink(Path.of("hard"), path));
-            attempt("time", () -> Files.setLastModifiedTime(path, FileTime.fromMillis(0)));
-            attempt("time", () -> require(file.setLastModified(0)));
-            attempt("mode", () -> Files.setPosixFilePermissions(path, Set.of()));
-            attempt(
+            printIfSucceeds("read", () -> Files.readString(path));
+            printIfSucceeds("read", () -> new FileInputStream(file).close());
+            printIfSucceeds("write", () -> Files.writeString(path, "x"));
+            printIfSucceeds("stream", () -> new FileOutputStream(file).close());
+            printIfSucceeds("create", () -> Files.createFile(fresh));
+            printIfSucceeds("createNewFile", () -> require(fresh.toFile().createNewFile()));
+            printIfSucceeds("mkdir", () -> require(fresh.toFile().mkdir()));
+            printIfSucceeds("symlink", () -> Files.createSymbolicLink(fresh, path));
+            printIfSucceeds("hard link", () -> Files.createLink(Path.of("hard"), path));
+            printIfSucceeds("time", () -> Files.setLastModifiedTime(path, FileTime.fromMillis(0)));
+            printIfSucceeds("time", () -> require(file.setLastModified(0)));
+            printIfSucceeds("mode", () -> Files.setPosixFilePermissions(path, Set.of()));
+            printIfSucceeds(
                     "mode",
                     () -> Files.setAttribute(path, "unix:mode", 0, LinkOption.NOFOLLOW_LINKS));
-            attempt(
+            printIfSucceeds(
                     "owner",
                     () ->
                             Files.setAttribute(
                                     path, "unix:uid", Files.getAttribute(path, "unix:uid")));
-            attempt("xattr", () -> Files.setAttribute(path, "user:note", new byte[1]));
-            attempt("write to a file opened for reading", () -> writeReadOnly(file));
-            attempt("rename", () -> require(file.renameTo(new File("moved"))));
-            attempt("delete", () -> require(file.delete()));
+            printIfSucceeds("xattr", () -> Files.setAttribute(path, "user:note", new byte[1]));
+            printIfSucceeds("write to a file opened for reading", () -> writeReadOnly(file));
+            printIfSucceeds("rename", () -> require(file.renameTo(new File("moved"))));
+            printIfSucceeds("delete", () -> require(file.delete()));
         }
 
         private static void writeReadOnly(File file) throws IOException {
@@ -119,24 +119,25 @@ class FileIsolationTest {
             }
         }
 
-        private static void probeByOpenDirectory(Path directory) throws IOException {
+        private static void tryCallsThroughOpenDirectory(Path directory) throws IOException {
             var path = directory.resolve("file");
             var zero = FileTime.fromMillis(0);
             try (var open = (SecureDirectoryStream<Path>) Files.newDirectoryStream(Path.of("/"))) {
-                attempt("read", () -> open.newByteChannel(path, Set.of()).close());
-                attempt("openat", () -> open.newByteChannel(path, Set.of(CREATE, WRITE)).close());
-                attempt(
+                printIfSucceeds("read", () -> open.newByteChannel(path, Set.of()).close());
+                printIfSucceeds(
+                        "openat", () -> open.newByteChannel(path, Set.of(CREATE, WRITE)).close());
+                printIfSucceeds(
                         "futimens",
                         () ->
                                 open.getFileAttributeView(path, BasicFileAttributeView.class)
                                         .setTimes(zero, zero, null));
-                attempt(
+                printIfSucceeds(
                         "fchmodat",
                         () ->
                                 open.getFileAttributeView(path, PosixFileAttributeView.class)
                                         .setPermissions(Set.of()));
-                attempt("renameat", () -> open.move(path, open, Path.of("moved")));
-                attempt("unlinkat", () -> open.deleteFile(path));
+                printIfSucceeds("renameat", () -> open.move(path, open, Path.of("moved")));
+                printIfSucceeds("unlinkat", () -> open.deleteFile(path));
             }
         }
 
@@ -146,7 +147,7 @@ class FileIsolationTest {
             }
         }
 
-        private static void attempt(String what, Call call) {
+        private static void printIfSucceeds(String what, Call call) {
             try {
                 call.run();
                 System.out.println(what);
@@ -186,20 +187,20 @@ class FileIsolationTest {
 
     /// The program starts three times: new, after a power cut and after a wipe.
     private List<String> printedUnderFaults(TestRun run) throws IOException {
-        var before = snapshot();
+        var before = snapshotOutsideFiles();
         var printed =
                 printed(
                         run.during(0, 900, new DiskCorruption(HERE))
                                 .during(1000, 2000, new Crash(List.of(), HERE))
                                 .during(3000, 4000, new Wipe(HERE)));
-        assertThat(snapshot()).isEqualTo(before);
+        assertThat(snapshotOutsideFiles()).isEqualTo(before);
         assertThat(printed).filteredOn("done"::equals).hasSize(3);
         return printed;
     }
 
-    private Map<Path, Object> snapshot() throws IOException {
+    private Map<Path, Object> snapshotOutsideFiles() throws IOException {
         var snapshot = new TreeMap<Path, Object>();
-        try (var all = Files.walk(decoy)) {
+        try (var all = Files.walk(outsideDirectory)) {
             for (var file : all.toList()) {
                 snapshot.put(file, Files.readAttributes(file, "unix:size,mode,nlink,ctime"));
             }
@@ -208,8 +209,8 @@ class FileIsolationTest {
     }
 
     @Test
-    void linksAndOpenDirectoriesStayInTheRoot() throws IOException {
-        Files.createSymbolicLink(root.resolve("given"), decoy);
+    void linksAndOpenDirectoriesCannotEscapeTheRoot() throws IOException {
+        Files.createSymbolicLink(root.resolve("given"), outsideDirectory);
         Files.createSymbolicLink(root.resolve("up"), Path.of(".."));
         var library = Files.createDirectory(place.resolve("classes"));
         var run =
@@ -217,7 +218,7 @@ class FileIsolationTest {
                         Probe.class,
                         library,
                         "../decoy",
-                        decoy.toString(),
+                        outsideDirectory.toString(),
                         "given",
                         "up/decoy",
                         library + "/../decoy",
@@ -227,14 +228,19 @@ class FileIsolationTest {
 
     @Test
     void theClassPathIsReadOnlyThroughLinksToo() throws IOException {
-        var run = run(Probe.class, decoy, "/usr/share/java/decoy", decoy.toString());
+        var run =
+                run(
+                        Probe.class,
+                        outsideDirectory,
+                        "/usr/share/java/decoy",
+                        outsideDirectory.toString());
         assertThat(printedUnderFaults(run)).containsOnly("read", "done");
     }
 
     @Test
-    void theSameCallsSucceedInTheRoot() throws IOException {
+    void fileCallsSucceedInsideTheProgramsRoot() throws IOException {
         Files.writeString(Files.createDirectory(root.resolve("own")).resolve("file"), "own");
-        assertThat(printed(run(Probe.class, decoy, "../../own")))
+        assertThat(printed(run(Probe.class, outsideDirectory, "../../own")))
                 .contains("read", "write", "stream", "create", "hard link", "mode", "renameat");
     }
 
@@ -245,11 +251,11 @@ class FileIsolationTest {
         assertThat(folder.isModifiable(folder.entry(HostFileSystem.NULL_DEVICE))).isFalse();
     }
 
-    private Path jar(String name, String classPath) throws IOException {
+    private Path createJar(String name, String classPath) throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
-        var jar = decoy.resolve(name);
+        var jar = outsideDirectory.resolve(name);
         Files.createDirectories(jar.getParent());
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
         return jar;
@@ -257,10 +263,10 @@ class FileIsolationTest {
 
     @Test
     void onlyJarsOfTheClassPathAndItsManifestsAreVisible() throws IOException {
-        var main = jar("main.jar", "lib/a%20b.jar missing.jar");
-        jar("lib/a b.jar", "../third.jar ../main.jar");
-        var third = jar("third.jar", "");
-        var beside = jar("beside.jar", "");
+        var main = createJar("main.jar", "lib/a%20b.jar missing.jar");
+        createJar("lib/a b.jar", "../third.jar ../main.jar");
+        var third = createJar("third.jar", "");
+        var beside = createJar("beside.jar", "");
         var run =
                 run(
                         Reader.class,

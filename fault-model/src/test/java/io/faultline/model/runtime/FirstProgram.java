@@ -10,11 +10,11 @@ import java.util.concurrent.locks.ReentrantLock;
 /// A program that knows nothing of Faultline.
 class FirstProgram {
 
-    private static int starts;
+    private static int startCount;
 
     public static void main(String[] arguments) throws Exception {
         long began = System.nanoTime();
-        System.out.println(arguments[0] + " " + ++starts);
+        System.out.println(arguments[0] + " " + ++startCount);
         var lock = new ReentrantLock();
         lock.lock();
         var thread =

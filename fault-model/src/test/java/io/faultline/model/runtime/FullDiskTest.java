@@ -30,7 +30,7 @@ import java.util.List;
 /// A write that meets a full disk fills the blocks that the file has, and stops there.
 class FullDiskTest {
 
-    private static final String NO_SPACE = "No space left on device";
+    private static final String NO_SPACE_MESSAGE = "No space left on device";
 
     @TempDir Path place;
 
@@ -47,7 +47,7 @@ class FullDiskTest {
             Object writeTo(RandomAccessFile file) throws IOException;
         }
 
-        private static void attempt(String how, Write write) throws IOException {
+        private static void printWriteOutcome(String how, Write write) throws IOException {
             try (var file = new RandomAccessFile("file", "rw")) {
                 file.setLength(1);
                 file.seek(1);
@@ -61,13 +61,13 @@ class FullDiskTest {
             }
         }
 
-        private static String gather(RandomAccessFile file) throws IOException {
+        private static String appendByGatheringWrite(RandomAccessFile file) throws IOException {
             var parts = new ByteBuffer[3];
             Arrays.setAll(parts, i -> ByteBuffer.allocate(i == 0 ? 1000 : 2000));
             return file.getChannel().write(parts) + " and " + parts[2].remaining() + " left";
         }
 
-        private static String stream() throws IOException {
+        private static String appendByStream() throws IOException {
             try (var out = new FileOutputStream("file", true)) {
                 out.write(BYTES);
                 return "done";
@@ -77,20 +77,20 @@ class FullDiskTest {
         public static void main(String[] args) throws Exception {
             try (var source = FileChannel.open(Files.write(Path.of("source"), BYTES))) {
                 Thread.sleep(200);
-                attempt("write", it -> it.getChannel().write(ByteBuffer.wrap(BYTES)));
-                attempt("pwrite", it -> it.getChannel().write(ByteBuffer.wrap(BYTES), 1));
-                attempt("writev", Appends::gather);
-                attempt("transferTo", it -> source.transferTo(0, 5000, it.getChannel()));
-                attempt(
+                printWriteOutcome("write", it -> it.getChannel().write(ByteBuffer.wrap(BYTES)));
+                printWriteOutcome("pwrite", it -> it.getChannel().write(ByteBuffer.wrap(BYTES), 1));
+                printWriteOutcome("writev", Appends::appendByGatheringWrite);
+                printWriteOutcome("transferTo", it -> source.transferTo(0, 5000, it.getChannel()));
+                printWriteOutcome(
                         "transferFrom",
                         it ->
                                 it.getChannel().transferFrom(source, 1, 5000)
                                         + " of "
                                         + source.position());
             }
-            attempt("stream", _ -> stream());
-            attempt("Files.write", _ -> Files.write(FILE, BYTES, APPEND));
-            attempt(
+            printWriteOutcome("stream", _ -> appendByStream());
+            printWriteOutcome("Files.write", _ -> Files.write(FILE, BYTES, APPEND));
+            printWriteOutcome(
                     "RandomAccessFile",
                     it -> {
                         it.write(BYTES);
@@ -100,7 +100,7 @@ class FullDiskTest {
     }
 
     @Test
-    void channelsReturnAShortCountAndStreamsThrowAfterIt() throws IOException {
+    void channelsReturnAShortCountAndStreamsThrowAfterAPartialWrite() throws IOException {
         assertThat(printed(run(Appends.class).at(100, new DiskFull(HERE)).until(300)))
                 .containsExactly(
                         "write: 4095, length 4096",
@@ -108,9 +108,9 @@ class FullDiskTest {
                         "writev: 4095 and 905 left, length 4096",
                         "transferTo: 4095, length 4096",
                         "transferFrom: 4095 of 4095, length 4096",
-                        "stream: " + NO_SPACE + ", length 4096",
-                        "Files.write: " + NO_SPACE + ", length 4096",
-                        "RandomAccessFile: " + NO_SPACE + ", length 4096");
+                        "stream: " + NO_SPACE_MESSAGE + ", length 4096",
+                        "Files.write: " + NO_SPACE_MESSAGE + ", length 4096",
+                        "RandomAccessFile: " + NO_SPACE_MESSAGE + ", length 4096");
         assertThat(printed(run(Appends.class).until(300)))
                 .hasSize(8)
                 .allMatch(it -> it.endsWith("length 5001"));

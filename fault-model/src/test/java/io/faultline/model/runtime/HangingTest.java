@@ -19,7 +19,7 @@ class HangingTest {
 
     private static List<String> stuckThreadEvents(Class<?> program, long millis) {
         var command =
-                ProcessSpecs.plain(
+                ProcessSpecs.minimal(
                         new NodeId("n1"),
                         List.of(Path.of("target/test-classes")),
                         program.getName(),

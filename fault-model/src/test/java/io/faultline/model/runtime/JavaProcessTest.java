@@ -58,7 +58,7 @@ class JavaProcessTest {
     private static TestRun run(Class<?> program) {
         return new TestRun(
                 Settings.of(3),
-                ProcessSpecs.plain(
+                ProcessSpecs.minimal(
                                 NODE,
                                 List.of(Path.of("target/test-classes")),
                                 program.getName(),
@@ -166,7 +166,7 @@ class JavaProcessTest {
             out.putNextEntry(new JarEntry(type));
             out.write(Files.readAllBytes(Path.of("target/test-classes", type)));
         }
-        var command = ProcessSpecs.plain(NODE, List.of(jar), Watch.class.getName(), List.of());
+        var command = ProcessSpecs.minimal(NODE, List.of(jar), Watch.class.getName(), List.of());
         var run = new TestRun(Settings.of(3), command.named("it"));
         for (int second = 1; second < 10; second++) {
             run.during(second * 1000, second * 1000 + 100, new Crash(List.of(), HERE));
@@ -196,15 +196,16 @@ class JavaProcessTest {
             throws IOException {
         var classPath = isInJar ? place.resolve("built.jar") : place;
         var command =
-                ProcessSpecs.plain(NODE, List.of(classPath), Built.class.getName(), List.of());
+                ProcessSpecs.minimal(NODE, List.of(classPath), Built.class.getName(), List.of());
         for (int build = 1; build <= 2; build++) {
-            build(build, place, isInJar);
+            writeProgramBuild(build, place, isInJar);
             assertThat(printed(new TestRun(Settings.of(3), command.named("it")).until(100)))
                     .containsExactly("0 build %1$d, text %1$d".formatted(build));
         }
     }
 
-    private static void build(int number, Path place, boolean isInJar) throws IOException {
+    private static void writeProgramBuild(int number, Path place, boolean isInJar)
+            throws IOException {
         var type = Path.of(Built.class.getName().replace('.', '/') + ".class");
         var first = Files.readString(Path.of("target/test-classes").resolve(type), ISO_8859_1);
         var written = FileTime.from(Instant.ofEpochSecond(number));
@@ -264,9 +265,9 @@ class JavaProcessTest {
             var run = run(Waiting.class).during(2000, 3000, new Crash(List.of(), HERE));
             assertThat(printed(run.until(10_000))).isEmpty();
             GuestJvm.endAll();
-            before = i == 1 ? loadedClasses() : before;
+            before = i == 1 ? loadedClassCountAfterGc() : before;
         }
-        assertThat(loadedClasses()).isLessThan(before + 10);
+        assertThat(loadedClassCountAfterGc()).isLessThan(before + 10);
     }
 
     /// Gives the JDK a handle of a method and a bean, by which that could keep its classes, and so
@@ -309,7 +310,7 @@ class JavaProcessTest {
         System.gc();
     }
 
-    private static int loadedClasses() {
+    private static int loadedClassCountAfterGc() {
         collectGarbage();
         return ManagementFactory.getClassLoadingMXBean().getLoadedClassCount();
     }

@@ -54,17 +54,17 @@ public final class JdkState {
         // First, since the initialiser of ProcessHandle draws a random number.
         print("random pid", () -> ProcessHandle.current().pid());
         print("random draw", () -> ThreadLocalRandom.current().nextLong());
-        print("shared proxy", () -> proxyOf(Connection.class).getPackageName());
-        print("shared proxy class", () -> proxyOf(Connection.class).getName());
-        services(args[0]);
-        security(args[0], args[1]);
-        logging(args[0]);
-        print("preference", () -> preference(args[0]));
+        print("shared proxy", () -> proxyClassOf(Connection.class).getPackageName());
+        print("shared proxy class", () -> proxyClassOf(Connection.class).getName());
+        printAndChangeServices(args[0]);
+        printAndChangeSecurity(args[0], args[1]);
+        printAndChangeLogging(args[0]);
+        print("preference", () -> swapOwnerPreference(args[0]));
         print("started", () -> ManagementFactory.getRuntimeMXBean().getStartTime() % 60_000);
-        print("rmi", () -> greeting(args[0]));
-        print("keep-alive", JdkState::keepAliveThreads);
-        print("random hashes", JdkState::hashCodes);
-        print("random bytes", JdkState::secureBytes);
+        print("rmi", () -> greetOverRmi(args[0]));
+        print("keep-alive", JdkState::countKeepAliveThreads);
+        print("random hashes", JdkState::jdkObjectHashCodes);
+        print("random bytes", JdkState::hashOfSecureRandomBytes);
         print("random thread", () -> new Thread().threadId());
         print("random thread name", () -> Thread.ofPlatform().unstarted(() -> {}).getName());
         print("random virtual thread", () -> Thread.ofVirtual().unstarted(() -> {}));
@@ -80,13 +80,13 @@ public final class JdkState {
         System.out.println(what + ": " + value.call());
     }
 
-    private static Class<?> proxyOf(Class<?> type) {
+    private static Class<?> proxyClassOf(Class<?> type) {
         return Proxy.newProxyInstance(
                         type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> null)
                 .getClass();
     }
 
-    private static void services(String user) throws Exception {
+    private static void printAndChangeServices(String user) throws Exception {
         print("drivers", () -> DriverManager.drivers().filter(Driver.class::isInstance).count());
         print("login timeout", DriverManager::getLoginTimeout);
         DriverManager.setLoginTimeout(7);
@@ -97,7 +97,7 @@ public final class JdkState {
         });
     }
 
-    private static void security(String user, String protocol) throws Exception {
+    private static void printAndChangeSecurity(String user, String protocol) throws Exception {
         Files.writeString(Path.of("jaas.conf"), "App { Login required user=" + user + "; };");
         System.setProperty("java.security.auth.login.config", "jaas.conf");
         var login = Configuration.getConfiguration().getAppConfigurationEntry("App")[0];
@@ -114,7 +114,7 @@ public final class JdkState {
     }
 
     @SuppressWarnings("deprecation") // Programs still read the field.
-    private static void logging(String user) throws Exception {
+    private static void printAndChangeLogging(String user) throws Exception {
         print(
                 "global logger",
                 () -> Logger.global.getLevel() + " " + Logger.global.equals(Logger.getGlobal()));
@@ -127,7 +127,7 @@ public final class JdkState {
     }
 
     /// Leaves it to the shutdown hook to write the value.
-    private static String preference(String user) {
+    private static String swapOwnerPreference(String user) {
         var before = Preferences.userRoot().get("owner", "none");
         Preferences.userRoot().put("owner", user);
         return before;
@@ -137,7 +137,7 @@ public final class JdkState {
         String greet() throws RemoteException;
     }
 
-    private static String greeting(String user) throws Exception {
+    private static String greetOverRmi(String user) throws Exception {
         Greeter greeter = () -> user;
         LocateRegistry.createRegistry(1099)
                 .bind("greeter", UnicastRemoteObject.exportObject(greeter, 0));
@@ -145,7 +145,7 @@ public final class JdkState {
     }
 
     /// Counts the threads that expire idle HTTP connections, before and after their timeout.
-    private static List<Long> keepAliveThreads() throws IOException, InterruptedException {
+    private static List<Long> countKeepAliveThreads() throws IOException, InterruptedException {
         var server = HttpServer.create(new InetSocketAddress(8080), 0);
         server.createContext(
                 "/",
@@ -189,7 +189,7 @@ public final class JdkState {
                 .count();
     }
 
-    private static List<Integer> hashCodes() {
+    private static List<Integer> jdkObjectHashCodes() {
         Runnable throughInterface = new Thread();
         return List.of(
                 throughInterface.hashCode(),
@@ -198,7 +198,7 @@ public final class JdkState {
                 Function.identity().hashCode());
     }
 
-    private static int secureBytes() throws Exception {
+    private static int hashOfSecureRandomBytes() throws Exception {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(512);
         var signature = Signature.getInstance("SHA256withRSA");

@@ -121,7 +121,7 @@ class JvmFailuresTest {
     }
 
     @Test
-    void aRaceBetweenThreadsOfTheJvmDoesNotSeedTheGeneratorsOfAProgram() throws IOException {
+    void contentionBetweenJvmThreadsDoesNotChangeAProgramsRandomNumbers() throws IOException {
         assertThat(ProgramOnDisk.printed(run(StripedMap.class, "striped")))
                 .hasSize(1)
                 .isEqualTo(ProgramOnDisk.printed(run(StripedMap.class, "plain")));

@@ -30,7 +30,7 @@ class Ledger {
             if (Files.exists(DIRECTORY.resolve("channel"))) {
                 System.out.println(fileContents());
             } else {
-                write();
+                writeAllFiles();
                 while (lock.isValid()) {
                     Thread.sleep(1000);
                 }
@@ -57,7 +57,7 @@ class Ledger {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void write() throws IOException {
+    private static void writeAllFiles() throws IOException {
         Files.createDirectory(DIRECTORY);
         Files.writeString(DIRECTORY.resolve("old"), "old");
         Files.writeString(DIRECTORY.resolve("emptied"), "full");

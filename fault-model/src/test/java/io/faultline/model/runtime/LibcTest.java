@@ -136,7 +136,7 @@ class LibcTest {
     }
 
     @Test
-    void memoryIsZeroedAlignedAndLimited() throws IOException {
+    void allocatedMemoryIsZeroedAlignedAndLimitedInSize() throws IOException {
         assertThat(printed(Allocates.class))
                 .containsExactly(
                         "0",
@@ -199,7 +199,7 @@ class LibcTest {
     }
 
     @Test
-    void filesAreThoseThatJavaSees() throws IOException {
+    void libcAndJavaSeeTheSameFiles() throws IOException {
         assertThat(String.join(", ", printed(Edits.class)))
                 .isEqualTo(
                         "errno 2, 0, errno 17, 5, 1, 0, 9, 0, 1, 8, ello!, 0, errno 9, 0, errno 39,"

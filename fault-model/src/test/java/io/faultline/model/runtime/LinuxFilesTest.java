@@ -161,7 +161,7 @@ class LinuxFilesTest {
     }
 
     @Test
-    void aWatchServiceReportsEveryCall() throws IOException {
+    void aWatchServiceReportsEveryFileChange() throws IOException {
         assertThat(printed(run(1, Watcher.class).until(100)))
                 .containsExactly(
                         "ENTRY_CREATE a",

@@ -27,25 +27,25 @@ import java.util.stream.IntStream;
 class LoaderPoolTest {
 
     private static final NodeId NODE = new NodeId("n1");
-    private static final int SEEDS = 4;
+    private static final int SEED_COUNT = 4;
     private static final String MISSING_CLASS = "io.faultline.model.runtime.Missing";
 
     @TempDir static Path moreClasses;
 
-    private int reuses;
-    private int repetitions;
+    private int initialReuseCount;
+    private int initialRepeatedRunCount;
 
     @BeforeEach
     void forgetEarlierPrograms() {
         LoaderPool.run(() -> "", _ -> false);
-        reuses = LoaderPool.reuses();
-        repetitions = LoaderPool.repeatedRuns();
+        initialReuseCount = LoaderPool.reuseCount();
+        initialRepeatedRunCount = LoaderPool.repeatedRuns();
     }
 
     /// The output of two processes, before and after a crash.
     private static List<String> output(long seed, String... arguments) {
         var program =
-                ProcessSpecs.plain(
+                ProcessSpecs.minimal(
                         NODE,
                         List.of(Path.of("target/test-classes"), moreClasses),
                         ClassState.class.getName(),
@@ -70,7 +70,7 @@ class LoaderPoolTest {
 
     /// Compares several seeds with and without the pool, and returns the output of the last.
     private static List<String> compareAcrossSeeds(String... arguments) {
-        return IntStream.rangeClosed(1, SEEDS)
+        return IntStream.rangeClosed(1, SEED_COUNT)
                 .mapToObj(seed -> pooledOutput(seed, arguments))
                 .toList()
                 .getLast();
@@ -78,8 +78,8 @@ class LoaderPoolTest {
 
     /// The first run has ordinary classes, and the next process defines the guarded ones.
     private void assertAllLaterProcessesReusedTheLoader() {
-        assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * (SEEDS - 1) - 1);
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
+        assertThat(LoaderPool.reuseCount() - initialReuseCount).isEqualTo(2 * (SEED_COUNT - 1) - 1);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount);
     }
 
     @Test
@@ -114,11 +114,11 @@ class LoaderPoolTest {
     }
 
     @Test
-    void theFirstRunOfASeriesKeepsItsClasses() {
-        LoaderPool.expectSeries();
+    void aSeriesOfRunsReusesTheLoaderOfItsFirstProcess() {
+        LoaderPool.expectRepeatedRuns();
         compareAcrossSeeds("order");
-        assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * SEEDS - 1);
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
+        assertThat(LoaderPool.reuseCount() - initialReuseCount).isEqualTo(2 * SEED_COUNT - 1);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount);
     }
 
     @Test
@@ -129,8 +129,8 @@ class LoaderPoolTest {
             assertThat(pooledOutput(1, "proxies", order, "call"))
                     .anyMatch(it -> it.contains("$Proxy0."));
         }
-        assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * (SEEDS + 4) - 1);
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
+        assertThat(LoaderPool.reuseCount() - initialReuseCount).isEqualTo(2 * (SEED_COUNT + 4) - 1);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount);
     }
 
     @ParameterizedTest
@@ -138,7 +138,7 @@ class LoaderPoolTest {
     void aRunIsRepeatedIfTheJvmWouldUseTheInternalNameOfAProxy(String use) {
         compareAcrossSeeds("proxies", "01", "call");
         pooledOutput(1, "proxies", "10", use);
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions + 1);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount + 1);
     }
 
     @Test
@@ -162,14 +162,14 @@ class LoaderPoolTest {
     void aRunIsRepeatedIfItGeneratesAnotherClassUnderTheSameName() {
         compareAcrossSeeds("generate", "count");
         assertThat(pooledOutput(1, "generate", "other")).contains("other: 1");
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions + 1);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount + 1);
     }
 
     @Test
     void aRunIsRepeatedIfItUsesAClassWhoseInitialiserHasFailed() {
         assertThat(compareAcrossSeeds("fail"))
                 .endsWith("ExceptionInInitializerError", "NoClassDefFoundError");
-        assertThat(LoaderPool.repeatedRuns()).isGreaterThan(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isGreaterThan(initialRepeatedRunCount);
     }
 
     @Test
@@ -179,11 +179,11 @@ class LoaderPoolTest {
         GuestJvm.endAll();
 
         assertThat(result).isEmpty();
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount);
     }
 
     @Test
-    void aProcessCanDefineAClassThatAnEarlierOneHasMissed() {
+    void aProcessCanDefineAClassThatAnEarlierProcessFailedToFind() {
         assertThat(compareAcrossSeeds("resolve", MISSING_CLASS, "use"))
                 .endsWith("InvocationTargetException");
         assertAllLaterProcessesReusedTheLoader();
@@ -192,7 +192,7 @@ class LoaderPoolTest {
     }
 
     @Test
-    void aProcessCanDefineAClassThatAnEarlierOneHasDefinedTooLate() {
+    void aProcessCanDefineAClassThatAnEarlierProcessUsedBeforeDefining() {
         compareAcrossSeeds("resolve", MISSING_CLASS, "use define");
         assertThat(pooledOutput(1, "resolve", MISSING_CLASS, "define use"))
                 .endsWith("class " + MISSING_CLASS);
@@ -202,17 +202,17 @@ class LoaderPoolTest {
     void aProcessFindsAClassFileThatWasAddedAfterAnEarlierOneMissedIt() throws IOException {
         assertThat(compareAcrossSeeds("resolve", "Added", "use"))
                 .endsWith("InvocationTargetException");
-        Files.write(moreClasses.resolve("Added.class"), ClassState.emptyClass("Added"));
+        Files.write(moreClasses.resolve("Added.class"), ClassState.emptyClassFile("Added"));
         assertThat(pooledOutput(1, "resolve", "Added", "use")).endsWith("class Added");
     }
 
     @Test
-    void aRunIsRepeatedIfItPrintsAFailureThatTheJvmHasRemembered() {
+    void aRunIsRepeatedIfItPrintsACachedClassResolutionError() {
         compareAcrossSeeds("resolve", MISSING_CLASS, "forName");
         assertAllLaterProcessesReusedTheLoader();
         assertThat(pooledOutput(1, "resolve", MISSING_CLASS, "trace"))
                 .anyMatch(it -> it.contains("findClass"));
-        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions + 1);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(initialRepeatedRunCount + 1);
     }
 
     @Test
@@ -222,7 +222,7 @@ class LoaderPoolTest {
         var lines = LoaderPool.run(() -> output(2, "deadlock"), _ -> true).orElseThrow();
 
         assertThat(lines).endsWith("BLOCKED");
-        assertThat(LoaderPool.reuses()).isEqualTo(reuses + 1);
+        assertThat(LoaderPool.reuseCount()).isEqualTo(initialReuseCount + 1);
         assertThat(usedHeap() - before).isLessThan(ClassState.PAYLOAD_BYTES);
     }
 
@@ -234,29 +234,29 @@ class LoaderPoolTest {
 
     @Test
     void anUnusedClassPathIsEvictedAndReadAgain() {
-        var spec = ProcessSpecs.plain(NODE, List.of(moreClasses), "Main", List.of());
+        var spec = ProcessSpecs.minimal(NODE, List.of(moreClasses), "Main", List.of());
         var launch = new ProcessLaunch(spec.launch(), NODE.name(), null);
-        var cache = new ProgramLoader(spec, launch).classes();
+        var cache = new ProgramLoader(spec, launch).classCache();
         for (int i = 0; i < 100; i++) {
             LoaderPool.run(() -> "", _ -> true);
-            assertThat(new ProgramLoader(spec, launch).classes()).isSameAs(cache);
+            assertThat(new ProgramLoader(spec, launch).classCache()).isSameAs(cache);
         }
         for (int i = 0; i < 100; i++) {
             LoaderPool.run(() -> "", _ -> true);
         }
-        assertThat(new ProgramLoader(spec, launch).classes()).isNotSameAs(cache);
+        assertThat(new ProgramLoader(spec, launch).classCache()).isNotSameAs(cache);
         assertThat(compareAcrossSeeds("generate", "count")).contains("count: 1");
     }
 
     @Test
     void aLoaderIsDroppedIfADeadThreadHoldsTheMonitorOfAClass() {
         assertThat(compareAcrossSeeds("lock")).endsWith("locked");
-        assertThat(LoaderPool.reuses()).isEqualTo(reuses);
+        assertThat(LoaderPool.reuseCount()).isEqualTo(initialReuseCount);
     }
 
     @Test
     void aLoaderIsDroppedIfADeadThreadIsInsideAnInitialiser() {
         assertThat(compareAcrossSeeds("block")).endsWith("before");
-        assertThat(LoaderPool.reuses()).isEqualTo(reuses);
+        assertThat(LoaderPool.reuseCount()).isEqualTo(initialReuseCount);
     }
 }

@@ -18,7 +18,7 @@ class Neighbour {
         while (true) {
             Thread.sleep(1000);
             for (var name : args) {
-                System.out.println(name + ": " + call(name));
+                System.out.println(name + ": " + callHost(name));
             }
         }
     }
@@ -33,7 +33,7 @@ class Neighbour {
         }
     }
 
-    private static String call(String name) {
+    private static String callHost(String name) {
         long begin = System.nanoTime();
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(name, PORT), TIMEOUT_MILLIS);

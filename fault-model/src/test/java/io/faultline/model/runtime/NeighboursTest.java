@@ -24,8 +24,8 @@ class NeighboursTest {
     private static final NetworkSettings LATENCY =
             Settings.network(Settings.millis(10), new Probability(0));
 
-    private static ProcessSpec neighbour(String node, String... calls) {
-        return ProcessSpecs.plain(
+    private static ProcessSpec neighbourSpec(String node, String... calls) {
+        return ProcessSpecs.minimal(
                 new NodeId(node),
                 List.of(Path.of("target/test-classes")),
                 Neighbour.class.getName(),
@@ -38,8 +38,8 @@ class NeighboursTest {
         var run =
                 new TestRun(
                                 Settings.of(2).with(LATENCY),
-                                neighbour("n0").named("server"),
-                                neighbour("n1", "n0").named("client"))
+                                neighbourSpec("n0").named("server"),
+                                neighbourSpec("n1", "n0").named("client"))
                         .during(1500, 2500, new Kill(Selector.of(new NodeId("n0"))))
                         .until(3500);
         assertThat(run.trace().all(Printed.class).map(Printed::line))
@@ -54,8 +54,8 @@ class NeighboursTest {
         var run =
                 new TestRun(
                                 Settings.of(3).with(LATENCY),
-                                neighbour("n0").named("server"),
-                                neighbour("n1", "n0", "n2", "n3").named("client"))
+                                neighbourSpec("n0").named("server"),
+                                neighbourSpec("n1", "n0", "n2", "n3").named("client"))
                         .during(1500, 2800, new Crash(List.of(), Selector.of(new NodeId("n0"))))
                         .until(4000);
         assertThat(run.trace().all(Printed.class).map(Printed::line))

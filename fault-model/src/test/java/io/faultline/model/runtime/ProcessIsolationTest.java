@@ -29,11 +29,15 @@ class ProcessIsolationTest {
     /// Alice's process exits after 20 s and restarts at 30 s; Bob's starts at 25 s. Only Alice has
     /// a `LoggerFinder`.
     private static List<String> run(Path directory, long seed) throws IOException {
-        var driver = service(directory, java.sql.Driver.class, JdkState.Driver.class);
-        var finder = service(directory, System.LoggerFinder.class, JdkState.Finder.class);
+        var driver =
+                writeServiceProviderFile(directory, java.sql.Driver.class, JdkState.Driver.class);
+        var finder =
+                writeServiceProviderFile(
+                        directory, System.LoggerFinder.class, JdkState.Finder.class);
         var classes = Path.of("target/test-classes");
-        var alice = command(directory, 0, List.of(classes, driver, finder), "alice", "TLSv1.2");
-        var bob = command(directory, 1, List.of(classes, driver), "bob", "TLSv1.3");
+        var alice =
+                jdkStateProcess(directory, 0, List.of(classes, driver, finder), "alice", "TLSv1.2");
+        var bob = jdkStateProcess(directory, 1, List.of(classes, driver), "bob", "TLSv1.3");
         return new TestRun(Settings.of(2), seed, alice.named("alice"), bob.named("bob"))
                 .until(51_000)
                 .trace()
@@ -42,15 +46,15 @@ class ProcessIsolationTest {
                 .toList();
     }
 
-    private static Path service(Path directory, Class<?> service, Class<?> provider)
-            throws IOException {
+    private static Path writeServiceProviderFile(
+            Path directory, Class<?> service, Class<?> provider) throws IOException {
         var root = directory.resolve(service.getSimpleName());
         var services = Files.createDirectories(root.resolve("META-INF/services"));
         Files.writeString(services.resolve(service.getName()), provider.getName());
         return root;
     }
 
-    private static ProcessSpec command(
+    private static ProcessSpec jdkStateProcess(
             Path directory, int node, List<Path> classPath, String... args) throws IOException {
         return new ProcessSpec(
                 new NodeId("n" + node),
@@ -64,7 +68,7 @@ class ProcessIsolationTest {
                 Optional.of(Duration.ofSeconds(10)));
     }
 
-    private static List<String> values(List<String> lines, String what) {
+    private static List<String> valuesWithLabel(List<String> lines, String what) {
         return lines.stream()
                 .filter(line -> line.startsWith(what + ": "))
                 .map(line -> line.substring(what.length() + 2))
@@ -86,17 +90,18 @@ class ProcessIsolationTest {
                         "log file", "true",
                         "keep-alive", "[1, 0]")
                 .forEach((what, value) ->
-                        assertThat(values(lines, what))
+                        assertThat(valuesWithLabel(lines, what))
                                 .as("%s in %s", what, lines)
                                 .containsExactly(value, value, value));
-        assertThat(values(lines, "shared proxy")).containsOnly("jdk.proxy0");
-        assertThat(values(lines, "own finder")).containsExactly("true", "false", "true");
-        assertThat(values(lines, "jaas")).containsExactly("alice", "bob", "alice");
-        assertThat(values(lines, "level 850")).containsExactly("alice", "bob", "alice");
-        assertThat(values(lines, "rmi")).containsExactly("alice", "bob", "alice");
-        assertThat(values(lines, "tls")).containsExactly("[TLSv1.2]", "[TLSv1.3]", "[TLSv1.2]");
-        assertThat(values(lines, "preference")).containsExactly("none", "none", "alice");
-        assertThat(values(lines, "started")).doesNotHaveDuplicates().hasSize(3);
+        assertThat(valuesWithLabel(lines, "shared proxy")).containsOnly("jdk.proxy0");
+        assertThat(valuesWithLabel(lines, "own finder")).containsExactly("true", "false", "true");
+        assertThat(valuesWithLabel(lines, "jaas")).containsExactly("alice", "bob", "alice");
+        assertThat(valuesWithLabel(lines, "level 850")).containsExactly("alice", "bob", "alice");
+        assertThat(valuesWithLabel(lines, "rmi")).containsExactly("alice", "bob", "alice");
+        assertThat(valuesWithLabel(lines, "tls"))
+                .containsExactly("[TLSv1.2]", "[TLSv1.3]", "[TLSv1.2]");
+        assertThat(valuesWithLabel(lines, "preference")).containsExactly("none", "none", "alice");
+        assertThat(valuesWithLabel(lines, "started")).doesNotHaveDuplicates().hasSize(3);
     }
 
     @Test
@@ -111,9 +116,9 @@ class ProcessIsolationTest {
         var warm = run(directory, 2);
         var output = new String(fresh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(output.lines()).containsExactlyElementsOf(warm);
-        assertThat(values(warm, "random draw"))
+        assertThat(valuesWithLabel(warm, "random draw"))
                 .hasSize(3)
-                .doesNotContainAnyElementsOf(values(other, "random draw"));
+                .doesNotContainAnyElementsOf(valuesWithLabel(other, "random draw"));
     }
 
     static class FreshJvm {

@@ -14,7 +14,7 @@ public final class ProcessSpecs {
     private ProcessSpecs() {}
 
     /// A program without files, properties or restarts.
-    public static ProcessSpec plain(
+    public static ProcessSpec minimal(
             NodeId node, List<Path> classPath, String main, List<String> arguments) {
         return new ProcessSpec(
                 node,

@@ -22,7 +22,7 @@ class RaceTest {
     private static String finalCount(long seed, int interruptEvery) {
         var command =
                 RecordCopier.in(
-                        ProcessSpecs.plain(
+                        ProcessSpecs.minimal(
                                 new NodeId("n1"),
                                 List.of(Path.of("target/test-classes")),
                                 Race.class.getName(),

@@ -43,12 +43,16 @@ class RandomFileCalls {
     public static void main(String[] args) {
         var seeds = new Random(Long.parseLong(args[0]) * 31 + System.currentTimeMillis());
         for (int i = 0; i < 2; i++) {
-            repeat(seeds, new RandomFileCalls(new Random(seeds.nextLong()))::step);
-            repeat(seeds, new DurableFile("durable" + i, new Random(seeds.nextLong()))::step);
+            repeatOnNewThread(
+                    seeds, new RandomFileCalls(new Random(seeds.nextLong()))::makeRandomCall);
+            repeatOnNewThread(
+                    seeds,
+                    new DurableFile("durable" + i, new Random(seeds.nextLong()))
+                            ::performNextOperation);
         }
     }
 
-    private static void repeat(Random seeds, Call step) {
+    private static void repeatOnNewThread(Random seeds, Call step) {
         var pauses = new Random(seeds.nextLong());
         Thread.ofPlatform()
                 .start(() -> {
@@ -97,7 +101,7 @@ class RandomFileCalls {
         return pickRandom(List.of(0L, 1L, 512L, 4096L, 5000L, 70_000L, SPARSE_OFFSET));
     }
 
-    private void step() throws IOException {
+    private void makeRandomCall() throws IOException {
         if (openFiles.isEmpty() || random.nextBoolean()) {
             pickRandom(callsByName(randomPath(), randomPath())).run();
         } else {
@@ -162,14 +166,14 @@ class RandomFileCalls {
                 () -> file.write(randomBytes()),
                 () -> file.setLength(random.nextInt(20) == 0 ? -1 : randomPosition()),
                 () -> file.getFD().sync(),
-                () -> map(file),
+                () -> mapAndStore(file),
                 () -> {
                     openFiles.remove(file);
                     file.close();
                 });
     }
 
-    private void map(RandomAccessFile file) throws IOException {
+    private void mapAndStore(RandomAccessFile file) throws IOException {
         file.write(new byte[1]);
         var mode = pickRandom(List.of(MapMode.READ_WRITE, MapMode.READ_WRITE, MapMode.PRIVATE));
         long position = randomPosition();

@@ -46,7 +46,7 @@ import java.util.stream.IntStream;
 @Tag("programs")
 class RandomFileCallsTest {
 
-    private static final int SEEDS =
+    private static final int SEED_COUNT =
             Integer.getInteger("seeds", Boolean.getBoolean("validation") ? 20 : 3);
 
     private static final NodeId NODE = new NodeId("n0");
@@ -92,7 +92,7 @@ class RandomFileCallsTest {
                         Duration.ZERO,
                         Optional.empty());
         var run = new TestRun(Settings.of(1), seed, command.named("it"));
-        HostDisks.of(run.world()).setModel(NODE.name(), model(seed));
+        HostDisks.of(run.world()).setModel(NODE.name(), fileSystemModelFor(seed));
         var random = new Random(seed * 7919L);
         var lines = new ArrayList<Line>();
         long now = 0;
@@ -125,7 +125,7 @@ class RandomFileCallsTest {
         return lines;
     }
 
-    private static FileSystemModel model(int seed) {
+    private static FileSystemModel fileSystemModelFor(int seed) {
         return seed % 3 == 2 ? FileSystemModel.POSIX : FileSystemModel.LINUX;
     }
 
@@ -156,7 +156,7 @@ class RandomFileCallsTest {
                 if (words[0].equals("synced")) {
                     versions.clear();
                 } else if (words[0].equals("found")) {
-                    assertThat(unexplainedPositions(content, versions, model(seed)))
+                    assertThat(unexplainedPositions(content, versions, fileSystemModelFor(seed)))
                             .as("seed %d: bytes of %s at %d ms", seed, words[1], line.time)
                             .isEmpty();
                     checked += versions.getFirst().length > 0 ? 1 : 0;
@@ -180,15 +180,15 @@ class RandomFileCallsTest {
     @Test
     void fsyncedDataSurvives() throws IOException {
         int checked = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < SEED_COUNT; seed++) {
             checked += checkDurability(seed, run(seed, false));
         }
-        assertThat(checked).isGreaterThan(SEEDS);
+        assertThat(checked).isGreaterThan(SEED_COUNT);
     }
 
     @Test
     void aSeedReproducesEvenWithCorruption() throws IOException {
-        for (int seed = 0; seed < SEEDS / 5; seed++) {
+        for (int seed = 0; seed < SEED_COUNT / 5; seed++) {
             assertThat(run(seed, true)).as("seed %d", seed).isEqualTo(run(seed, true));
         }
     }

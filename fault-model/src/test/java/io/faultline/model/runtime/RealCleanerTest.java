@@ -30,7 +30,7 @@ class RealCleanerTest {
     private static List<String> run() {
         var classPath = List.of(Path.of("target/test-classes"));
         var command =
-                ProcessSpecs.plain(
+                ProcessSpecs.minimal(
                         new NodeId("n0"), classPath, Inflating.class.getName(), List.of());
         return new TestRun(Settings.of(1), command.named("it"))
                 .until(1000)

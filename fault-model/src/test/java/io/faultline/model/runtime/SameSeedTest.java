@@ -29,7 +29,7 @@ class SameSeedTest {
                 new TestRun(
                         Settings.of(3),
                         seed,
-                        ProcessSpecs.plain(
+                        ProcessSpecs.minimal(
                                         new NodeId("n1"),
                                         List.of(Path.of("target/test-classes")),
                                         program.getName(),
@@ -53,7 +53,7 @@ class SameSeedTest {
     @Test
     void aJvmWithAnotherTimeZoneAndLocaleGivesTheSameFingerprint() throws Exception {
         assertThat(
-                        inAnotherJvm(
+                        runInAnotherJvm(
                                 Child.class,
                                 "-Duser.timezone=Asia/Tokyo",
                                 "-Duser.language=tr",
@@ -63,7 +63,7 @@ class SameSeedTest {
 
     @Test
     void identityHashCodesDoNotDependOnWhenGarbageIsCollected() throws Exception {
-        assertThat(inAnotherJvm(HashingChild.class, "-Xmn2m"))
+        assertThat(runInAnotherJvm(HashingChild.class, "-Xmn2m"))
                 .isEqualTo(fingerprint(Hashing.class, 7));
     }
 
@@ -84,7 +84,7 @@ class SameSeedTest {
         }
     }
 
-    private static String inAnotherJvm(Class<?> main, String... options) throws Exception {
+    private static String runInAnotherJvm(Class<?> main, String... options) throws Exception {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -97,7 +97,7 @@ class SameSeedTest {
     /// Runs the program while other threads keep the processors busy.
     static class Child {
         public static void main(String[] arguments) {
-            Stream.generate(() -> new Thread(Child::work))
+            Stream.generate(() -> new Thread(Child::allocateGarbageForever))
                     .limit(4)
                     .peek(thread -> thread.setDaemon(true))
                     .forEach(Thread::start);
@@ -106,7 +106,7 @@ class SameSeedTest {
             Runtime.getRuntime().halt(0);
         }
 
-        private static void work() {
+        private static void allocateGarbageForever() {
             for (var garbage = new ArrayList<byte[]>(); ; garbage.clear()) {
                 for (int i = 0; i < 1000; i++) {
                     garbage.add(new byte[1000]);

@@ -22,12 +22,12 @@ import java.util.concurrent.TimeUnit;
 /// Each process has its own monitors, even of objects that the JVM shares.
 class SharedMonitorsTest {
 
-    private static final NodeId FIRST = new NodeId("n0");
-    private static final NodeId SECOND = new NodeId("n1");
+    private static final NodeId FIRST_NODE = new NodeId("n0");
+    private static final NodeId SECOND_NODE = new NodeId("n1");
 
     private static Part process(NodeId node, Class<?> program, String kind) {
         var classPath = List.of(Path.of("target/test-classes"));
-        return ProcessSpecs.plain(node, classPath, program.getName(), List.of(kind))
+        return ProcessSpecs.minimal(node, classPath, program.getName(), List.of(kind))
                 .named("on-" + node);
     }
 
@@ -65,13 +65,13 @@ class SharedMonitorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"literal", "interned", "class", "boolean", "integer", "long"})
-    void aHolderBlocksNeitherAnotherHostNorItsOwnRestart(String kind) {
+    void aHeldMonitorBlocksNeitherAnotherHostNorTheRestartedProcess(String kind) {
         var run =
                 new TestRun(
                                 Settings.of(2),
-                                process(FIRST, Holder.class, kind),
-                                process(SECOND, Holder.class, kind))
-                        .during(1_000, 2_000, new Crash(List.of(), Selector.of(FIRST)));
+                                process(FIRST_NODE, Holder.class, kind),
+                                process(SECOND_NODE, Holder.class, kind))
+                        .during(1_000, 2_000, new Crash(List.of(), Selector.of(FIRST_NODE)));
         assertThat(printed(run)).containsExactly("entered", "entered", "entered");
     }
 
@@ -79,7 +79,7 @@ class SharedMonitorsTest {
 
         private Handover() {}
 
-        private static void signal(String kind) {
+        private static void notifyWaiters(String kind) {
             var lock = Locks.of(kind);
             synchronized (lock) {
                 System.out.println("second enters");
@@ -93,7 +93,7 @@ class SharedMonitorsTest {
             var lock = Locks.of(args[0]);
             System.out.println("holds " + Thread.holdsLock(lock));
             synchronized (lock) {
-                new Thread(() -> signal(args[0])).start();
+                new Thread(() -> notifyWaiters(args[0])).start();
                 Thread.sleep(100);
                 System.out.println("holds " + Thread.holdsLock(lock));
                 TimeUnit.HOURS.timedWait(lock, 1);
@@ -105,7 +105,7 @@ class SharedMonitorsTest {
     @ParameterizedTest
     @ValueSource(strings = {"literal", "interned", "class", "boolean", "integer", "long"})
     void threadsOfOneProcessExcludeAndNotifyEachOther(String kind) {
-        assertThat(printed(new TestRun(Settings.of(2), process(FIRST, Handover.class, kind))))
+        assertThat(printed(new TestRun(Settings.of(2), process(FIRST_NODE, Handover.class, kind))))
                 .containsExactly("holds false", "holds true", "second enters", "first is notified");
     }
 
@@ -123,7 +123,11 @@ class SharedMonitorsTest {
 
     @Test
     void equalStringsKeepSeparateMonitors() {
-        assertThat(printed(new TestRun(Settings.of(2), process(FIRST, EqualStrings.class, ""))))
+        assertThat(
+                        printed(
+                                new TestRun(
+                                        Settings.of(2),
+                                        process(FIRST_NODE, EqualStrings.class, ""))))
                 .containsExactly("true false");
     }
 }

@@ -50,11 +50,11 @@ class SocketProgram {
     public static void main(String[] args) throws Exception {
         for (var method : SocketProgram.class.getDeclaredMethods()) {
             if (method.getReturnType() == Object.class && method.getParameterCount() == 0) {
-                CASES.add(method.getName());
+                CASE_NAMES.add(method.getName());
             }
         }
-        Collections.sort(CASES);
-        for (var name : CASES) {
+        Collections.sort(CASE_NAMES);
+        for (var name : CASE_NAMES) {
             if (args.length == 0 || name.equals(args[0])) {
                 var method = SocketProgram.class.getDeclaredMethod(name);
                 System.out.println(name + ": " + outcomeOf(() -> method.invoke(null)));
@@ -62,7 +62,7 @@ class SocketProgram {
         }
     }
 
-    private static final List<String> CASES = new ArrayList<>();
+    private static final List<String> CASE_NAMES = new ArrayList<>();
 
     /// What comes of it, or the exception without what differs from run to run.
     private static String outcomeOf(Body body) {
@@ -78,7 +78,7 @@ class SocketProgram {
         }
     }
 
-    private static <T> CompletableFuture<T> async(Callable<T> task) {
+    private static <T> CompletableFuture<T> callOnNewThread(Callable<T> task) {
         var future = new CompletableFuture<T>();
         var thread =
                 new Thread(() -> {
@@ -93,13 +93,13 @@ class SocketProgram {
         return future;
     }
 
-    private static ServerSocket server() throws IOException {
+    private static ServerSocket newServerSocket() throws IOException {
         return new ServerSocket(0, 50, LOOPBACK);
     }
 
     /// Both ends of a connection.
     private static Socket[] connectedPair() throws Exception {
-        try (var server = server()) {
+        try (var server = newServerSocket()) {
             var client = new Socket(LOOPBACK, server.getLocalPort());
             return new Socket[] {client, server.accept()};
         }
@@ -141,7 +141,7 @@ class SocketProgram {
 
     static Object refused() throws Exception {
         int port;
-        try (var server = server()) {
+        try (var server = newServerSocket()) {
             port = server.getLocalPort();
         }
         return new Socket(LOOPBACK, port);
@@ -149,7 +149,7 @@ class SocketProgram {
 
     static Object refusedChannel() throws Exception {
         int port;
-        try (var server = server()) {
+        try (var server = newServerSocket()) {
             port = server.getLocalPort();
         }
         return SocketChannel.open(new InetSocketAddress(LOOPBACK, port));
@@ -162,7 +162,7 @@ class SocketProgram {
     }
 
     static Object acceptTimesOut() throws Exception {
-        try (var server = server()) {
+        try (var server = newServerSocket()) {
             server.setSoTimeout(50);
             return checkDuration(50, server::accept);
         }
@@ -170,15 +170,15 @@ class SocketProgram {
 
     static Object closeWakesReader() throws Exception {
         var ends = connectedPair();
-        var reader = async(() -> ends[0].getInputStream().read());
+        var reader = callOnNewThread(() -> ends[0].getInputStream().read());
         Thread.sleep(50);
         ends[0].close();
         return outcomeOf(reader::get);
     }
 
     static Object closeWakesAccept() throws Exception {
-        var server = server();
-        var acceptor = async(server::accept);
+        var server = newServerSocket();
+        var acceptor = callOnNewThread(server::accept);
         Thread.sleep(50);
         server.close();
         return outcomeOf(acceptor::get);
@@ -188,7 +188,7 @@ class SocketProgram {
         var ends = connectedPair();
         var thread = new Thread[1];
         var reader =
-                async(() -> {
+                callOnNewThread(() -> {
                     thread[0] = Thread.currentThread();
                     int read = ends[0].getInputStream().read();
                     return read + " " + Thread.interrupted();
@@ -205,7 +205,7 @@ class SocketProgram {
                 var client = SocketChannel.open(server.getLocalAddress())) {
             var thread = new Thread[1];
             var reader =
-                    async(() -> {
+                    callOnNewThread(() -> {
                         thread[0] = Thread.currentThread();
                         return client.read(ByteBuffer.allocate(1));
                     });
@@ -275,7 +275,7 @@ class SocketProgram {
     }
 
     static Object portInUse() throws Exception {
-        try (var server = server()) {
+        try (var server = newServerSocket()) {
             return new ServerSocket(server.getLocalPort(), 50, LOOPBACK);
         }
     }
@@ -402,7 +402,7 @@ class SocketProgram {
 
     static Object wakeup() throws Exception {
         try (var selector = Selector.open()) {
-            var waiting = async(selector::select);
+            var waiting = callOnNewThread(selector::select);
             Thread.sleep(20);
             selector.wakeup();
             waiting.get();
@@ -421,7 +421,7 @@ class SocketProgram {
     static Object pipe() throws Exception {
         var pipe = Pipe.open();
         var buffer = ByteBuffer.allocate(10);
-        var reader = async(() -> pipe.source().read(buffer));
+        var reader = callOnNewThread(() -> pipe.source().read(buffer));
         Thread.sleep(20);
         pipe.sink().write(ByteBuffer.wrap(bytes("abc")));
         int read = reader.get();
@@ -542,7 +542,7 @@ class SocketProgram {
         var ends = connectedPair();
         var sent = new byte[10_000_000];
         var writer =
-                async(() -> {
+                callOnNewThread(() -> {
                     ends[0].getOutputStream().write(sent);
                     ends[0].close();
                     return "written";
@@ -616,7 +616,7 @@ class SocketProgram {
         }
     }
 
-    private static String withUrgentData(boolean inline, String urgent) throws Exception {
+    private static String exchangeUrgentData(boolean inline, String urgent) throws Exception {
         var ends = connectedPair();
         ends[1].setOOBInline(inline);
         for (byte value : bytes(urgent)) {
@@ -630,11 +630,11 @@ class SocketProgram {
     }
 
     static Object urgentDataIsDiscardedUnlessInline() throws Exception {
-        return withUrgentData(false, "1") + " " + withUrgentData(true, "1");
+        return exchangeUrgentData(false, "1") + " " + exchangeUrgentData(true, "1");
     }
 
     static Object urgentDataBecomesOrdinaryWhenMoreArrives() throws Exception {
-        return withUrgentData(false, "12");
+        return exchangeUrgentData(false, "12");
     }
 
     static Object aDisconnectedChannelHasItsFirstAddressAgain() throws Exception {
@@ -650,7 +650,7 @@ class SocketProgram {
 
     /// Closes a connection with unsent data and a linger time.
     private static String closeWithLinger(int seconds, boolean isRead) throws Exception {
-        try (var server = server()) {
+        try (var server = newServerSocket()) {
             var client = SocketChannel.open(server.getLocalSocketAddress());
             client.configureBlocking(false);
             while (client.write(ByteBuffer.allocate(1 << 20)) > 0) {
@@ -662,7 +662,7 @@ class SocketProgram {
                     1000,
                     () -> {
                         if (isRead) {
-                            async(() -> {
+                            callOnNewThread(() -> {
                                 Thread.sleep(1000);
                                 return text(server.accept());
                             });

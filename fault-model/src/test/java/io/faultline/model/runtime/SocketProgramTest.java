@@ -45,7 +45,7 @@ class SocketProgramTest {
         var run =
                 new TestRun(
                         Settings.of(1),
-                        ProcessSpecs.plain(
+                        ProcessSpecs.minimal(
                                         new NodeId("n0"),
                                         List.of(Path.of("target/test-classes")),
                                         SocketProgram.class.getName(),

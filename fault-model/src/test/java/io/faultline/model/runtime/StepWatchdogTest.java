@@ -13,32 +13,33 @@ import java.util.stream.IntStream;
 
 class StepWatchdogTest {
 
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /// The first verdict in a number of samples, between which the thread uses some processor time
     /// and the JVM loads some classes.
     private static Optional<Stall> verdictAfter(int samples, long nanos, int classes) {
         var watchdog = new StepWatchdog();
         return IntStream.range(0, samples)
-                .mapToObj(i -> watchdog.sample(i * nanos, (long) i * classes))
+                .mapToObj(i -> watchdog.checkForStall(i * nanos, (long) i * classes))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20, 100})
-    void aStepIsEndedByItsProcessorTimeWhateverTheLoad(int slowdown) {
-        assertThat(verdictAfter(4 * slowdown, 2 * SECOND / slowdown, 0)).isEmpty();
-        assertThat(verdictAfter(4 * slowdown + 1, 2 * SECOND / slowdown, 0)).contains(Stall.BUSY);
+    void aStepIsReportedAsBusyAfterTheSameCpuTimeUnderAnyLoad(int slowdown) {
+        assertThat(verdictAfter(4 * slowdown, 2 * NANOS_PER_SECOND / slowdown, 0)).isEmpty();
+        assertThat(verdictAfter(4 * slowdown + 1, 2 * NANOS_PER_SECOND / slowdown, 0))
+                .contains(Stall.BUSY);
     }
 
     @Test
-    void aStepThatLoadsClassesIsNeverEnded() {
-        assertThat(verdictAfter(1000, 2 * SECOND, 1)).isEmpty();
+    void aStepThatLoadsClassesIsNeverReportedAsStalled() {
+        assertThat(verdictAfter(1000, 2 * NANOS_PER_SECOND, 1)).isEmpty();
     }
 
     @Test
-    void aStepThatUsesNoProcessorTimeIsBlocked() {
+    void aStepThatUsesNoCpuTimeIsReportedAsBlocked() {
         assertThat(verdictAfter(2, 0, 0)).isEmpty();
         assertThat(verdictAfter(3, 0, 0)).contains(Stall.BLOCKED);
     }

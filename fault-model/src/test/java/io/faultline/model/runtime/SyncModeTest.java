@@ -34,7 +34,7 @@ import java.util.List;
 /// needed to read the file.
 class SyncModeTest {
 
-    private static final int CRASHES = 8;
+    private static final int CRASH_COUNT = 8;
     private static final int BLOCK_SIZE = 4096;
 
     @TempDir Path place;
@@ -49,24 +49,28 @@ class SyncModeTest {
 
     /// What a program does after it has renamed a file of one block and one hole.
     enum Sync {
-        FORCE_TRUE(true, open(it -> writeByte(it, 0).force(true))),
-        FORCE_FALSE(false, open(it -> writeByte(it, 0).force(false))),
+        FORCE_TRUE(true, withOpenChannel(it -> writeByte(it, 0).force(true))),
+        FORCE_FALSE(false, withOpenChannel(it -> writeByte(it, 0).force(false))),
         DESCRIPTOR_SYNC(true, Sync::syncDescriptor),
         O_SYNC(true, it -> Files.write(it, new byte[1], WRITE, SYNC)),
         O_DSYNC(false, it -> Files.write(it, new byte[1], WRITE, DSYNC)),
         RWS(true, it -> overwrite(it, "rws")),
         RWD(false, it -> overwrite(it, "rwd")),
-        MSYNC(false, open(it -> writeThroughMapping(it).force())),
-        FSYNC_OF_STORES(true, open(Sync::storeAndForce)),
+        MSYNC(false, withOpenChannel(it -> writeThroughMapping(it).force())),
+        FSYNC_OF_STORES(true, withOpenChannel(Sync::storeAndForce)),
         C_FSYNC(true, it -> writeThroughLibc(it, 0, "fsync")),
         C_FDATASYNC(false, it -> writeThroughLibc(it, 0, "fdatasync")),
         C_O_SYNC(true, it -> writeThroughLibc(it, 0x101000, "close")),
         C_O_DSYNC(false, it -> writeThroughLibc(it, 0x1000, "close")),
-        FSYNC_OF_A_NEW_TIMESTAMP(true, it -> open(file -> file.force(true)).run(touch(it))),
-        FDATASYNC_OF_A_NEW_TIMESTAMP(false, it -> open(file -> file.force(false)).run(touch(it))),
-        FDATASYNC_OF_A_FILLED_HOLE(true, open(it -> writeByte(it, BLOCK_SIZE).force(false))),
-        FDATASYNC_OF_AN_APPEND(true, open(it -> writeByte(it, 2 * BLOCK_SIZE).force(false))),
-        FDATASYNC_OF_A_TRUNCATION(true, open(it -> it.truncate(1).force(false))),
+        FSYNC_OF_A_NEW_TIMESTAMP(
+                true, it -> withOpenChannel(file -> file.force(true)).run(touch(it))),
+        FDATASYNC_OF_A_NEW_TIMESTAMP(
+                false, it -> withOpenChannel(file -> file.force(false)).run(touch(it))),
+        FDATASYNC_OF_A_FILLED_HOLE(
+                true, withOpenChannel(it -> writeByte(it, BLOCK_SIZE).force(false))),
+        FDATASYNC_OF_AN_APPEND(
+                true, withOpenChannel(it -> writeByte(it, 2 * BLOCK_SIZE).force(false))),
+        FDATASYNC_OF_A_TRUNCATION(true, withOpenChannel(it -> it.truncate(1).force(false))),
         FDATASYNC_OF_A_NEW_FILE(true, _ -> forceData(Files.createTempFile(Path.of("."), "", ""))),
         FDATASYNC_OF_THE_DIRECTORY(true, _ -> forceData(Path.of(".")));
 
@@ -78,7 +82,7 @@ class SyncModeTest {
             this.step = step;
         }
 
-        private static Step open(ChannelStep step) {
+        private static Step withOpenChannel(ChannelStep step) {
             return path -> {
                 try (var file = FileChannel.open(path, READ, WRITE)) {
                     step.run(file);
@@ -135,15 +139,15 @@ class SyncModeTest {
     /// A sync that must keep the rename gets another file, which is the harder case for it; the
     /// others get the renamed one.
     static class Renames {
-        private static final Path OLD = Path.of("old");
-        private static final Path NEW = Path.of("new");
-        private static final Path OTHER = Path.of("other");
+        private static final Path OLD_PATH = Path.of("old");
+        private static final Path NEW_PATH = Path.of("new");
+        private static final Path OTHER_FILE = Path.of("other");
 
         public static void main(String[] args) throws Throwable {
-            if (Files.exists(OTHER)) {
-                System.out.println(Files.deleteIfExists(NEW) ? "kept" : "lost");
+            if (Files.exists(OTHER_FILE)) {
+                System.out.println(Files.deleteIfExists(NEW_PATH) ? "kept" : "lost");
             }
-            for (var path : List.of(OLD, OTHER)) {
+            for (var path : List.of(OLD_PATH, OTHER_FILE)) {
                 try (var file = new RandomAccessFile(path.toFile(), "rws")) {
                     file.setLength(0);
                     file.setLength(2 * BLOCK_SIZE);
@@ -151,15 +155,15 @@ class SyncModeTest {
                 }
             }
             var sync = Sync.valueOf(args[0]);
-            Files.move(OLD, NEW, ATOMIC_MOVE);
-            sync.step.run(sync.keepsRename ? OTHER : NEW);
+            Files.move(OLD_PATH, NEW_PATH, ATOMIC_MOVE);
+            sync.step.run(sync.keepsRename ? OTHER_FILE : NEW_PATH);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"FORCE_TRUE", "FORCE_FALSE"})
     void afterAnOverwriteOnlyAnFsyncCommitsARename(Sync sync) throws IOException {
-        check(sync);
+        assertRenameDurability(sync);
     }
 
     @ParameterizedTest
@@ -169,16 +173,16 @@ class SyncModeTest {
     @Tag("slow")
     @Tag("programs")
     void aRenameIsSafeOnlyIfTheSyncCommitsALaterChangeToTheInode(Sync sync) throws IOException {
-        check(sync);
+        assertRenameDurability(sync);
     }
 
-    private void check(Sync sync) throws IOException {
+    private void assertRenameDurability(Sync sync) throws IOException {
         var run = ProgramOnDisk.run(place, 1, List.of(), Renames.class, sync.name());
-        for (int i = 0; i < CRASHES; i++) {
+        for (int i = 0; i < CRASH_COUNT; i++) {
             run.during(200 * i + 100, 200 * i + 200, new Crash(List.of(), HERE));
         }
-        var found = printed(run.until(200 * CRASHES + 50));
-        assertThat(found).hasSize(CRASHES).isSubsetOf("kept", "lost");
+        var found = printed(run.until(200 * CRASH_COUNT + 50));
+        assertThat(found).hasSize(CRASH_COUNT).isSubsetOf("kept", "lost");
         assertThat(found.contains("lost")).isNotEqualTo(sync.keepsRename);
     }
 
@@ -199,10 +203,10 @@ class SyncModeTest {
     @ValueSource(booleans = {false, true})
     void aSyncThatAllocatesBlocksCommitsTheFilesOwnRename(boolean metadata) throws IOException {
         var run = ProgramOnDisk.run(place, 1, List.of(), SyncsLate.class, String.valueOf(metadata));
-        for (int i = 0; i < CRASHES; i++) {
+        for (int i = 0; i < CRASH_COUNT; i++) {
             run.during(200 * i + 100, 200 * i + 200, new Crash(List.of(), HERE));
         }
-        var found = printed(run.until(200 * CRASHES + 50));
-        assertThat(found.subList(1, CRASHES + 1)).containsOnly("written");
+        var found = printed(run.until(200 * CRASH_COUNT + 50));
+        assertThat(found.subList(1, CRASH_COUNT + 1)).containsOnly("written");
     }
 }

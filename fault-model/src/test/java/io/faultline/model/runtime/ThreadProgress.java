@@ -8,45 +8,45 @@ import java.util.concurrent.locks.ReentrantLock;
 /// what went wrong, then `done`.
 final class ThreadProgress {
 
-    private static volatile boolean isSet;
+    private static volatile boolean isFlagSet;
 
     private ThreadProgress() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        spin();
-        pingPong();
+        spinUntilFlagSet();
+        pingPongUntilFlagSet();
         for (int i = 0; i < 10; i++) {
-            waits();
+            checkWaitContracts();
         }
         System.out.println("done");
     }
 
     @SuppressWarnings("PMD.EmptyControlStatement")
-    private static void spin() throws InterruptedException {
-        var setter = new Thread(() -> isSet = true);
+    private static void spinUntilFlagSet() throws InterruptedException {
+        var setter = new Thread(() -> isFlagSet = true);
         setter.start();
-        while (!isSet) {
+        while (!isFlagSet) {
             // Spins without yielding.
         }
         setter.join();
     }
 
     /// Two threads wake each other until a third has run, so one of them is always runnable.
-    private static void pingPong() throws InterruptedException {
-        isSet = false;
+    private static void pingPongUntilFlagSet() throws InterruptedException {
+        isFlagSet = false;
         var ping = new Semaphore(1);
         var pong = new Semaphore(0);
-        var one = new Thread(() -> pass(ping, pong));
-        var other = new Thread(() -> pass(pong, ping));
+        var one = new Thread(() -> passPermitsUntilFlagSet(ping, pong));
+        var other = new Thread(() -> passPermitsUntilFlagSet(pong, ping));
         one.start();
         other.start();
-        new Thread(() -> isSet = true).start();
+        new Thread(() -> isFlagSet = true).start();
         one.join();
         other.join();
     }
 
-    private static void pass(Semaphore from, Semaphore to) {
-        while (!isSet) {
+    private static void passPermitsUntilFlagSet(Semaphore from, Semaphore to) {
+        while (!isFlagSet) {
             from.acquireUninterruptibly();
             to.release();
         }
@@ -57,18 +57,18 @@ final class ThreadProgress {
         void run() throws InterruptedException;
     }
 
-    private static void waits() throws InterruptedException {
+    private static void checkWaitContracts() throws InterruptedException {
         var monitor = new Object();
         var lock = new ReentrantLock();
         var condition = lock.newCondition();
-        expect(IllegalMonitorStateException.class, () -> monitor.wait());
-        expect(IllegalMonitorStateException.class, () -> condition.await());
-        expect(IllegalMonitorStateException.class, () -> condition.awaitUninterruptibly());
+        expectException(IllegalMonitorStateException.class, () -> monitor.wait());
+        expectException(IllegalMonitorStateException.class, () -> condition.await());
+        expectException(IllegalMonitorStateException.class, () -> condition.awaitUninterruptibly());
         synchronized (monitor) {
-            expect(IllegalArgumentException.class, () -> monitor.wait(-1));
-            expect(IllegalArgumentException.class, () -> monitor.wait(1, -1));
+            expectException(IllegalArgumentException.class, () -> monitor.wait(-1));
+            expectException(IllegalArgumentException.class, () -> monitor.wait(1, -1));
             Thread.currentThread().interrupt();
-            expect(InterruptedException.class, () -> monitor.wait(1));
+            expectException(InterruptedException.class, () -> monitor.wait(1));
         }
         lock.lock();
         try {
@@ -87,7 +87,7 @@ final class ThreadProgress {
         }
     }
 
-    private static void expect(Class<? extends Exception> expected, Wait wait) {
+    private static void expectException(Class<? extends Exception> expected, Wait wait) {
         try {
             wait.run();
             System.out.println("no " + expected);

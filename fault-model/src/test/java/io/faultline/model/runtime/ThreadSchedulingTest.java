@@ -58,14 +58,14 @@ class ThreadSchedulingTest {
                     "many writers",
                     "early start");
 
-    private static final int SEEDS = Boolean.getBoolean("validation") ? 200 : 20;
-    private static final Path CLASSES = Path.of("target/test-classes");
+    private static final int SEED_COUNT = Boolean.getBoolean("validation") ? 200 : 20;
+    private static final Path TEST_CLASSES_DIRECTORY = Path.of("target/test-classes");
 
     private static TestRun run(
             Path classes, String main, List<String> arguments, int preemptEvery, long seed) {
         var process =
                 RecordCopier.in(
-                        ProcessSpecs.plain(new NodeId("n0"), List.of(classes), main, arguments),
+                        ProcessSpecs.minimal(new NodeId("n0"), List.of(classes), main, arguments),
                         "preemptEvery",
                         preemptEvery);
         return new TestRun(Settings.of(1), seed, process.named("it")).until(2000);
@@ -73,7 +73,12 @@ class ThreadSchedulingTest {
 
     static TestRun run(String variant, List<String> bugs, int preemptEvery, long seed) {
         var arguments = Stream.concat(Stream.of(variant), bugs.stream()).toList();
-        return run(CLASSES, ConcurrencyBugs.class.getName(), arguments, preemptEvery, seed);
+        return run(
+                TEST_CLASSES_DIRECTORY,
+                ConcurrencyBugs.class.getName(),
+                arguments,
+                preemptEvery,
+                seed);
     }
 
     static List<String> output(TestRun run) {
@@ -82,7 +87,7 @@ class ThreadSchedulingTest {
 
     @ParameterizedTest
     @FieldSource("BUGS")
-    void findsTheBugWithin200Seeds(String bug) {
+    void preemptionFindsEachBugWithin200Seeds(String bug) {
         var outputs =
                 LongStream.rangeClosed(1, 200)
                         .mapToObj(seed -> output(run("buggy", List.of(bug), 1, seed)));
@@ -108,7 +113,7 @@ class ThreadSchedulingTest {
 
     @Test
     void theFixedProgramsNeverFail() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= SEED_COUNT; seed++) {
             assertThat(output(run("fixed", BUGS, 1, seed)))
                     .as("seed %d", seed)
                     .containsExactly("done");
@@ -116,7 +121,7 @@ class ThreadSchedulingTest {
     }
 
     @Test
-    void withoutPreemptEveryThreadsRunUntilTheyBlock() {
+    void withoutPreemptionThreadsRunUntilTheyBlock() {
         for (long seed = 1; seed <= 5; seed++) {
             assertThat(output(run("buggy", BUGS, 0, seed)))
                     .as("seed %d", seed)
@@ -126,8 +131,15 @@ class ThreadSchedulingTest {
 
     @Test
     void noThreadStarvesAndWaitsKeepTheirContracts() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(output(run(CLASSES, ThreadProgress.class.getName(), List.of(), 5, seed)))
+        for (long seed = 1; seed <= SEED_COUNT; seed++) {
+            assertThat(
+                            output(
+                                    run(
+                                            TEST_CLASSES_DIRECTORY,
+                                            ThreadProgress.class.getName(),
+                                            List.of(),
+                                            5,
+                                            seed)))
                     .as("seed %d", seed)
                     .containsExactly("done");
         }
@@ -142,13 +154,15 @@ class ThreadSchedulingTest {
                 ClassFile.of()
                         .build(
                                 ClassDesc.of("Huge"),
-                                type -> type.withMethodBody("main", main, flags, this::hugeBody)));
+                                type ->
+                                        type.withMethodBody(
+                                                "main", main, flags, this::emitHugeMethodBody)));
 
         assertThat(output(run(directory, "Huge", List.of("done"), 1, 1))).containsExactly("done");
     }
 
     /// Reads the first argument 10,000 times, and prints it.
-    private void hugeBody(CodeBuilder code) {
+    private void emitHugeMethodBody(CodeBuilder code) {
         var stream = ClassDesc.of("java.io.PrintStream");
         for (int i = 0; i < 10_000; i++) {
             code.aload(0).iconst_0().aaload().pop();

@@ -21,7 +21,7 @@ class TransformedClassesTest {
     @TempDir Path directory;
 
     /// Acts as a new JVM that loads some classes, and returns those that it had to transform.
-    private static List<String> transformedBy(Path file, String... classes) {
+    private static List<String> loadAndListTransformed(Path file, String... classes) {
         var transformed = new ArrayList<String>();
         var stored = new TransformedClasses(file.toFile());
         for (var type : classes) {
@@ -42,16 +42,16 @@ class TransformedClassesTest {
     void laterJvmsTransformOnlyNewClasses() {
         var file = directory.resolve("new/classes");
 
-        assertThat(transformedBy(file, "a", "b", "a")).containsExactly("a", "b");
-        assertThat(transformedBy(file, "b", "c")).containsExactly("c");
-        assertThat(transformedBy(file, "a", "b", "c")).isEmpty();
+        assertThat(loadAndListTransformed(file, "a", "b", "a")).containsExactly("a", "b");
+        assertThat(loadAndListTransformed(file, "b", "c")).containsExactly("c");
+        assertThat(loadAndListTransformed(file, "a", "b", "c")).isEmpty();
         assertThat(file.getParent().toFile().list()).containsExactly("classes");
     }
 
     @Test
     void aTruncatedOrCorruptedFileIsReplaced() throws IOException {
         var file = directory.resolve("classes");
-        transformedBy(file, "a", "b");
+        loadAndListTransformed(file, "a", "b");
         var intact = Files.readAllBytes(file);
 
         for (int i = 0; i < intact.length; i++) {
@@ -59,8 +59,8 @@ class TransformedClassesTest {
             corrupted[i] ^= 1;
             for (var damaged : List.of(corrupted, Arrays.copyOf(intact, i))) {
                 Files.write(file, damaged);
-                assertThat(transformedBy(file, "a", "b")).containsExactly("a", "b");
-                assertThat(transformedBy(file, "a", "b")).isEmpty();
+                assertThat(loadAndListTransformed(file, "a", "b")).containsExactly("a", "b");
+                assertThat(loadAndListTransformed(file, "a", "b")).isEmpty();
             }
         }
     }
@@ -69,12 +69,12 @@ class TransformedClassesTest {
     void classesAreTransformedIfTheFileCannotBeWritten() throws IOException {
         var file = Files.createFile(directory.resolve("no-directory")).resolve("classes");
 
-        assertThat(transformedBy(file, "a")).containsExactly("a");
-        assertThat(transformedBy(file, "a")).containsExactly("a");
+        assertThat(loadAndListTransformed(file, "a")).containsExactly("a");
+        assertThat(loadAndListTransformed(file, "a")).containsExactly("a");
     }
 
     @Test
-    void resultsBeyondTheLimitAreNotKept() {
+    void transformedClassesBeyondTheSizeLimitAreNotCached() {
         var stored = new TransformedClasses(directory.resolve("classes").toFile());
         var megabyte = new byte[1 << 20];
         for (int i = 0; i < 200; i++) {
@@ -89,13 +89,14 @@ class TransformedClassesTest {
     void theLeastRecentlyUsedFileIsEvicted() throws IOException {
         var names = List.of("oldest", "older", "old");
         for (var name : names) {
-            transformedBy(directory.resolve(name), "a");
+            loadAndListTransformed(directory.resolve(name), "a");
             Files.setLastModifiedTime(
                     directory.resolve(name), FileTime.fromMillis(1000L * names.indexOf(name)));
         }
-        transformedBy(directory.resolve("oldest"), "a");
+        loadAndListTransformed(directory.resolve("oldest"), "a");
 
-        TransformedClasses.evict(directory.toFile(), 2 * Files.size(directory.resolve("old")));
+        TransformedClasses.evictLeastRecentlyUsed(
+                directory.toFile(), 2 * Files.size(directory.resolve("old")));
 
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("oldest", "old");
     }

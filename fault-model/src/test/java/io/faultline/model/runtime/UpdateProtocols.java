@@ -20,23 +20,23 @@ import java.util.List;
 /// `defect` if it finds its files inconsistent, then updates them and prints `done`.
 final class UpdateProtocols {
 
-    static final List<String> FILES = List.of("state", "promised", "log", "other/file");
+    static final List<String> INITIAL_FILES = List.of("state", "promised", "log", "other/file");
 
     private static final int PAGE_SIZE = 4096;
-    private static final Path STATE = Path.of("state");
-    private static final Path NEXT = Path.of("next");
-    private static final Path PROMISED = Path.of("promised");
-    private static final Path LOG = Path.of("log");
+    private static final Path STATE_FILE = Path.of("state");
+    private static final Path NEXT_STATE_FILE = Path.of("next");
+    private static final Path PROMISED_VERSION_FILE = Path.of("promised");
+    private static final Path LOG_FILE = Path.of("log");
 
     private UpdateProtocols() {}
 
-    private static void check(boolean isConsistent) {
+    private static void printDefectUnless(boolean isConsistent) {
         if (!isConsistent) {
             System.out.println("defect");
         }
     }
 
-    private static String version() {
+    private static String newVersion() {
         return "%020d".formatted(System.currentTimeMillis());
     }
 
@@ -52,19 +52,20 @@ final class UpdateProtocols {
 
     /// Checks that the last promised version is there, and promises the next.
     private static String promiseNextVersion() throws IOException {
-        check(Files.readString(STATE).equals(Files.readString(PROMISED)));
-        var version = version();
-        Files.writeString(PROMISED, version, WRITE, DSYNC);
+        printDefectUnless(
+                Files.readString(STATE_FILE).equals(Files.readString(PROMISED_VERSION_FILE)));
+        var version = newVersion();
+        Files.writeString(PROMISED_VERSION_FILE, version, WRITE, DSYNC);
         return version;
     }
 
-    private static long read(FileChannel file, long position) throws IOException {
+    private static long readLongAt(FileChannel file, long position) throws IOException {
         var bytes = ByteBuffer.allocate(Long.BYTES);
         file.read(bytes, position);
         return bytes.getLong(0);
     }
 
-    private static FileChannel twoPages() throws IOException {
+    private static FileChannel openTwoPageFile() throws IOException {
         var file = FileChannel.open(Path.of("pages"), CREATE, READ, WRITE);
         if (file.size() == 0) {
             file.write(ByteBuffer.allocate(2 * PAGE_SIZE));
@@ -76,8 +77,8 @@ final class UpdateProtocols {
     /// Writes a record, then a header that refers to it.
     static class Header {
         public static void main(String[] args) throws IOException {
-            try (var file = twoPages()) {
-                check(read(file, 0) <= read(file, PAGE_SIZE));
+            try (var file = openTwoPageFile()) {
+                printDefectUnless(readLongAt(file, 0) <= readLongAt(file, PAGE_SIZE));
                 var version = ByteBuffer.allocate(Long.BYTES).putLong(System.currentTimeMillis());
                 file.write(version.flip(), PAGE_SIZE);
                 if (args[0].equals("sync")) {
@@ -92,8 +93,8 @@ final class UpdateProtocols {
     /// Changes two pages, and syncs the first or both in a way that takes a range.
     static class Range {
         public static void main(String[] args) throws IOException {
-            try (var file = twoPages()) {
-                check(read(file, 0) == read(file, PAGE_SIZE));
+            try (var file = openTwoPageFile()) {
+                printDefectUnless(readLongAt(file, 0) == readLongAt(file, PAGE_SIZE));
                 long version = System.currentTimeMillis();
                 var memory = file.map(MapMode.READ_WRITE, 0, 2 * PAGE_SIZE);
                 memory.putLong(0, version).putLong(PAGE_SIZE, version);
@@ -113,9 +114,9 @@ final class UpdateProtocols {
     /// Stores to a mapped page, then writes to the same sector. Linux writes back both or neither.
     static class SameSector {
         public static void main(String[] args) throws IOException {
-            try (var file = twoPages()) {
+            try (var file = openTwoPageFile()) {
                 int position = Integer.parseInt(args[0]);
-                check(read(file, 0) >= read(file, position));
+                printDefectUnless(readLongAt(file, 0) >= readLongAt(file, position));
                 long version = System.currentTimeMillis();
                 file.map(MapMode.READ_WRITE, 0, 2 * PAGE_SIZE).putLong(0, version);
                 file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, version), position);
@@ -127,9 +128,10 @@ final class UpdateProtocols {
     /// Takes a write of one page to be atomic, in the place that the argument names.
     static class WholePage {
         public static void main(String[] args) throws IOException {
-            try (var file = twoPages()) {
+            try (var file = openTwoPageFile()) {
                 for (long at = 0; at < file.size(); at += PAGE_SIZE) {
-                    check(read(file, at) == read(file, at + PAGE_SIZE - Long.BYTES));
+                    printDefectUnless(
+                            readLongAt(file, at) == readLongAt(file, at + PAGE_SIZE - Long.BYTES));
                 }
                 file.truncate(2 * PAGE_SIZE);
                 if (args[0].equals("hole")) {
@@ -152,10 +154,10 @@ final class UpdateProtocols {
     /// Takes every byte of its log to be one that it wrote.
     static class Append {
         public static void main(String[] args) throws IOException {
-            check(Files.readString(LOG).indexOf(0) < 0);
-            Files.writeString(LOG, version(), APPEND);
+            printDefectUnless(Files.readString(LOG_FILE).indexOf(0) < 0);
+            Files.writeString(LOG_FILE, newVersion(), APPEND);
             if (args[0].equals("sync")) {
-                sync(LOG);
+                sync(LOG_FILE);
             }
             printDone();
         }
@@ -164,17 +166,21 @@ final class UpdateProtocols {
     /// Replaces its state every few milliseconds.
     static class Replace {
         public static void main(String[] args) throws Exception {
-            check(Files.exists(STATE) && Files.readString(STATE).matches("\\d+"));
+            printDefectUnless(
+                    Files.exists(STATE_FILE) && Files.readString(STATE_FILE).matches("\\d+"));
             for (int i = 0; ; i++) {
                 switch (args[0]) {
-                    case "in place" -> Files.writeString(STATE, version());
+                    case "in place" -> Files.writeString(STATE_FILE, newVersion());
                     case "unsynced" ->
-                            Files.move(Files.writeString(NEXT, version()), STATE, ATOMIC_MOVE);
+                            Files.move(
+                                    Files.writeString(NEXT_STATE_FILE, newVersion()),
+                                    STATE_FILE,
+                                    ATOMIC_MOVE);
                     default -> {
-                        sync(Files.writeString(NEXT, version()));
+                        sync(Files.writeString(NEXT_STATE_FILE, newVersion()));
                         Files.move(
-                                NEXT,
-                                STATE,
+                                NEXT_STATE_FILE,
+                                STATE_FILE,
                                 args[0].equals("atomic") ? ATOMIC_MOVE : REPLACE_EXISTING);
                     }
                 }
@@ -189,10 +195,10 @@ final class UpdateProtocols {
     /// Renames a new state into place, and then syncs what the argument names.
     static class Rename {
         public static void main(String[] args) throws IOException {
-            sync(Files.writeString(NEXT, promiseNextVersion()));
-            Files.move(NEXT, STATE, ATOMIC_MOVE);
+            sync(Files.writeString(NEXT_STATE_FILE, promiseNextVersion()));
+            Files.move(NEXT_STATE_FILE, STATE_FILE, ATOMIC_MOVE);
             if (args[0].equals("appended")) {
-                sync(Files.writeString(LOG, "x", APPEND));
+                sync(Files.writeString(LOG_FILE, "x", APPEND));
             } else {
                 sync(Path.of(args[0]));
             }
@@ -203,7 +209,7 @@ final class UpdateProtocols {
     /// Creates two files, and takes the second to prove the first.
     static class Marker {
         public static void main(String[] args) throws IOException {
-            check(Files.exists(Path.of("data")) || !Files.exists(Path.of("marker")));
+            printDefectUnless(Files.exists(Path.of("data")) || !Files.exists(Path.of("marker")));
             Files.deleteIfExists(Path.of("marker"));
             Files.deleteIfExists(Path.of("data"));
             sync(Path.of("."));
@@ -221,16 +227,16 @@ final class UpdateProtocols {
         public static void main(String[] args) throws Exception {
             var version = promiseNextVersion();
             Thread.sleep(20);
-            Files.writeString(STATE, version, WRITE);
+            Files.writeString(STATE_FILE, version, WRITE);
             try {
-                sync(STATE);
+                sync(STATE_FILE);
             } catch (IOException e) {
                 Thread.sleep(20);
                 if (args[0].equals("rewrite")) {
-                    Files.writeString(STATE, version, WRITE);
+                    Files.writeString(STATE_FILE, version, WRITE);
                 }
-                sync(STATE);
-                if (Files.readString(STATE).equals(version)) {
+                sync(STATE_FILE);
+                if (Files.readString(STATE_FILE).equals(version)) {
                     printDone();
                 }
             }

@@ -33,7 +33,7 @@ import java.util.List;
 /// Writeback fails on a failing disk, leaves its pages clean, and is reported by a later fsync.
 class WritebackErrorTest {
 
-    private static final Fault ERROR = new DiskError(HERE);
+    private static final Fault DISK_ERROR = new DiskError(HERE);
     private static final Fault CRASH = new Crash(List.of(), HERE);
 
     @TempDir Path place;
@@ -78,7 +78,7 @@ class WritebackErrorTest {
         return ProgramOnDisk.run(place, 1, List.of("file"), Steps.class, steps);
     }
 
-    private static List<String> afterACrash(TestRun run) {
+    private static List<String> printedAfterCrash(TestRun run) {
         return printed(run.during(80_000, 81_000, CRASH).until(82_000));
     }
 
@@ -86,8 +86,8 @@ class WritebackErrorTest {
     void theNextFsyncFailsOnceAndTheDataIsReadableButNotOnTheDisk() throws IOException {
         var run =
                 run("open a, write a, sleep 40, fsync a, fsync a, read, restart, read")
-                        .during(29_000, 31_000, ERROR);
-        assertThat(afterACrash(run)).containsExactly("fsync a failed", "fsync a", "1", "0");
+                        .during(29_000, 31_000, DISK_ERROR);
+        assertThat(printedAfterCrash(run)).containsExactly("fsync a failed", "fsync a", "1", "0");
         assertThat(run.brief(FaultTookEffect.class)).startsWith("30000 FaultTookEffect 0");
     }
 
@@ -95,9 +95,9 @@ class WritebackErrorTest {
     void anErrorBeforeOrAfterTheWritebackDoesNoHarm() throws IOException {
         var run =
                 run("open a, write a, sleep 40, fsync a, restart, read")
-                        .during(1000, 29_000, ERROR)
-                        .during(31_000, 39_000, ERROR);
-        assertThat(afterACrash(run)).containsExactly("fsync a", "1");
+                        .during(1000, 29_000, DISK_ERROR)
+                        .during(31_000, 39_000, DISK_ERROR);
+        assertThat(printedAfterCrash(run)).containsExactly("fsync a", "1");
         assertThat(run.brief(FaultTookEffect.class)).containsExactly("80000 FaultTookEffect 2");
     }
 
@@ -105,23 +105,23 @@ class WritebackErrorTest {
     void dataThatIsWrittenAgainSurvives() throws IOException {
         var run =
                 run("open a, write a, sleep 40, fsync a, write a, fsync a, restart, read")
-                        .during(29_000, 31_000, ERROR);
-        assertThat(afterACrash(run)).containsExactly("fsync a failed", "fsync a", "1");
+                        .during(29_000, 31_000, DISK_ERROR);
+        assertThat(printedAfterCrash(run)).containsExactly("fsync a failed", "fsync a", "1");
     }
 
     @Test
-    void aWriteDuringALongFaultFailsWhenItExpires() throws IOException {
+    void aWriteIsLostIfItsWritebackFallsWithinALongDiskFault() throws IOException {
         var run =
                 run("sleep 35, open a, write a, sleep 35, fsync a, restart, read")
-                        .during(0, 66_000, ERROR);
-        assertThat(afterACrash(run)).containsExactly("fsync a failed", "0");
+                        .during(0, 66_000, DISK_ERROR);
+        assertThat(printedAfterCrash(run)).containsExactly("fsync a failed", "0");
     }
 
     @Test
     void everyDescriptorThatWasOpenedBeforeTheFirstReportGetsTheError() throws IOException {
         var run =
                 run("open a, write a, sleep 40, open b, fsync b, open c, fsync c, fsync a, fsync b")
-                        .during(29_000, 31_000, ERROR);
+                        .during(29_000, 31_000, DISK_ERROR);
         assertThat(printed(run.until(41_000)))
                 .containsExactly("fsync b failed", "fsync c", "fsync a failed", "fsync b");
     }
@@ -130,7 +130,7 @@ class WritebackErrorTest {
     void aFailedFsyncIsAlsoReportedThroughTheOtherDescriptors() throws IOException {
         var run =
                 run("open a, open b, write a, sleep 1, fsync a, sleep 1, fsync a, fsync b, fsync b")
-                        .during(500, 1500, ERROR);
+                        .during(500, 1500, DISK_ERROR);
         assertThat(printed(run.until(3000)))
                 .containsExactly("fsync a failed", "fsync a", "fsync b failed", "fsync b");
     }
@@ -139,18 +139,20 @@ class WritebackErrorTest {
     void anUnreportedErrorOutlivesTheProcessButNotTheBoot() throws IOException {
         var steps = "open a, write a, restart, open a, fsync a, read";
         var killed =
-                run(steps).during(29_000, 31_000, ERROR).during(40_000, 41_000, new Kill(HERE));
+                run(steps)
+                        .during(29_000, 31_000, DISK_ERROR)
+                        .during(40_000, 41_000, new Kill(HERE));
         assertThat(printed(killed.until(42_000))).containsExactly("fsync a failed", "1");
-        assertThat(afterACrash(run(steps).during(29_000, 31_000, ERROR)))
+        assertThat(printedAfterCrash(run(steps).during(29_000, 31_000, DISK_ERROR)))
                 .containsExactly("fsync a", "0");
     }
 
     @Test
     void msyncReportsTheFailedWritebackOfMappedPages() throws IOException {
         var steps = "open a, map a, store, sleep 40, msync, msync, restart, read";
-        assertThat(afterACrash(run(steps).during(29_000, 31_000, ERROR)))
+        assertThat(printedAfterCrash(run(steps).during(29_000, 31_000, DISK_ERROR)))
                 .containsExactly("msync failed", "msync", "0");
-        assertThat(afterACrash(run(steps))).containsExactly("msync", "msync", "1");
+        assertThat(printedAfterCrash(run(steps))).containsExactly("msync", "msync", "1");
     }
 
     @Test
@@ -160,7 +162,7 @@ class WritebackErrorTest {
         assertThat(
                         printed(
                                 run(steps)
-                                        .during(500, 1500, ERROR)
+                                        .during(500, 1500, DISK_ERROR)
                                         .during(1000, 2000, stop)
                                         .until(3000)))
                 .containsExactly("0");

@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class AtomicCommitTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
     private static final int PARTICIPANTS = 5;
     private static final PartitionId P0 = new PartitionId(0);
     private static final long REPAIRED_AT_MILLIS = 200_000;
@@ -65,9 +65,12 @@ class AtomicCommitTest {
     @CsvSource({"2, 0", "3, 1", "5, 3", "8, 6"})
     void aMigrationTakesAsManyMessagesAsTheClosedFormSays(int takingPart, int replicas) {
         long between = 3L * takingPart - 1 - 2;
-        assertThat(messageCount(Migrations.of(takingPart, replicas))).isEqualTo(between);
+        assertThat(messageCount(Migrations.settingsWithMigration(takingPart, replicas)))
+                .isEqualTo(between);
         // Negative control: who asks nobody needs a third.
-        var legacy = Migrations.of(takingPart, replicas, "policy", CommitPolicy.RESTORE_ON_TIMEOUT);
+        var legacy =
+                Migrations.settingsWithMigration(
+                        takingPart, replicas, "policy", CommitPolicy.RESTORE_ON_TIMEOUT);
         assertThat(messageCount(legacy)).isEqualTo(between / 3);
     }
 
@@ -82,13 +85,13 @@ class AtomicCommitTest {
     /// average.
     ///
     /// @param rate crashes a second
-    private static boolean isBlocked(double rate, long seed) {
+    private static boolean crashBlocksCommit(double rate, long seed) {
         double crash = -Math.log(1 - new SplittableRandom(seed).nextDouble()) / rate;
         if (crash > REPAIRED_AT_MILLIS / 2000.0) {
             return false;
         }
         var settings =
-                Migrations.of(
+                Migrations.settingsWithMigration(
                         PARTICIPANTS + 1,
                         PARTICIPANTS - 1,
                         "phase",
@@ -120,7 +123,7 @@ class AtomicCommitTest {
     }
 
     @Test
-    void theClosedFormGivesThePublishedNumber() {
+    void theClosedFormGivesThePublishedBlockingProbability() {
         assertThat(blockingProbability(0.01)).isCloseTo(0.0225035, within(1e-7));
     }
 
@@ -128,8 +131,9 @@ class AtomicCommitTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0.01, 0.05, 200000", "0.5, 0.1, 1000"})
-    void aCrashBlocksAsOftenAsTheClosedFormSays(double rate, double precision, int runs) {
-        var blocked = Replications.run(runs, 30, seed -> isBlocked(rate, seed));
+    void aCoordinatorCrashBlocksTheCommitAsOftenAsTheClosedFormPredicts(
+            double rate, double precision, int runs) {
+        var blocked = Replications.run(runs, 30, seed -> crashBlocksCommit(rate, seed));
         var proportion = new Proportion(blocked.stream().filter(it -> it).count(), runs);
         assertThat(proportion.judge(blockingProbability(rate), precision))
                 .as(proportion.toString())

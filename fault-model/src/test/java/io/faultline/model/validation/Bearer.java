@@ -8,20 +8,20 @@ import java.util.List;
 @Entity
 public class Bearer {
 
-    private final double limit;
+    private final double loadLimit;
     private final double transferredLoad;
-    private final int[] failures;
+    private final int[] sharedFailureCounter;
     private List<Bearer> neighbours = List.of();
     private double load;
     private boolean hasFailed;
 
     /// @param transferredLoad how much more each of the others bears when it fails
-    /// @param failures counts those that have failed
-    Bearer(double load, double limit, double transferredLoad, int[] failures) {
+    /// @param sharedFailureCounter counts those that have failed
+    Bearer(double load, double loadLimit, double transferredLoad, int[] sharedFailureCounter) {
         this.load = load;
-        this.limit = limit;
+        this.loadLimit = loadLimit;
         this.transferredLoad = transferredLoad;
-        this.failures = failures;
+        this.sharedFailureCounter = sharedFailureCounter;
     }
 
     /// Introduces those who bear more when it fails.
@@ -32,9 +32,9 @@ public class Bearer {
     /// It has to bear more.
     public void bear(double more) {
         load += more;
-        if (!hasFailed && load >= limit) {
+        if (!hasFailed && load >= loadLimit) {
             hasFailed = true;
-            failures[0]++;
+            sharedFailureCounter[0]++;
             for (var other : neighbours) {
                 other.bear(transferredLoad);
             }

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class CascadeTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
     private static final int REPLICATIONS = 20;
 
     /// How many failures there were in each of many cascades.
@@ -64,33 +64,35 @@ class CascadeTest {
     /// The loading-dependent model of Dobson, Carreras and Newman, _A loading-dependent model of
     /// probabilistic cascading failure_, 2005: n components with a load between 0 and 1 bear d
     /// more, and each that fails at 1 has all others bear p more.
-    private record Shared(int components, double disturbance, double transferredLoad) {
+    private record Shared(int componentCount, double initialExtraLoad, double transferredLoad) {
 
         /// The chance that so many fail: a quasi-binomial distribution that saturates.
         double probability(int failures) {
-            if (failures == components) {
-                return 1 - IntStream.range(0, components).mapToDouble(this::probability).sum();
+            if (failures == componentCount) {
+                return 1 - IntStream.range(0, componentCount).mapToDouble(this::probability).sum();
             }
-            double borne = disturbance + failures * transferredLoad;
-            double chance = disturbance * Math.pow(borne, failures - 1);
+            double borne = initialExtraLoad + failures * transferredLoad;
+            double chance = initialExtraLoad * Math.pow(borne, failures - 1);
             for (int i = 1; i <= failures; i++) {
-                chance *= (double) (components - failures + i) / i;
+                chance *= (double) (componentCount - failures + i) / i;
             }
-            return borne > 1 ? 0 : chance * Math.pow(1 - borne, components - failures);
+            return borne > 1 ? 0 : chance * Math.pow(1 - borne, componentCount - failures);
         }
 
-        double mean() {
-            return IntStream.rangeClosed(0, components).mapToDouble(r -> r * probability(r)).sum();
+        double meanCascadeSize() {
+            return IntStream.rangeClosed(0, componentCount)
+                    .mapToDouble(r -> r * probability(r))
+                    .sum();
         }
 
         void startCascade(int[] failures) {
             var chance = Kronos.random("loads");
             var all = new ArrayList<Bearer>();
-            for (int i = 0; i < components; i++) {
+            for (int i = 0; i < componentCount; i++) {
                 all.add(new Bearer(chance.nextUniform(), 1, transferredLoad, failures));
             }
             all.forEach(bearer -> bearer.setNeighbours(all));
-            all.forEach(bearer -> bearer.bear(disturbance));
+            all.forEach(bearer -> bearer.bear(initialExtraLoad));
         }
     }
 
@@ -99,32 +101,32 @@ class CascadeTest {
     void loadSharingCascadeSizesMatchTheClosedForm(
             int components, double disturbance, double passedOn, double mean, double none) {
         var system = new Shared(components, disturbance, passedOn);
-        assertThat(system.mean()).isCloseTo(mean, within(1e-6));
+        assertThat(system.meanCascadeSize()).isCloseTo(mean, within(1e-6));
         assertThat(system.probability(0)).isCloseTo(none, within(1e-6));
 
-        int each = PRECISE ? 20_000 : 200;
+        int each = IS_HIGH_PRECISION ? 20_000 : 200;
         var seen =
                 Replications.run(
                         REPLICATIONS,
                         components,
                         seed -> Sizes.of(each, seed, system::startCascade));
         var means = Replications.of(seen, Sizes::mean);
-        assertAgrees(means, mean, PRECISE ? 0.03 : 0.2);
+        assertAgrees(means, mean, IS_HIGH_PRECISION ? 0.03 : 0.2);
         for (int size = 0; size <= 3; size++) {
             int it = size;
             var share = Replications.of(seen, all -> all.fraction(n -> n == it));
-            assertAgrees(share, system.probability(size), PRECISE ? 0.1 : 0.5);
+            assertAgrees(share, system.probability(size), IS_HIGH_PRECISION ? 0.1 : 0.5);
         }
         // Negative control: half as much more is passed on.
         var worse = new Shared(components, disturbance, 1.5 * passedOn);
-        assertThat(means.judge(worse.mean(), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(means.judge(worse.meanCascadeSize(), 1)).isEqualTo(Verdict.DISAGREES);
     }
 
     // Failures that each cause others.
 
     /// The chance of so many failures, if θ happen by themselves and each causes λ others on
     /// average: the distribution of Borel and Tanner.
-    private static double borelTanner(double theta, double lambda, int failures) {
+    private static double borelTannerProbability(double theta, double lambda, int failures) {
         double factorial =
                 IntStream.rangeClosed(2, failures).asDoubleStream().reduce(1, (a, b) -> a * b);
         double mean = theta + failures * lambda;
@@ -133,32 +135,33 @@ class CascadeTest {
 
     @Test
     void branchingCascadeSizesFollowTheBorelTannerDistribution() {
-        assertThat(borelTanner(1, 0.5, 0)).isCloseTo(0.367879, within(1e-6));
-        assertThat(borelTanner(1, 0.5, 5)).isCloseTo(0.037762, within(1e-6));
-        var seen = epidemics(0.5);
-        assertAgrees(Replications.of(seen, Sizes::mean), 2, PRECISE ? 0.03 : 0.2);
+        assertThat(borelTannerProbability(1, 0.5, 0)).isCloseTo(0.367879, within(1e-6));
+        assertThat(borelTannerProbability(1, 0.5, 5)).isCloseTo(0.037762, within(1e-6));
+        var seen = simulateBranchingCascades(0.5);
+        assertAgrees(Replications.of(seen, Sizes::mean), 2, IS_HIGH_PRECISION ? 0.03 : 0.2);
         for (int size = 0; size <= 5; size++) {
             int it = size;
             var share = Replications.of(seen, all -> all.fraction(n -> n == it));
-            assertAgrees(share, borelTanner(1, 0.5, size), PRECISE ? 0.1 : 0.5);
+            assertAgrees(
+                    share, borelTannerProbability(1, 0.5, size), IS_HIGH_PRECISION ? 0.1 : 0.5);
         }
         assertAgrees(
                 Replications.of(seen, all -> all.fraction(n -> n >= 10)),
                 0.0275395,
-                PRECISE ? 0.1 : 1);
+                IS_HIGH_PRECISION ? 0.1 : 1);
         // Negative control: each causes a little more.
-        assertThat(Replications.of(epidemics(0.65), Sizes::mean).judge(2, 1))
+        assertThat(Replications.of(simulateBranchingCascades(0.65), Sizes::mean).judge(2, 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 
-    private static List<Sizes> epidemics(double caused) {
+    private static List<Sizes> simulateBranchingCascades(double caused) {
         var first = new Poisson(1);
         return Replications.run(
                 REPLICATIONS,
                 24,
                 seed ->
                         Sizes.of(
-                                PRECISE ? 10_000 : 300,
+                                IS_HIGH_PRECISION ? 10_000 : 300,
                                 seed,
                                 failures -> {
                                     int begin = (int) first.sample(Kronos.random("first"));
@@ -187,21 +190,25 @@ class CascadeTest {
     })
     void thresholdCascadeSizesMatchTheFixedPointOfTheWattsModel(
             double degree, double threshold, double first, double size) {
-        int nodes = PRECISE ? 10_000 : 4000;
-        int graphs = PRECISE ? 20 : 4;
+        int nodes = IS_HIGH_PRECISION ? 10_000 : 4000;
+        int graphs = IS_HIGH_PRECISION ? 20 : 4;
         var seen =
-                Replications.of(graphs, 25, seed -> watts(nodes, degree, threshold, first, seed));
-        double tolerance = size > 0.5 ? 0.01 : PRECISE ? 0.1 : 0.5;
+                Replications.of(
+                        graphs,
+                        25,
+                        seed -> simulateWattsCascade(nodes, degree, threshold, first, seed));
+        double tolerance = size > 0.5 ? 0.01 : IS_HIGH_PRECISION ? 0.1 : 0.5;
         assertThat(seen.mean()).as("%s", seen).isCloseTo(size, within(tolerance * size));
     }
 
     /// Negative control: where a node gives way later, the same beginning comes to nothing.
     @Test
     void aHigherThresholdStopsTheCascade() {
-        assertThat(watts(4000, 4, 0.34, 0.01, 1)).isLessThan(0.1);
+        assertThat(simulateWattsCascade(4000, 4, 0.34, 0.01, 1)).isLessThan(0.1);
     }
 
-    private static double watts(int n, double degree, double threshold, double first, long seed) {
+    private static double simulateWattsCascade(
+            int n, double degree, double threshold, double first, long seed) {
         var sizes =
                 Sizes.of(
                         1,

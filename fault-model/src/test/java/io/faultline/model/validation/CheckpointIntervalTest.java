@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class CheckpointIntervalTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
     private static final int REPLICATIONS = 30;
 
     /// δ, R and M.
@@ -99,8 +99,10 @@ class CheckpointIntervalTest {
                 Replications.of(
                         REPLICATIONS,
                         17,
-                        seed -> costs.simulatedSlowdown(interval, PRECISE ? 6000 : 600, seed));
-        assertThat(seen.judge(slowdown, PRECISE ? 0.005 : 0.02))
+                        seed ->
+                                costs.simulatedSlowdown(
+                                        interval, IS_HIGH_PRECISION ? 6000 : 600, seed));
+        assertThat(seen.judge(slowdown, IS_HIGH_PRECISION ? 0.005 : 0.02))
                 .as("%s for %s", seen, slowdown)
                 .isEqualTo(Verdict.AGREES);
         var longer = new Costs(write, restart + failures / 4, failures);
@@ -110,7 +112,7 @@ class CheckpointIntervalTest {
     /// Of these intervals, Daly's is the best; and it is not if writing takes four times as long.
     @Tag("slow")
     @Test
-    void aSweepFindsTheComputedInterval() {
+    void aSweepFindsDalysOptimalCheckpointInterval() {
         assertThat(bestInterval(new Costs(5, 10, 360))).isEqualTo(57);
         assertThat(bestInterval(new Costs(20, 10, 360))).isEqualTo(114);
     }

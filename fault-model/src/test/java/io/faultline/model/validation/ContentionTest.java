@@ -23,7 +23,7 @@ import java.util.List;
 @Tag("precision")
 class ContentionTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
 
     /// What a wait is like.
     enum Wait {
@@ -40,9 +40,9 @@ class ContentionTest {
 
     /// What became of many clients.
     ///
-    /// @param calls how often they have written, or tried to
-    /// @param seconds how long it took until all had
-    private record Outcome(double calls, double seconds) {
+    /// @param writeAttempts how often they have written, or tried to
+    /// @param completionSeconds how long it took until all had
+    private record Outcome(double writeAttempts, double completionSeconds) {
 
         static Outcome of(int clients, Wait wait, long seed) {
             var simulation = new Simulation(seed);
@@ -54,7 +54,7 @@ class ContentionTest {
                 }
             });
             simulation.run();
-            return new Outcome(row[0].writes(), simulation.now().nanos() / 1e9);
+            return new Outcome(row[0].writeAttempts(), simulation.now().nanos() / 1e9);
         }
     }
 
@@ -68,22 +68,27 @@ class ContentionTest {
         "100, EXPONENTIAL, 1851,   62.903",
         "100, FULL_JITTER,  796,    5.023",
     })
-    void contendingClientsCallAsOftenAsPublished(
+    void contendingClientsMakeThePublishedNumberOfWriteAttempts(
             int clients, Wait wait, double calls, Double seconds) {
-        var seen = runs(clients, wait);
-        double tolerance = PRECISE ? 0.03 : 0.06;
-        assertThat(Replications.of(seen, Outcome::calls).mean())
+        var seen = simulateOutcomes(clients, wait);
+        double tolerance = IS_HIGH_PRECISION ? 0.03 : 0.06;
+        assertThat(Replications.of(seen, Outcome::writeAttempts).mean())
                 .isCloseTo(calls, within(tolerance * calls));
         if (seconds != null) {
-            assertThat(Replications.of(seen, Outcome::seconds).mean())
+            assertThat(Replications.of(seen, Outcome::completionSeconds).mean())
                     .isCloseTo(seconds, within(0.15 * seconds));
         }
         // Negative control: a client more in ten.
-        assertThat(Replications.of(runs(clients * 11 / 10, wait), Outcome::calls).mean())
+        assertThat(
+                        Replications.of(
+                                        simulateOutcomes(clients * 11 / 10, wait),
+                                        Outcome::writeAttempts)
+                                .mean())
                 .isGreaterThan((1 + tolerance) * calls);
     }
 
-    private static List<Outcome> runs(int clients, Wait wait) {
-        return Replications.run(PRECISE ? 60 : 8, clients, seed -> Outcome.of(clients, wait, seed));
+    private static List<Outcome> simulateOutcomes(int clients, Wait wait) {
+        return Replications.run(
+                IS_HIGH_PRECISION ? 60 : 8, clients, seed -> Outcome.of(clients, wait, seed));
     }
 }

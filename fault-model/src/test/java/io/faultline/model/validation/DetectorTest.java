@@ -44,11 +44,11 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class DetectorTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int REPLICATIONS = PRECISE ? 60 : 12;
-    private static final double PRECISION = PRECISE ? 0.015 : 0.08;
-    private static final double CONTROL_FACTOR = PRECISE ? 1.05 : 1.25;
-    private static final int PARTITIONS = 50;
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
+    private static final int REPLICATIONS = IS_HIGH_PRECISION ? 60 : 12;
+    private static final double PRECISION = IS_HIGH_PRECISION ? 0.015 : 0.08;
+    private static final double CONTROL_FACTOR = IS_HIGH_PRECISION ? 1.05 : 1.25;
+    private static final int PARTITION_COUNT = 50;
     private static final int WARM_UP_SECONDS = 10; // seconds that do not count
     private static final double NEVER = Double.POSITIVE_INFINITY;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -60,35 +60,42 @@ class DetectorTest {
     /// @param accuracy the share of time without a mistake
     record Quality(double mistakeRecurrence, double mistakeDuration, double accuracy) {}
 
-    /// A detector that suspects when the heartbeat has not come that was due `shift` ago.
+    /// A detector that suspects when the heartbeat has not come that was due `shiftSeconds` ago.
     ///
-    /// @param shift in seconds
-    /// @param loss the share of heartbeats that are lost
+    /// @param shiftSeconds in seconds
+    /// @param lossProbability the share of heartbeats that are lost
     /// @param latency of the others, in nanoseconds
-    /// @param published what the closed form gives
-    record Case(double shift, double loss, Distribution latency, Quality published) {
+    /// @param publishedQuality what the closed form gives
+    record Case(
+            double shiftSeconds,
+            double lossProbability,
+            Distribution latency,
+            Quality publishedQuality) {
 
         /// Theorem 5 of Chen, Toueg & Aguilera, _On the quality of service of failure detectors_,
         /// 2002. A mistake begins at a freshness point if the heartbeat counted that was fresh
         /// until then and none that is fresh now has come.
-        Quality closedForm(DoubleUnaryOperator cdf) {
-            double before = (1 - loss) * cdf.applyAsDouble(shift + 1);
+        Quality closedFormQuality(DoubleUnaryOperator cdf) {
+            double before = (1 - lossProbability) * cdf.applyAsDouble(shiftSeconds + 1);
             double mistakes = before * noFreshHeartbeatProbability(0, cdf);
-            double mistaken = integral(cdf);
+            double mistaken = meanSuspicionProbability(cdf);
             return new Quality(1 / mistakes, mistaken / mistakes, 1 - mistaken);
         }
 
         /// The chance that no fresh heartbeat has come, `x` after a freshness point.
         private double noFreshHeartbeatProbability(double x, DoubleUnaryOperator cdf) {
             double chance = 1;
-            for (int j = 0; j <= (int) Math.ceil(shift); j++) {
-                double late = shift + x - j;
-                chance *= loss + (1 - loss) * (1 - (late < 0 ? 0 : cdf.applyAsDouble(late)));
+            for (int j = 0; j <= (int) Math.ceil(shiftSeconds); j++) {
+                double late = shiftSeconds + x - j;
+                chance *=
+                        lossProbability
+                                + (1 - lossProbability)
+                                        * (1 - (late < 0 ? 0 : cdf.applyAsDouble(late)));
             }
             return chance;
         }
 
-        private double integral(DoubleUnaryOperator cdf) {
+        private double meanSuspicionProbability(DoubleUnaryOperator cdf) {
             int steps = 20_000;
             return IntStream.range(0, steps)
                             .mapToDouble(i -> noFreshHeartbeatProbability((i + 0.5) / steps, cdf))
@@ -96,7 +103,7 @@ class DetectorTest {
                     / steps;
         }
 
-        DoubleUnaryOperator cdf() {
+        DoubleUnaryOperator latencyCdf() {
             return switch (latency) {
                 case Exponential law -> x -> 1 - Math.exp(-x * 1e9 / law.mean());
                 case Uniform law ->
@@ -105,9 +112,9 @@ class DetectorTest {
             };
         }
 
-        NfdS detector(double factor) {
+        NfdS detectorWithScaledShift(double factor) {
             return new NfdS(
-                    Duration.ofNanos((long) (factor * shift * 1e9)),
+                    Duration.ofNanos((long) (factor * shiftSeconds * 1e9)),
                     new HeartbeatSettings(SECOND, Crew.EVER, Duration.ZERO, new Coordinator()));
         }
     }
@@ -130,15 +137,15 @@ class DetectorTest {
 
     @ParameterizedTest
     @FieldSource("CASES")
-    void theClosedFormGivesTheKnownNumbers(Case c) {
-        var quality = c.closedForm(c.cdf());
+    void theClosedFormGivesThePublishedQualityOfService(Case c) {
+        var quality = c.closedFormQuality(c.latencyCdf());
         assertThat(quality.mistakeRecurrence())
                 .isCloseTo(
-                        c.published().mistakeRecurrence(),
-                        within(c.published().mistakeRecurrence() * 1e-4));
+                        c.publishedQuality().mistakeRecurrence(),
+                        within(c.publishedQuality().mistakeRecurrence() * 1e-4));
         assertThat(quality.mistakeDuration())
-                .isCloseTo(c.published().mistakeDuration(), within(1e-4));
-        assertThat(quality.accuracy()).isCloseTo(c.published().accuracy(), within(1e-5));
+                .isCloseTo(c.publishedQuality().mistakeDuration(), within(1e-4));
+        assertThat(quality.accuracy()).isCloseTo(c.publishedQuality().accuracy(), within(1e-5));
     }
 
     /// Negative control: heartbeats that may come somewhat later.
@@ -146,26 +153,33 @@ class DetectorTest {
     @ParameterizedTest
     @FieldSource("CASES")
     void theQualityOfServiceOfNfdSMatchesTheClosedForm(Case c) {
-        long seconds = 50 + (long) ((PRECISE ? 50 : 15) * c.published().mistakeRecurrence());
-        var runs = runs(c.detector(1), c.loss(), c.latency(), seconds);
+        long seconds =
+                50
+                        + (long)
+                                ((IS_HIGH_PRECISION ? 50 : 15)
+                                        * c.publishedQuality().mistakeRecurrence());
+        var runs =
+                measureQualityPerSeed(
+                        c.detectorWithScaledShift(1), c.lossProbability(), c.latency(), seconds);
         assertAgrees(
                 Replications.of(runs, Quality::mistakeRecurrence),
-                c.published().mistakeRecurrence(),
+                c.publishedQuality().mistakeRecurrence(),
                 PRECISION);
         assertAgrees(
                 Replications.of(runs, Quality::mistakeDuration),
-                c.published().mistakeDuration(),
+                c.publishedQuality().mistakeDuration(),
                 PRECISION);
         var accuracy = Replications.of(runs, run -> 1 - run.accuracy());
-        assertAgrees(accuracy, 1 - c.published().accuracy(), PRECISION);
+        assertAgrees(accuracy, 1 - c.publishedQuality().accuracy(), PRECISION);
         var later =
-                runs(
-                        c.detector(CONTROL_FACTOR),
-                        c.loss(),
+                measureQualityPerSeed(
+                        c.detectorWithScaledShift(CONTROL_FACTOR),
+                        c.lossProbability(),
                         c.latency(),
-                        seconds / (PRECISE ? 5 : 1));
+                        seconds / (IS_HIGH_PRECISION ? 5 : 1));
         var mistaken = Replications.of(later, run -> 1 - run.accuracy());
-        assertThat(mistaken.judge(1 - c.published().accuracy(), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(mistaken.judge(1 - c.publishedQuality().accuracy(), 1))
+                .isEqualTo(Verdict.DISAGREES);
     }
 
     /// A series of at least `misses` losses begins after each heartbeat that comes with the chance
@@ -176,15 +190,17 @@ class DetectorTest {
             double loss, int misses, double published) {
         assertThat(1 / (Math.pow(loss, misses) * (1 - loss)))
                 .isCloseTo(published, within(published * 1e-4));
-        assumeTrue(PRECISE || published < 1000, "rare mistakes need `.ci/validate precision`");
+        assumeTrue(
+                IS_HIGH_PRECISION || published < 1000,
+                "rare mistakes need `.ci/validate precision`");
         long seconds = 50 + (long) (6 * published);
         var latency = new Constant(10e6);
-        var runs = runs(missedHeartbeats(misses), loss, latency, seconds);
+        var runs = measureQualityPerSeed(missedHeartbeats(misses), loss, latency, seconds);
         assertAgrees(
                 Replications.of(runs, Quality::mistakeRecurrence),
                 published,
-                PRECISE ? 0.03 : 0.08);
-        var more = runs(missedHeartbeats(misses + 1), loss, latency, seconds);
+                IS_HIGH_PRECISION ? 0.03 : 0.08);
+        var more = measureQualityPerSeed(missedHeartbeats(misses + 1), loss, latency, seconds);
         assertThat(Replications.of(more, Quality::mistakeRecurrence).judge(published, 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
@@ -197,13 +213,13 @@ class DetectorTest {
         double published = 1 / (1 - 0.2);
         assertThat(published).isEqualTo(1.25);
         for (var latency : List.of(new Constant(10e6), new Uniform(9e6, 11e6))) {
-            var runs = runs(missedHeartbeats(2), 0.2, latency, 200);
+            var runs = measureQualityPerSeed(missedHeartbeats(2), 0.2, latency, 200);
             assertAgrees(Replications.of(runs, Quality::mistakeDuration), published, 0.03);
         }
         var late =
                 new HeartbeatTimeout(
                         SECOND, Duration.ofMillis(2990), Crew.EVER, Duration.ofMillis(1));
-        var runs = runs(late, 0.2, new Constant(10e6), 200);
+        var runs = measureQualityPerSeed(late, 0.2, new Constant(10e6), 200);
         var shorter = Replications.of(runs, Quality::mistakeDuration);
         assertThat(shorter.judge(published, 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(shorter.mean()).isCloseTo(0.26, within(0.03));
@@ -222,26 +238,26 @@ class DetectorTest {
                 .isEqualTo(Verdict.AGREES);
     }
 
-    private static List<Quality> runs(
+    private static List<Quality> measureQualityPerSeed(
             FailureDetector detector, double loss, Distribution latency, long seconds) {
         var settings =
-                Settings.of(PARTITIONS)
+                Settings.of(PARTITION_COUNT)
                         .with(Settings.network(latency, new Probability(loss)))
                         .with(detector);
         return Replications.run(
                 REPLICATIONS,
                 detector.hashCode(),
-                seed -> measureQuality(unobserved(settings), seed, seconds));
+                seed -> measureQuality(withoutObservations(settings), seed, seconds));
     }
 
-    private static ModelSettings unobserved(Settings settings) {
+    private static ModelSettings withoutObservations(Settings settings) {
         return new ModelSettings(settings.topology(), settings.protocol(), Optional.empty(), false);
     }
 
     /// Of all pairs together: mistakes that begin in the time, and how much of it they take.
     private static Quality measureQuality(ModelSettings settings, long seed, long seconds) {
         var run = new TestRun(settings, seed).until((WARM_UP_SECONDS + seconds) * 1000 - 1);
-        var since = new double[PARTITIONS];
+        var since = new double[PARTITION_COUNT];
         double ended = 0;
         int mistakes = 0;
         int over = 0;
@@ -264,7 +280,7 @@ class DetectorTest {
         for (double begun : since) {
             mistaken += begun == NEVER ? 0 : WARM_UP_SECONDS + seconds - begun;
         }
-        double time = (double) seconds * PARTITIONS;
+        double time = (double) seconds * PARTITION_COUNT;
         // The part of a mistake that is cut off at the end makes up for the one at the beginning.
         return new Quality(time / mistakes, mistaken / over, 1 - mistaken / time);
     }
@@ -279,7 +295,7 @@ class DetectorTest {
                         .with(detector);
         var everybody = IntStream.range(0, partitions).mapToObj(PartitionId::new).toList();
         var run =
-                new TestRun(unobserved(settings), 3)
+                new TestRun(withoutObservations(settings), 3)
                         .at(100_000, new Crash(everybody, Selector.NOBODY))
                         .until(130_000);
         return run.trace().stream()
@@ -302,13 +318,13 @@ class DetectorTest {
     /// silence once a second only, which takes half a second longer.
     @Test
     void aTimeoutDetectorSuspectsACrashOneTimeoutAfterTheLastHeartbeat() {
-        assertUniform(detectionTimes(timeout(1), 1000), 4.02, 5.02);
-        var seldom = new Replications(detectionTimes(timeout(1000), 1000));
+        assertUniform(detectionTimes(timeoutDetector(1), 1000), 4.02, 5.02);
+        var seldom = new Replications(detectionTimes(timeoutDetector(1000), 1000));
         assertThat(seldom.judge(4.52, 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(seldom.mean()).isCloseTo(5.02, within(0.1));
     }
 
-    private static HeartbeatTimeout timeout(int check) {
+    private static HeartbeatTimeout timeoutDetector(int check) {
         return new HeartbeatTimeout(
                 SECOND, Duration.ofSeconds(5), Crew.EVER, Duration.ofMillis(check));
     }

@@ -24,10 +24,10 @@ import java.util.function.LongToDoubleFunction;
 @Tag("precision")
 class ElectionTimeTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int TRIALS = PRECISE ? 6000 : 100;
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
+    private static final int TRIALS = IS_HIGH_PRECISION ? 6000 : 100;
 
-    private static Voters voters(double latency, double from, double to) {
+    private static Voters votersWithTimeoutRange(double latency, double from, double to) {
         return new Voters(
                 Voters.uniformBetween(latency / 2, latency * 3 / 2),
                 Voters.uniformBetween(from, to),
@@ -64,23 +64,33 @@ class ElectionTimeTest {
     })
     void theMedianDowntimeIsAsPublished(
             double from, double to, double least, double most, double low, double high) {
-        double median = quantile(sortedResults(TRIALS, voters(2.5, from, to)::downtime), 0.5);
-        assertThat(median).isBetween(PRECISE ? least : low, PRECISE ? most : high);
+        double median =
+                quantile(
+                        sortedResults(
+                                TRIALS,
+                                votersWithTimeoutRange(2.5, from, to)::measureDowntimeMillis),
+                        0.5);
+        assertThat(median)
+                .isBetween(IS_HIGH_PRECISION ? least : low, IS_HIGH_PRECISION ? most : high);
     }
 
     @Test
     void withShortTimeoutsMeanAndMaximumDowntimeAreAsPublished() {
-        var downtimes = sortedResults(PRECISE ? 1000 : 200, voters(2.5, 12, 24)::downtime);
-        assertThat(mean(downtimes)).isBetween(PRECISE ? 31.0 : 28.0, PRECISE ? 40.0 : 43.0);
+        var downtimes =
+                sortedResults(
+                        IS_HIGH_PRECISION ? 1000 : 200,
+                        votersWithTimeoutRange(2.5, 12, 24)::measureDowntimeMillis);
+        assertThat(mean(downtimes))
+                .isBetween(IS_HIGH_PRECISION ? 31.0 : 28.0, IS_HIGH_PRECISION ? 40.0 : 43.0);
         assertThat(downtimes[downtimes.length - 1]).isLessThan(220);
     }
 
     @Test
     void noLeaderIsElectedWithoutRandomisedTimeouts() {
-        var voters = voters(2.5, 150, 150);
+        var voters = votersWithTimeoutRange(2.5, 150, 150);
         assertThat(
                         Replications.run(
-                                PRECISE ? 100 : 10,
+                                IS_HIGH_PRECISION ? 100 : 10,
                                 1,
                                 seed -> voters.isWithoutLeader(10_000, seed)))
                 .containsOnly(true);
@@ -89,9 +99,21 @@ class ElectionTimeTest {
     /// Negative control: one way takes 7.5 ms, as if the 15 ms were a round trip.
     @Test
     void triplingTheLatencyRaisesDowntimeAboveThePublishedRange() {
-        assertThat(quantile(sortedResults(60, voters(7.5, 150, 155)::downtime), 0.5))
+        assertThat(
+                        quantile(
+                                sortedResults(
+                                        60,
+                                        votersWithTimeoutRange(7.5, 150, 155)
+                                                ::measureDowntimeMillis),
+                                0.5))
                 .isGreaterThan(400);
-        assertThat(mean(sortedResults(30, voters(7.5, 12, 24)::downtime))).isGreaterThan(60);
+        assertThat(
+                        mean(
+                                sortedResults(
+                                        30,
+                                        votersWithTimeoutRange(7.5, 12, 24)
+                                                ::measureDowntimeMillis)))
+                .isGreaterThan(60);
     }
 
     /// Over distances of 30 to 40 ms with time-outs of 300 to 600 ms, an election takes about 475
@@ -102,10 +124,10 @@ class ElectionTimeTest {
                 new Voters(Voters.uniformBetween(30, 40), Voters.uniformBetween(300, 600), 0, 0);
         var longer =
                 new Voters(Voters.uniformBetween(30, 40), Voters.uniformBetween(345, 690), 0, 0);
-        var times = sortedResults(PRECISE ? 10_000 : 400, voters::millisUntilElected);
+        var times = sortedResults(IS_HIGH_PRECISION ? 10_000 : 400, voters::millisUntilElected);
         assertThat(mean(times)).isBetween(450.0, 490.0);
         assertThat(mean(sortedResults(300, longer::millisUntilElected))).isGreaterThan(490);
-        if (PRECISE) {
+        if (IS_HIGH_PRECISION) {
             assertThat(quantile(times, 0.999)).isBetween(1200.0, 1600.0);
         }
     }

@@ -9,18 +9,18 @@ import io.faultline.kernel.random.Poisson;
 public class Epidemic {
 
     private final Poisson secondaryFailures;
-    private final int[] failures;
+    private final int[] sharedFailureCounter;
 
     /// @param secondaryFailures how many failures each one causes on average
-    /// @param failures counts them
-    Epidemic(double secondaryFailures, int[] failures) {
+    /// @param sharedFailureCounter counts them
+    Epidemic(double secondaryFailures, int[] sharedFailureCounter) {
         this.secondaryFailures = new Poisson(secondaryFailures);
-        this.failures = failures;
+        this.sharedFailureCounter = sharedFailureCounter;
     }
 
     /// Something fails.
     public void fail() {
-        failures[0]++;
+        sharedFailureCounter[0]++;
         int others = (int) secondaryFailures.sample(Kronos.random("caused"));
         for (int i = 0; i < others; i++) {
             this.fail();

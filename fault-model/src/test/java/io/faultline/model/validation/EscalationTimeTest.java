@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("precision")
 class EscalationTimeTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int REPLICATIONS = PRECISE ? 10_000 : 400;
-    private static final double PRECISION = PRECISE ? 0.03 : 0.15;
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
+    private static final int REPLICATIONS = IS_HIGH_PRECISION ? 10_000 : 400;
+    private static final double PRECISION = IS_HIGH_PRECISION ? 0.03 : 0.15;
     private static final double LONG_RUN_SECONDS = 4;
 
     /// Negative control: one permit fewer, or two in place of one.
@@ -42,7 +42,7 @@ class EscalationTimeTest {
     void meanTimeToEscalationMatchesAnIndependentSimulation(
             int partitions, int permits, double seconds) {
         assumeTrue(
-                PRECISE || seconds < LONG_RUN_SECONDS && partitions <= 100,
+                IS_HIGH_PRECISION || seconds < LONG_RUN_SECONDS && partitions <= 100,
                 "long cases run in `.ci/validate precision`");
         assertThat(
                         timeToEscalation(

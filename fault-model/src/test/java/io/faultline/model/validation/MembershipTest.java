@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class MembershipTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
 
     private static double binomial(int n, int k) {
         return k < 0 || k > n
@@ -63,11 +63,11 @@ class MembershipTest {
     @ParameterizedTest
     @CsvSource({"100, 10, 2, 0.0088077", "100, 20, 3, 0.034516", "50, 10, 3, 0.035739"})
     @Tag("slow")
-    void aMemberIsWatchedByTooManyLiarsAsOftenAsTheClosedFormSays(
+    void theProbabilityOfAMajorityOfLyingMonitorsMatchesTheClosedForm(
             int members, int liars, int tolerance, double expected) {
         assertThat(lyingMajorityProbability(members, liars, tolerance))
                 .isCloseTo(expected, within(1e-6));
-        int trials = PRECISE ? 200_000 : 6000;
+        int trials = IS_HIGH_PRECISION ? 200_000 : 6000;
         var view = MembershipView.first(members);
         long bad =
                 Replications.run(
@@ -76,7 +76,7 @@ class MembershipTest {
                                 seed -> {
                                     var rings =
                                             new MonitoringRings(members, 2 * tolerance + 1, seed);
-                                    return IntStream.range(0, rings.count())
+                                    return IntStream.range(0, rings.ringCount())
                                                     .map(ring ->
                                                             rings.monitorOf(
                                                                     ring, members - 1, view))
@@ -88,7 +88,7 @@ class MembershipTest {
                         .filter(isBad -> isBad)
                         .count();
         var proportion = new Proportion(bad, trials);
-        assertThat(proportion.judge(expected, PRECISE ? 0.08 : 0.5))
+        assertThat(proportion.judge(expected, IS_HIGH_PRECISION ? 0.08 : 0.5))
                 .as(proportion.toString())
                 .isEqualTo(Verdict.AGREES);
         assertThat(proportion.judge(lyingMajorityProbability(members, liars * 3 / 2, tolerance), 1))
@@ -114,7 +114,7 @@ class MembershipTest {
     }
 
     /// Whether whoever hears the accusations in some order wants only one to leave at first.
-    private static boolean isConflict(Cut cut, long seed) {
+    private static boolean proposesIncompleteCut(Cut cut, long seed) {
         var order = new ArrayList<Integer>();
         IntStream.range(0, 2 * MONITORS_PER_MEMBER).forEach(i -> order.add(i % 2));
         Collections.shuffle(order, new Random(seed));
@@ -141,12 +141,12 @@ class MembershipTest {
     void theConflictRateOfCutDetectionMatchesTheClosedForm(int high, int low, double published) {
         double expected = conflictProbability(high, low);
         assertThat(expected).isCloseTo(published, within(6e-5));
-        int trials = PRECISE ? 2_000_000 : 20_000;
+        int trials = IS_HIGH_PRECISION ? 2_000_000 : 20_000;
         long conflicts =
                 Replications.run(
                                 trials,
                                 high * 10L + low,
-                                seed -> isConflict(new Cut(high, low), seed))
+                                seed -> proposesIncompleteCut(new Cut(high, low), seed))
                         .stream()
                         .filter(is -> is)
                         .count();
@@ -163,7 +163,7 @@ class MembershipTest {
 
     // Who leads.
 
-    private static double harmonic(int n) {
+    private static double harmonicNumber(int n) {
         return IntStream.rangeClosed(1, n).mapToDouble(i -> 1.0 / i).sum();
     }
 
@@ -174,7 +174,7 @@ class MembershipTest {
         Collections.shuffle(leaving, new Random(seed));
         var settings =
                 Settings.of(members)
-                        .with(GroupOfViews.scripted())
+                        .with(GroupOfViews.withScriptedChangesOnly())
                         .protocol("leadership", Orders.viewOrder(order));
         var run = new TestRun(settings.withoutMessages(), seed);
         for (int i = 0; i < members; i++) {
@@ -188,21 +188,21 @@ class MembershipTest {
     @Test
     @Tag("slow")
     void withSortedIdOrderTheMeanNumberOfLeadersIsTheHarmonicNumber() {
-        assertThat(harmonic(10)).isCloseTo(2.92897, within(1e-5));
-        int runs = PRECISE ? 12_000 : 500;
+        assertThat(harmonicNumber(10)).isCloseTo(2.92897, within(1e-5));
+        int runs = IS_HIGH_PRECISION ? 12_000 : 500;
         var leaders =
                 Replications.of(runs, 10, seed -> leaderCount(10, Precedence.SORTED_ID, seed));
-        assertThat(leaders.judge(harmonic(10), PRECISE ? 0.01 : 0.05))
+        assertThat(leaders.judge(harmonicNumber(10), IS_HIGH_PRECISION ? 0.01 : 0.05))
                 .as(leaders.toString())
                 .isEqualTo(Verdict.AGREES);
-        assertThat(leaders.judge(harmonic(13), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(leaders.judge(harmonicNumber(13), 1)).isEqualTo(Verdict.DISAGREES);
     }
 
     /// Negative control: where the order changes with the view, so does the leader.
     @Test
     void ringHashOrderProducesFarMoreLeadersThanSortedIdOrder() {
         var leaders = Replications.of(100, 10, seed -> leaderCount(10, Precedence.RING_HASH, seed));
-        assertThat(leaders.judge(harmonic(10), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(leaders.judge(harmonicNumber(10), 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(leaders.mean()).isGreaterThan(7);
     }
 
@@ -211,7 +211,7 @@ class MembershipTest {
         var settings =
                 Settings.of(members)
                         .with(Settings.network(Settings.millis(1), Probability.NEVER))
-                        .with(GroupOfViews.scripted())
+                        .with(GroupOfViews.withScriptedChangesOnly())
                         .protocol("leadership", Orders.viewOrder(Precedence.RING_ELECTION));
         return new TestRun(settings, seed)
                 .until(members + 5L)
@@ -226,14 +226,14 @@ class MembershipTest {
     @CsvSource({"8, 21.7429", "16, 54.0917", "32, 129.872"})
     @Tag("slow")
     void anElectionOnARingTakesAsManyMessagesAsTheClosedFormSays(int members, double published) {
-        double expected = members * harmonic(members);
+        double expected = members * harmonicNumber(members);
         assertThat(expected).isCloseTo(published, within(1e-3));
-        int runs = PRECISE ? 5000 : 500;
+        int runs = IS_HIGH_PRECISION ? 5000 : 500;
         var messages = Replications.of(runs, members, seed -> electionMessageCount(members, seed));
-        assertThat(messages.judge(expected, PRECISE ? 0.01 : 0.05))
+        assertThat(messages.judge(expected, IS_HIGH_PRECISION ? 0.01 : 0.05))
                 .as(messages.toString())
                 .isEqualTo(Verdict.AGREES);
-        assertThat(messages.judge(members * harmonic(members + members / 4), 1))
+        assertThat(messages.judge(members * harmonicNumber(members + members / 4), 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 }

@@ -29,7 +29,7 @@ import java.util.Optional;
 @Tag("precision")
 class QuorumReadsTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
 
     /// Each write stays on `w` replicas, and each read asks `r`, chosen by chance. It misses the
     /// last `k` writes with the chance `(C(n − w, r) / C(n, r))^k`: Bailis et al.,
@@ -47,8 +47,8 @@ class QuorumReadsTest {
     })
     void readStalenessMatchesTheClosedForm(
             int factor, Consistency write, Consistency read, int versions, double fresh) {
-        int reads = PRECISE ? 60_000 : 3000;
-        double precision = PRECISE ? 0.02 : 0.09;
+        int reads = IS_HIGH_PRECISION ? 60_000 : 3000;
+        double precision = IS_HIGH_PRECISION ? 0.02 : 0.09;
         var replication =
                 Settings.replication(
                         "factor", factor, "write", write, "read", read, "ask", Asked.ENOUGH);
@@ -60,7 +60,7 @@ class QuorumReadsTest {
         }
         var trace = run.until(2L * reads + 10).trace();
         assertThat(
-                        judge(
+                        checkProportion(
                                 trace.all(KeyRead.class)
                                         .filter(it -> it.missed() < versions)
                                         .count(),
@@ -69,7 +69,7 @@ class QuorumReadsTest {
                                 precision))
                 .isEqualTo(Verdict.AGREES);
         assertThat(
-                        judge(
+                        checkProportion(
                                 trace.all(KeyRead.class)
                                         .filter(it -> it.missed() <= versions)
                                         .count(),
@@ -79,7 +79,8 @@ class QuorumReadsTest {
                 .isEqualTo(Verdict.DISAGREES);
     }
 
-    private static Verdict judge(long successes, long trials, double expected, double precision) {
+    private static Verdict checkProportion(
+            long successes, long trials, double expected, double precision) {
         return new Proportion(successes, trials).judge(expected, precision);
     }
 
@@ -88,14 +89,16 @@ class QuorumReadsTest {
     @ParameterizedTest
     @CsvSource({"3, 0.972", "5, 0.99144"})
     void quorumReadAvailabilityMatchesTheClosedForm(int factor, double available) {
-        assertThat(readsWith(factor, Consistency.QUORUM).judge(available, PRECISE ? 0.002 : 0.01))
+        assertThat(
+                        measureReadAvailability(factor, Consistency.QUORUM)
+                                .judge(available, IS_HIGH_PRECISION ? 0.002 : 0.01))
                 .isEqualTo(Verdict.AGREES);
-        assertThat(readsWith(factor, Consistency.ALL).judge(available, 1))
+        assertThat(measureReadAvailability(factor, Consistency.ALL).judge(available, 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 
-    private static Proportion readsWith(int factor, Consistency level) {
-        long horizon = PRECISE ? 400_000_000 : 10_000_000;
+    private static Proportion measureReadAvailability(int factor, Consistency level) {
+        long horizon = IS_HIGH_PRECISION ? 400_000_000 : 10_000_000;
         var replication =
                 Settings.replication(
                         "factor",

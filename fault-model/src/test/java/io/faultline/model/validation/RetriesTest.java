@@ -43,22 +43,22 @@ import java.util.Optional;
 @Tag("precision")
 class RetriesTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int REPLICATIONS = PRECISE ? 40 : 20;
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
+    private static final int REPLICATIONS = IS_HIGH_PRECISION ? 40 : 20;
 
     /// How long a client waits on average before it asks again, in services.
-    private static final int MEAN_RETRY_DELAY = PRECISE ? 200 : 40;
+    private static final int MEAN_RETRY_DELAY = IS_HIGH_PRECISION ? 200 : 40;
 
-    /// @param erlangs how many workers the requests would keep busy
+    /// @param offeredErlangs how many workers the requests would keep busy
     /// @param blockedFraction the share of all attempts that find all workers busy
     /// @param lostFraction the share of all requests
-    /// @param attempts how often a client asks on average
+    /// @param meanAttempts how often a client asks on average
     record Case(
-            double erlangs,
+            double offeredErlangs,
             int retries,
             double blockedFraction,
             double lostFraction,
-            double attempts) {}
+            double meanAttempts) {}
 
     static final List<Case> CASES =
             List.of(
@@ -68,7 +68,7 @@ class RetriesTest {
                     new Case(8, 0, 0.121661, 0.121661, 1));
 
     /// The closed form for ten workers.
-    private static Case fixedPoint(double erlangs, int retries) {
+    private static Case solveClosedForm(double erlangs, int retries) {
         double blocked = 0;
         double attempts = 1;
         for (int i = 0; i < 1000; i++) {
@@ -88,7 +88,7 @@ class RetriesTest {
     }
 
     /// What is measured once everything that was there at the start has gone.
-    private static Case measured(double erlangs, int retries, int apart, long seed) {
+    private static Case measureSteadyState(double erlangs, int retries, int apart, long seed) {
         var clients =
                 new ClientSettings(
                         Duration.ofHours(1),
@@ -112,7 +112,7 @@ class RetriesTest {
                         "workers",
                         Optional.of(new Workers(10, Optional.of(0), false, Optional.empty())));
         long from = 2L * apart * retries;
-        long to = from + (PRECISE ? 20_000 : 1000);
+        long to = from + (IS_HIGH_PRECISION ? 20_000 : 1000);
         var model = RecordCopier.in(Settings.of(1).with(workload), "observeMessages", false);
         var run = new TestRun(model, seed).until(1000 * to);
         double blocked = 0;
@@ -141,11 +141,11 @@ class RetriesTest {
 
     @ParameterizedTest
     @FieldSource("CASES")
-    void theClosedFormGivesThePublishedNumbers(Case c) {
-        var computed = fixedPoint(c.erlangs(), c.retries());
+    void theClosedFormGivesThePublishedBlockingLossAndAttemptFigures(Case c) {
+        var computed = solveClosedForm(c.offeredErlangs(), c.retries());
         assertThat(computed.blockedFraction()).isCloseTo(c.blockedFraction(), within(1e-6));
         assertThat(computed.lostFraction()).isCloseTo(c.lostFraction(), within(1e-6));
-        assertThat(computed.attempts()).isCloseTo(c.attempts(), within(1e-6));
+        assertThat(computed.meanAttempts()).isCloseTo(c.meanAttempts(), within(1e-6));
     }
 
     /// Load that is 5 % higher in the closed form must be noticed.
@@ -153,26 +153,27 @@ class RetriesTest {
     void attemptCountsAndRejectionRatesMatchTheClosedForm() {
         var expected = CASES.getFirst();
         var runs =
-                Replications.run(REPLICATIONS, 27, seed -> measured(8, 3, MEAN_RETRY_DELAY, seed));
-        var higher = fixedPoint(8.4, 3);
-        double precision = PRECISE ? 0.02 : 0.1;
+                Replications.run(
+                        REPLICATIONS, 27, seed -> measureSteadyState(8, 3, MEAN_RETRY_DELAY, seed));
+        var higher = solveClosedForm(8.4, 3);
+        double precision = IS_HIGH_PRECISION ? 0.02 : 0.1;
         assertAgrees(
                 Replications.of(runs, Case::blockedFraction),
                 expected.blockedFraction(),
                 precision);
-        assertAgrees(Replications.of(runs, Case::attempts), expected.attempts(), precision);
+        assertAgrees(Replications.of(runs, Case::meanAttempts), expected.meanAttempts(), precision);
         assertDisagrees(Replications.of(runs, Case::blockedFraction), higher.blockedFraction());
-        assertDisagrees(Replications.of(runs, Case::attempts), higher.attempts());
+        assertDisagrees(Replications.of(runs, Case::meanAttempts), higher.meanAttempts());
         var lost = Replications.of(runs, Case::lostFraction);
-        assertThat(lost.judge(expected.lostFraction(), PRECISE ? 0.1 : 1))
+        assertThat(lost.judge(expected.lostFraction(), IS_HIGH_PRECISION ? 0.1 : 1))
                 .isEqualTo(Verdict.AGREES);
-        assertDisagrees(lost, fixedPoint(8, 0).lostFraction());
+        assertDisagrees(lost, solveClosedForm(8, 0).lostFraction());
     }
 
     /// Negative control: clients that ask again soon find the same workers busy.
     @Test
     void closelySpacedRetriesDeviateFromTheClosedForm() {
-        var runs = Replications.run(REPLICATIONS, 28, seed -> measured(8, 3, 1, seed));
+        var runs = Replications.run(REPLICATIONS, 28, seed -> measureSteadyState(8, 3, 1, seed));
         assertDisagrees(
                 Replications.of(runs, Case::blockedFraction), CASES.getFirst().blockedFraction());
     }
@@ -182,12 +183,12 @@ class RetriesTest {
     /// percentile (Dean and Barroso, _The Tail at Scale_, CACM 56(2), 2013). It then has the first
     /// of two answers, so it waits for min(X, h + X'), which is 1 - exp(-h) / 2 on average.
     @Test
-    void hedgingAtThe95thPercentileCostsFivePercent() {
+    void hedgingAtThe95thPercentileAddsFivePercentMoreRequests() {
         double after = -Math.log(0.05);
-        var run = runHedged(after, PRECISE ? 100_000 : 4000);
+        var run = runHedged(after, IS_HIGH_PRECISION ? 100_000 : 4000);
         long requests = run.count(RequestAnswered.class);
         var repeated = new Proportion(run.count(RequestRepeated.class), requests);
-        assertThat(repeated.judge(0.05, PRECISE ? 0.04 : 0.2)).isEqualTo(Verdict.AGREES);
+        assertThat(repeated.judge(0.05, IS_HIGH_PRECISION ? 0.04 : 0.2)).isEqualTo(Verdict.AGREES);
         assertThat(repeated.judge(0.07, 1)).isEqualTo(Verdict.DISAGREES);
         double latency =
                 run.trace()
@@ -195,7 +196,7 @@ class RetriesTest {
                         .mapToDouble(a -> a.latency().toNanos() / 1e9)
                         .average()
                         .orElseThrow();
-        assertThat(latency).isCloseTo(1 - 0.05 / 2, within(PRECISE ? 0.01 : 0.04));
+        assertThat(latency).isCloseTo(1 - 0.05 / 2, within(IS_HIGH_PRECISION ? 0.01 : 0.04));
     }
 
     /// Ten requests a second, each of which takes 1 s on average and delays no other.
@@ -244,7 +245,7 @@ class RetriesTest {
                         "clients",
                         Optional.of(clients));
         var model = RecordCopier.in(Settings.of(1).with(workload), "observeMessages", false);
-        int seconds = PRECISE ? 20_000 : 800;
+        int seconds = IS_HIGH_PRECISION ? 20_000 : 800;
         var run = new TestRun(model, 1).until(1000L * seconds);
         double perSecond = (double) run.count(RequestAnswered.class) / seconds;
         double latency =
@@ -253,7 +254,7 @@ class RetriesTest {
                         .mapToDouble(a -> a.latency().toNanos() / 1e9)
                         .average()
                         .orElseThrow();
-        double precision = PRECISE ? 0.01 : 0.03;
+        double precision = IS_HIGH_PRECISION ? 0.01 : 0.03;
         assertThat(perSecond).isCloseTo(50, within(50 * precision));
         assertThat(users / (latency + 0.1)).isCloseTo(perSecond, within(50 * precision));
         // Negative control: as many users who do not think, by the same measurements.

@@ -37,18 +37,21 @@ import java.util.Optional;
 @Tag("precision")
 class RetryStormTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int CAPACITY = 300;
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
+    private static final int CAPACITY_PER_SECOND = 300;
     private static final int OUTAGE_START = 5;
     private static final int OUTAGE_SECONDS = 10;
     private static final int OUTAGE_END = OUTAGE_START + OUTAGE_SECONDS;
 
     /// What clients ask for and get, second by second.
     ///
-    /// @param offered how often they ask, repetitions included
-    /// @param arrived how many requests there are
-    /// @param answered how many of them are answered in time
-    private record Storm(double[] offered, double[] arrived, double[] answered) {
+    /// @param attemptsBySecond how often they ask, repetitions included
+    /// @param requestsBySecond how many requests there are
+    /// @param timelyResponsesBySecond how many of them are answered in time
+    private record Storm(
+            double[] attemptsBySecond,
+            double[] requestsBySecond,
+            double[] timelyResponsesBySecond) {
 
         static Storm of(
                 int perSecond, int retries, int seconds, Optional<Integer> queue, long seed) {
@@ -64,7 +67,8 @@ class RetryStormTest {
                             Optional.empty());
             var workload =
                     RecordCopier.in(
-                            Settings.workload(perSecond, Settings.millis(1000.0 / CAPACITY)),
+                            Settings.workload(
+                                    perSecond, Settings.millis(1000.0 / CAPACITY_PER_SECOND)),
                             "clients",
                             Optional.of(clients),
                             "workers",
@@ -82,9 +86,10 @@ class RetryStormTest {
                     .forEach(entry -> {
                         long now = entry.time().nanos();
                         switch (entry.what()) {
-                            case RequestRepeated _ -> storm.count(storm.offered, now);
+                            case RequestRepeated _ ->
+                                    storm.incrementBucketAt(storm.attemptsBySecond, now);
                             case RequestAnswered answer -> {
-                                storm.count(storm.answered, now);
+                                storm.incrementBucketAt(storm.timelyResponsesBySecond, now);
                                 storm.onArrival(now - answer.latency().toNanos());
                             }
                             case RequestFailed failure ->
@@ -96,11 +101,11 @@ class RetryStormTest {
         }
 
         private void onArrival(long since) {
-            count(arrived, since);
-            count(offered, since);
+            incrementBucketAt(requestsBySecond, since);
+            incrementBucketAt(attemptsBySecond, since);
         }
 
-        private void count(double[] counts, long nanos) {
+        private void incrementBucketAt(double[] counts, long nanos) {
             counts[(int) Math.min(counts.length - 1, nanos / 1_000_000_000)]++;
         }
 
@@ -111,12 +116,13 @@ class RetryStormTest {
         /// How long after the outage the first ten seconds begin in which nine of ten requests are
         /// answered in time; as long as the run if none do.
         double recoverySeconds() {
-            for (int from = OUTAGE_END; from + 10 < answered.length; from++) {
-                if (mean(answered, from, from + 10) >= 0.9 * mean(arrived, from, from + 10)) {
+            for (int from = OUTAGE_END; from + 10 < timelyResponsesBySecond.length; from++) {
+                if (mean(timelyResponsesBySecond, from, from + 10)
+                        >= 0.9 * mean(requestsBySecond, from, from + 10)) {
                     return from - OUTAGE_END;
                 }
             }
-            return answered.length;
+            return timelyResponsesBySecond.length;
         }
     }
 
@@ -125,11 +131,11 @@ class RetryStormTest {
         for (int i = 0; i <= retries; i++) {
             backlog += perSecond * (OUTAGE_SECONDS - i);
         }
-        return (backlog - CAPACITY) / (CAPACITY - (1 + retries) * perSecond);
+        return (backlog - CAPACITY_PER_SECOND) / (CAPACITY_PER_SECOND - (1 + retries) * perSecond);
     }
 
     @Test
-    void theClosedFormGivesThePublishedNumbers() {
+    void theClosedFormGivesThePublishedBacklogDrainTimes() {
         assertThat(backlogDrainSeconds(140, 1)).isCloseTo(118, within(0.01));
         assertThat(backlogDrainSeconds(280, 0)).isCloseTo(125, within(0.01));
         assertThat(backlogDrainSeconds(100, 1)).isCloseTo(16, within(0.01));
@@ -137,17 +143,17 @@ class RetryStormTest {
 
     @Test
     void aStormOutlivesTheOutageForEver() {
-        int seconds = PRECISE ? 1500 : 120;
-        int from = PRECISE ? 300 : 60;
+        int seconds = IS_HIGH_PRECISION ? 1500 : 120;
+        int from = IS_HIGH_PRECISION ? 300 : 60;
         var storm = Storm.of(280, 1, seconds, Optional.empty(), 1);
-        assertThat(Storm.mean(storm.answered, from, seconds - 5)).isZero();
-        assertThat(Storm.mean(storm.offered, from, seconds - 5)).isBetween(532.0, 588.0);
+        assertThat(Storm.mean(storm.timelyResponsesBySecond, from, seconds - 5)).isZero();
+        assertThat(Storm.mean(storm.attemptsBySecond, from, seconds - 5)).isBetween(532.0, 588.0);
         assertThat(storm.recoverySeconds()).isEqualTo(seconds);
     }
 
     /// Negative control: the same clients, and a queue in which none of them loses patience.
     @Test
-    void aShortQueueHasNoStorm() {
+    void aShortServerQueuePreventsARetryStorm() {
         assertThat(Storm.of(280, 1, 60, Optional.of(100), 1).recoverySeconds()).isLessThan(10);
     }
 
@@ -155,7 +161,7 @@ class RetryStormTest {
     @CsvSource({"140, 1", "280, 0", "100, 1"})
     void underLowerLoadTheServerRecoversOnceTheBacklogIsDrained(int perSecond, int retries) {
         double expected = backlogDrainSeconds(perSecond, retries);
-        int runs = PRECISE ? 40 : 2;
+        int runs = IS_HIGH_PRECISION ? 40 : 2;
         double mean =
                 Replications.of(
                                 runs,
@@ -164,6 +170,6 @@ class RetryStormTest {
                                         Storm.of(perSecond, retries, 250, Optional.empty(), seed)
                                                 .recoverySeconds())
                         .mean();
-        assertThat(mean).isCloseTo(expected, within((PRECISE ? 0.1 : 0.2) * expected));
+        assertThat(mean).isCloseTo(expected, within((IS_HIGH_PRECISION ? 0.1 : 0.2) * expected));
     }
 }

@@ -13,7 +13,7 @@ public class Row {
     private static final Distribution MESSAGE_LATENCY = new Normal(10e6, 2e6);
 
     private long version;
-    private int writes;
+    private int writeAttempts;
 
     /// How long a message is on its way.
     static long sampleLatency() {
@@ -30,7 +30,7 @@ public class Row {
     ///
     /// @param read the version that it has changed
     public void write(Writer client, long read) {
-        writes++;
+        writeAttempts++;
         boolean succeeds = read == version;
         version += succeeds ? 1 : 0;
         Kronos.sleep(sampleLatency());
@@ -38,7 +38,7 @@ public class Row {
     }
 
     /// How often clients have written, or tried to.
-    int writes() {
-        return writes;
+    int writeAttempts() {
+        return writeAttempts;
     }
 }

@@ -38,11 +38,11 @@ import java.util.stream.IntStream;
 @Tag("precision")
 class SplitVoteTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int MEMBERS = 5;
+    private static final boolean IS_HIGH_PRECISION = Boolean.getBoolean("validation");
+    private static final int MEMBER_COUNT = 5;
 
     private static double splitVoteProbability(int up, double latency) {
-        return IntStream.rangeClosed(up - MEMBERS / 2, up)
+        return IntStream.rangeClosed(up - MEMBER_COUNT / 2, up)
                 .mapToDouble(
                         k -> binomial(up, k) * Math.pow(latency, k) * Math.pow(1 - latency, up - k))
                 .sum();
@@ -55,7 +55,7 @@ class SplitVoteTest {
     }
 
     @Test
-    void theClosedFormsGiveThePublishedNumbers() {
+    void theClosedFormsGiveThePublishedSplitVoteProbabilities() {
         assertThat(splitVoteProbability(4, 0.01)).isCloseTo(0.000592, within(1e-6));
         assertThat(splitVoteProbability(4, 0.1)).isCloseTo(0.0523, within(1e-4));
         assertThat(splitVoteProbability(4, 0.2)).isCloseTo(0.1808, within(1e-4));
@@ -68,7 +68,7 @@ class SplitVoteTest {
     @CsvSource({"4, 0.1, 0.60, 60000", "4, 0.2, 0.30, 20000", "3, 0.2, 0.15, 20000"})
     void theFirstTermHasNoWinnerAsOftenAsTheClosedFormSays(
             int up, double latency, double precision, int precise) {
-        int runs = PRECISE ? precise : 600;
+        int runs = IS_HIGH_PRECISION ? precise : 600;
         var voters =
                 new Voters(
                         Voters.uniformBetween(100 * latency, 100 * latency),
@@ -76,14 +76,18 @@ class SplitVoteTest {
                         0,
                         0);
         long split =
-                Replications.run(runs, up, seed -> voters.hasSplitVote(MEMBERS - up, seed)).stream()
+                Replications.run(runs, up, seed -> voters.hasSplitVote(MEMBER_COUNT - up, seed))
+                        .stream()
                         .filter(without -> without)
                         .count();
         var proportion = new Proportion(split, runs);
-        assertThat(proportion.judge(splitVoteProbability(up, latency), PRECISE ? 0.05 : precision))
+        assertThat(
+                        proportion.judge(
+                                splitVoteProbability(up, latency),
+                                IS_HIGH_PRECISION ? 0.05 : precision))
                 .as(proportion.toString())
                 .isEqualTo(Verdict.AGREES);
-        double off = latency * (PRECISE ? 1.1 : 2);
+        double off = latency * (IS_HIGH_PRECISION ? 1.1 : 2);
         assertThat(proportion.judge(splitVoteProbability(up, off), 1)).isEqualTo(Verdict.DISAGREES);
     }
 
@@ -125,13 +129,13 @@ class SplitVoteTest {
     @CsvSource({"4, 0.375, 10", "10, 0.246094, 4"})
     void aRandomSplitElectsAtMostOneLeaderAndNoneWithoutAMajority(
             int members, double expected, int other) {
-        int runs = PRECISE ? 50_000 : 400;
-        var election = RecordCopier.in(Elections.ofFive(), "first", Optional.empty());
+        int runs = IS_HIGH_PRECISION ? 50_000 : 400;
+        var election = RecordCopier.in(Elections.fiveMemberElection(), "first", Optional.empty());
         var leaders = Replications.run(runs, members, seed -> leaderCount(members, election, seed));
         assertThat(leaders).allMatch(count -> count <= 1);
         var none = new Proportion(leaders.stream().filter(count -> count == 0).count(), runs);
         assertThat(evenSplitProbability(members)).isCloseTo(expected, within(1e-6));
-        assertThat(none.judge(expected, PRECISE ? 0.03 : 0.3))
+        assertThat(none.judge(expected, IS_HIGH_PRECISION ? 0.03 : 0.3))
                 .as(none.toString())
                 .isEqualTo(Verdict.AGREES);
         assertThat(none.judge(evenSplitProbability(other), 1)).isEqualTo(Verdict.DISAGREES);
@@ -145,7 +149,8 @@ class SplitVoteTest {
     @Test
     void leadershipWithoutVotingAllowsALeaderOnEachSideOfASplit() {
         var leaders =
-                Replications.run(100, 1, seed -> leaderCount(4, Elections.withoutVotes(), seed));
+                Replications.run(
+                        100, 1, seed -> leaderCount(4, Elections.lowestIdLeadership(), seed));
         assertThat(leaders).anyMatch(count -> count > 1);
     }
 }

@@ -31,8 +31,8 @@ import java.util.function.BiPredicate;
 /// the ordering of events in a distributed system*, CACM 1978).
 class VectorClockTest {
 
-    private static final int ACTORS = 8;
-    private static final int PAIRS = 100_000;
+    private static final int ACTOR_COUNT = 8;
+    private static final int SAMPLED_PAIR_COUNT = 100_000;
 
     /// An event of an actor. Its number is its place in [History#steps].
     record Stepped(int number) implements OwnObservation {}
@@ -70,22 +70,22 @@ class VectorClockTest {
 
         @Override
         public void start() {
-            awaitNext();
+            scheduleNextLetter();
         }
 
-        private void awaitNext() {
+        private void scheduleNextLetter() {
             var random = Kronos.random("chat/" + this);
             Kronos.after(new Exponential(10e6).sampleNanos(random), () -> this.write());
         }
 
         public void write() {
-            step();
+            tickAndRecordStep();
             var others = history.actors;
             var to = others.get(Kronos.random("whom/" + this).nextInt(others.size()));
             if (to != this) {
                 send(to, new Letter(clock, lamportTime));
             }
-            awaitNext();
+            scheduleNextLetter();
         }
 
         @Override
@@ -93,11 +93,11 @@ class VectorClockTest {
             var letter = (Letter) message;
             clock = clock.join(letter.clock());
             lamportTime = Math.max(lamportTime, letter.time());
-            step();
+            tickAndRecordStep();
         }
 
-        private void step() {
-            clock = clock.next(toString());
+        private void tickAndRecordStep() {
+            clock = clock.increment(toString());
             lamportTime++;
             Kronos.observe(new Stepped(history.steps.size()));
             history.steps.add(new Step(toString(), clock, lamportTime));
@@ -116,11 +116,11 @@ class VectorClockTest {
                     var those = new BitSet();
                     var own = last.put(history.steps.get(number).actor(), number);
                     if (own != null) {
-                        add(own, those, before);
+                        addStepAndItsPredecessors(own, those, before);
                     }
                     for (var cause : run.trace().causes(entry)) {
                         if (cause.what() instanceof Stepped(var earlier) && earlier < number) {
-                            add(earlier, those, before);
+                            addStepAndItsPredecessors(earlier, those, before);
                         }
                     }
                     before.add(those);
@@ -128,7 +128,7 @@ class VectorClockTest {
         return before;
     }
 
-    private static void add(int step, BitSet to, List<BitSet> before) {
+    private static void addStepAndItsPredecessors(int step, BitSet to, List<BitSet> before) {
         to.or(before.get(step));
         to.set(step);
     }
@@ -138,7 +138,7 @@ class VectorClockTest {
             History history, List<BitSet> before, BiPredicate<Step, Step> isBefore) {
         var random = new SplittableRandom(32);
         long errors = 0;
-        for (int i = 0; i < PAIRS; i++) {
+        for (int i = 0; i < SAMPLED_PAIR_COUNT; i++) {
             int a = random.nextInt(before.size());
             int b = random.nextInt(before.size());
             boolean says = isBefore.test(history.steps.get(a), history.steps.get(b));
@@ -151,10 +151,10 @@ class VectorClockTest {
     void vectorClocksCaptureTheHappensBeforeRelationExactly() {
         var history = new History();
         var settings =
-                Settings.of(ACTORS)
+                Settings.of(ACTOR_COUNT)
                         .with(Settings.network(new Exponential(5e6), new Probability(0.1)));
         var actors = new HashMap<String, OwnActor>();
-        for (int i = 0; i < ACTORS; i++) {
+        for (int i = 0; i < ACTOR_COUNT; i++) {
             actors.put("C" + i, new Chat(history, i));
         }
         var run = new TestRun(settings.protocol("actors", actors)).until(3000);

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 /// @param ineligible how many of the last members know less than the others
 record Voters(Distribution latency, Distribution timeout, double write, int ineligible) {
 
-    private static final int MEMBERS = 5;
+    private static final int MEMBER_COUNT = 5;
     private static final double NANOS_PER_MILLI = 1e6;
 
     /// A time between two others, each as likely as any.
@@ -43,12 +43,12 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
 
     private ModelSettings settings() {
         var last =
-                IntStream.range(MEMBERS - ineligible, MEMBERS)
+                IntStream.range(MEMBER_COUNT - ineligible, MEMBER_COUNT)
                         .mapToObj(i -> new NodeId("n" + i))
                         .toList();
         var election =
                 RecordCopier.in(
-                        Elections.ofFive(),
+                        Elections.fiveMemberElection(),
                         "heartbeat",
                         Duration.ofNanos((long) (timeout.min() / 2)),
                         "timeout",
@@ -57,7 +57,7 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
                         new Constant(write * NANOS_PER_MILLI),
                         "ineligible",
                         last);
-        return Settings.of(MEMBERS)
+        return Settings.of(MEMBER_COUNT)
                 .topology("network", Settings.network(latency, Probability.NEVER))
                 .protocol("leadership", election)
                 .withoutMessages();
@@ -65,7 +65,7 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
 
     /// @param dead how many of the first members crash
     /// @param after how much later than the start
-    private TestRun crash(int dead, double after, long seed) {
+    private TestRun runWithCrashes(int dead, double after, long seed) {
         return new TestRun(settings(), seed)
                 .with(world ->
                         world.members()
@@ -83,28 +83,28 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
 
     /// How long it takes to elect another leader when the first crashes at the start.
     double millisUntilElected(long seed) {
-        return 1000 * crash(1, 0, seed).until(Voters::isLaterElection).seconds();
+        return 1000 * runWithCrashes(1, 0, seed).until(Voters::isLaterElection).seconds();
     }
 
     /// Whether the first term after some have crashed has no leader.
     boolean hasSplitVote(int dead, long seed) {
         var run =
-                crash(dead, 0, seed)
+                runWithCrashes(dead, 0, seed)
                         .until(what -> isLaterElection(what) || what instanceof ElectionFailed);
         return run.trace().all(LeaderElected.class).noneMatch(elected -> elected.term() == 2);
     }
 
     /// How long it takes until all others have heard from another leader, from a crash of the first
     /// at any time between two of its heartbeats.
-    double downtime(long seed) {
+    double measureDowntimeMillis(long seed) {
         double crashed =
                 new SplittableRandom(seed).nextDouble() * timeout.min() / 2 / NANOS_PER_MILLI;
-        return 1000 * crash(1, crashed, seed).until(new AllFollow()).seconds() - crashed;
+        return 1000 * runWithCrashes(1, crashed, seed).until(new AllFollow()).seconds() - crashed;
     }
 
     /// Whether nobody leads for so long after the first has crashed.
     boolean isWithoutLeader(long millis, long seed) {
-        return crash(1, 0, seed)
+        return runWithCrashes(1, 0, seed)
                 .until(millis)
                 .trace()
                 .all(LeaderElected.class)
@@ -114,15 +114,15 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
     /// Waits until those who are left follow one leader.
     private static final class AllFollow implements Predicate<Observed> {
         private long term;
-        private int followers;
+        private int followerCount;
 
         @Override
         public boolean test(Observed what) {
             if (what instanceof LeaderFollowed heard && heard.term() > 1) {
-                followers = heard.term() == term ? followers + 1 : 1;
+                followerCount = heard.term() == term ? followerCount + 1 : 1;
                 term = heard.term();
             }
-            return followers == MEMBERS - 2;
+            return followerCount == MEMBER_COUNT - 2;
         }
     }
 }

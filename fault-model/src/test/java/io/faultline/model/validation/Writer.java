@@ -10,7 +10,7 @@ public class Writer {
 
     private final Row row;
     private final Backoff backoff;
-    private int failures;
+    private int failedAttempts;
 
     Writer(Row row, Backoff backoff) {
         this.row = row;
@@ -32,7 +32,7 @@ public class Writer {
     /// Tries again if it has to, after a wait.
     public void answered(boolean succeeded) {
         if (!succeeded) {
-            var wait = backoff.after(++failures);
+            var wait = backoff.after(++failedAttempts);
             Kronos.sleep(backoff.jitter().vary(wait, Kronos.random("backoff")).toNanos());
             this.begin();
         }

@@ -15,15 +15,15 @@ import java.util.SplittableRandom;
 
 class CircuitBreakerTest {
 
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private final CircuitBreaker breaker =
             new CircuitBreaker(new BreakerSettings(5, Duration.ofSeconds(60), 3));
 
     /// A request that takes no time.
     private boolean tryRequest(long second, boolean succeeds) {
-        var period = breaker.admit(second * SECOND);
-        period.ifPresent(it -> breaker.recordOutcome(it, succeeds, second * SECOND));
+        var period = breaker.tryAdmit(second * NANOS_PER_SECOND);
+        period.ifPresent(it -> breaker.recordOutcome(it, succeeds, second * NANOS_PER_SECOND));
         return period.isPresent();
     }
 
@@ -65,20 +65,20 @@ class CircuitBreakerTest {
     @Test
     void aHalfOpenBreakerAdmitsAtMostThreeTrialRequests() {
         tripBreaker();
-        var period = breaker.admit(65 * SECOND).orElseThrow();
-        assertThat(breaker.admit(65 * SECOND)).isPresent();
-        assertThat(breaker.admit(65 * SECOND)).isPresent();
-        assertThat(breaker.admit(65 * SECOND)).isEmpty();
-        breaker.recordOutcome(period, true, 66 * SECOND);
-        assertThat(breaker.admit(66 * SECOND)).isEmpty();
+        var period = breaker.tryAdmit(65 * NANOS_PER_SECOND).orElseThrow();
+        assertThat(breaker.tryAdmit(65 * NANOS_PER_SECOND)).isPresent();
+        assertThat(breaker.tryAdmit(65 * NANOS_PER_SECOND)).isPresent();
+        assertThat(breaker.tryAdmit(65 * NANOS_PER_SECOND)).isEmpty();
+        breaker.recordOutcome(period, true, 66 * NANOS_PER_SECOND);
+        assertThat(breaker.tryAdmit(66 * NANOS_PER_SECOND)).isEmpty();
     }
 
     @Test
     void aHalfOpenBreakerIgnoresFailuresOfRequestsFromBeforeItOpened() {
-        var old = breaker.admit(0).orElseThrow();
+        var old = breaker.tryAdmit(0).orElseThrow();
         tripBreaker();
         tryRequest(65, true);
-        breaker.recordOutcome(old, false, 66 * SECOND);
+        breaker.recordOutcome(old, false, 66 * NANOS_PER_SECOND);
         assertThat(breaker.state()).isEqualTo(BreakerState.HALF_OPEN);
     }
 
@@ -124,7 +124,7 @@ class CircuitBreakerTest {
             for (int cycle = 0; cycle < cycles; ) {
                 now += -Math.log(1 - random.nextDouble()) / 10;
                 var before = breaker.state();
-                var period = breaker.admit(Math.round(now * SECOND));
+                var period = breaker.tryAdmit(Math.round(now * NANOS_PER_SECOND));
                 if (period.isEmpty()) {
                     // Nothing happens until the time is over.
                     now = openedAt + 60;
@@ -136,7 +136,8 @@ class CircuitBreakerTest {
                 closed += before == BreakerState.CLOSED ? 1 : 0;
                 var during = breaker.state();
                 boolean succeeds = random.nextDouble() >= failing;
-                breaker.recordOutcome(period.getAsLong(), succeeds, Math.round(now * SECOND));
+                breaker.recordOutcome(
+                        period.getAsLong(), succeeds, Math.round(now * NANOS_PER_SECOND));
                 if (breaker.state() == BreakerState.OPEN) {
                     openedAt = now;
                     openings++;

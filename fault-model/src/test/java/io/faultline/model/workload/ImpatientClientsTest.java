@@ -71,7 +71,7 @@ class ImpatientClientsTest {
     }
 
     /// Clients that wait for a second and give up.
-    private static ClientSettings clients(Object... changes) {
+    private static ClientSettings clientSettings(Object... changes) {
         return RecordCopier.in(
                 new ClientSettings(
                         Duration.ofSeconds(1),
@@ -87,7 +87,7 @@ class ImpatientClientsTest {
 
     /// One partition that is asked 100 times a second for 1 ms of work, over a network that takes 5
     /// ms each way, until 10 s.
-    private static ModelSettings system(ClientSettings clients, Object... changes) {
+    private static ModelSettings modelSettings(ClientSettings clients, Object... changes) {
         var workload =
                 RecordCopier.in(
                         Settings.workload(100, Settings.millis(1)),
@@ -101,17 +101,19 @@ class ImpatientClientsTest {
     }
 
     private static TestRun run(ClientSettings clients, Object... changes) {
-        return new TestRun(system(clients, changes), 1).until(30_000);
+        return new TestRun(modelSettings(clients, changes), 1).until(30_000);
     }
 
     /// Something happens from 2 s to 5 s.
     private static TestRun runWithFault(Fault fault, ClientSettings clients, Object... changes) {
-        return new TestRun(system(clients, changes), 1).during(2000, 5000, fault).until(30_000);
+        return new TestRun(modelSettings(clients, changes), 1)
+                .during(2000, 5000, fault)
+                .until(30_000);
     }
 
     @Test
-    void anOperationOfAScriptIsARequestLikeAnyOther() {
-        var settings = system(clients("retries", 1), "rate", new Rate(1e-9));
+    void aScriptedOperationTimesOutAndIsRetriedLikeAnyRequest() {
+        var settings = modelSettings(clientSettings("retries", 1), "rate", new Rate(1e-9));
         var operation = new Operation(new PartitionId(0), Duration.ofMillis(1500));
         var run = new TestRun(settings, 1).at(1000, operation).until(30_000);
         assertThat(run.brief(RequestRepeated.class, RequestFailed.class))
@@ -120,19 +122,19 @@ class ImpatientClientsTest {
                         "3000 RequestFailed P0 1 2000 2 TIMED_OUT");
     }
 
-    private static <K> SortedMap<K, Long> count(Stream<K> keys) {
+    private static <K> SortedMap<K, Long> countOccurrences(Stream<K> keys) {
         return keys.collect(
                 Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
     }
 
     private static <K> SortedMap<K, Long> responseCounts(
             TestRun run, Function<RequestAnswered, K> key) {
-        return count(run.trace().all(RequestAnswered.class).map(key));
+        return countOccurrences(run.trace().all(RequestAnswered.class).map(key));
     }
 
     @Test
     void latencyIsTheRoundTripPlusTheServiceTime() {
-        var run = run(clients());
+        var run = run(clientSettings());
         assertThat(run.count(RequestAnswered.class)).isBetween(900L, 1100L);
         assertThat(responseCounts(run, a -> a.attempts())).containsOnlyKeys(1);
         assertThat(responseCounts(run, a -> a.latency().toMillis()).firstKey()).isEqualTo(11);
@@ -143,9 +145,11 @@ class ImpatientClientsTest {
     @ParameterizedTest
     @MethodSource("outages")
     void everyRequestIsAnsweredOrFailsOnce(Fault outage) {
-        long all = run(clients()).count(RequestAnswered.class);
+        long all = run(clientSettings()).count(RequestAnswered.class);
         for (int retries : List.of(0, 2)) {
-            var hedged = clients("retries", retries, "hedge", Optional.of(Duration.ofMillis(300)));
+            var hedged =
+                    clientSettings(
+                            "retries", retries, "hedge", Optional.of(Duration.ofMillis(300)));
             var run = runWithFault(outage, hedged);
             assertThat(run.count(RequestFailed.class)).isPositive();
             assertThat(run.count(RequestAnswered.class) + run.count(RequestFailed.class))
@@ -156,7 +160,7 @@ class ImpatientClientsTest {
     @ParameterizedTest
     @MethodSource("silences")
     void latencyCountsFromTheFirstAttemptOn(Fault outage) {
-        var run = runWithFault(outage, clients("retries", 5));
+        var run = runWithFault(outage, clientSettings("retries", 5));
         assertThat(run.count(RequestFailed.class)).isZero();
         assertThat(responseCounts(run, a -> a.latency().toSeconds() - a.attempts()))
                 .containsOnlyKeys(-1L);
@@ -167,16 +171,18 @@ class ImpatientClientsTest {
     /// client still waits for it.
     @Test
     void anAbandonedRequestIsNotRetransmitted() {
-        var run = runWithFault(ISOLATION, clients());
+        var run = runWithFault(ISOLATION, clientSettings());
         assertThat(run.count(AnswerUnwanted.class)).isZero();
-        assertThat(runWithFault(PAUSE, clients()).count(AnswerUnwanted.class))
+        assertThat(runWithFault(PAUSE, clientSettings()).count(AnswerUnwanted.class))
                 .isBetween(150L, 250L);
     }
 
     @Test
     void retriesBackOffExponentially() {
         var backoff = new Backoff(Duration.ofSeconds(1), 2, Duration.ofHours(1), new None());
-        var run = runWithFault(ISOLATION, clients("retries", 3, "backoff", Optional.of(backoff)));
+        var run =
+                runWithFault(
+                        ISOLATION, clientSettings("retries", 3, "backoff", Optional.of(backoff)));
         // A time-out and a wait of 1 s, then another and one of 2 s.
         assertThat(responseCounts(run, a -> a.attempts() + " after " + a.latency().toSeconds()))
                 .containsOnlyKeys("1 after 0", "2 after 2", "3 after 5");
@@ -185,19 +191,19 @@ class ImpatientClientsTest {
     @Test
     void aRetryBudgetLimitsRetries() {
         var budget = Optional.of(new RetryBudget(new Probability(0.1), 10));
-        var free = runWithFault(CRASH, clients("retries", 5));
-        var run = runWithFault(CRASH, clients("retries", 5, "budget", budget));
+        var free = runWithFault(CRASH, clientSettings("retries", 5));
+        var run = runWithFault(CRASH, clientSettings("retries", 5, "budget", budget));
         assertThat(free.count(RequestRepeated.class)).isGreaterThan(500);
         // 10 that were saved, and a tenth of about 300 requests.
         assertThat(run.count(RequestRepeated.class)).isBetween(30L, 50L);
-        assertThat(count(run.trace().all(RequestFailed.class).map(RequestFailed::cause)))
+        assertThat(countOccurrences(run.trace().all(RequestFailed.class).map(RequestFailed::cause)))
                 .containsOnlyKeys(FailureCause.OUT_OF_BUDGET);
     }
 
     /// Of three partitions one is recovered, and for that time all refuse operations.
     @Test
     void clientsAlsoRetryRefusedRequests() {
-        var patience = clients("retries", 100, "backoff", Optional.of(fixedBackoff(20)));
+        var patience = clientSettings("retries", 100, "backoff", Optional.of(fixedBackoff(20)));
         var workload =
                 RecordCopier.in(
                         Settings.workload(100, Settings.millis(1)),
@@ -209,16 +215,20 @@ class ImpatientClientsTest {
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .twoReports(1000, 1)
                         .until(5000);
-        assertThat(count(run.trace().all(RequestRepeated.class).map(RequestRepeated::cause)))
+        assertThat(
+                        countOccurrences(
+                                run.trace().all(RequestRepeated.class).map(RequestRepeated::cause)))
                 .containsKey(RepeatCause.REFUSED);
         assertThat(run.count(RequestFailed.class)).isZero();
-        var once = RecordCopier.in(workload, "clients", Optional.of(clients()));
+        var once = RecordCopier.in(workload, "clients", Optional.of(clientSettings()));
         var refused =
                 new TestRun(settings.with(once), 1)
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .twoReports(1000, 1)
                         .until(5000);
-        assertThat(count(refused.trace().all(RequestFailed.class).map(RequestFailed::cause)))
+        assertThat(
+                        countOccurrences(
+                                refused.trace().all(RequestFailed.class).map(RequestFailed::cause)))
                 .containsKey(FailureCause.REFUSED);
     }
 
@@ -228,46 +238,48 @@ class ImpatientClientsTest {
 
     @Test
     void closedLoopUsersWaitForAResponseBeforeTheNextRequest() {
-        var users = runWithFault(CRASH, clients("users", Optional.of(20)));
+        var users = runWithFault(CRASH, clientSettings("users", Optional.of(20)));
         // Each of them fails once a second, or a little less often.
         assertThat(users.count(RequestFailed.class)).isBetween(40L, 60L);
-        assertThat(runWithFault(CRASH, clients()).count(RequestFailed.class)).isGreaterThan(250);
+        assertThat(runWithFault(CRASH, clientSettings()).count(RequestFailed.class))
+                .isGreaterThan(250);
     }
 
     // What keeps them from asking.
 
-    private static Optional<BreakerSettings> breaker(long resetMillis, int trials) {
+    private static Optional<BreakerSettings> breakerSettings(long resetMillis, int trials) {
         return Optional.of(new BreakerSettings(5, Duration.ofMillis(resetMillis), trials));
     }
 
-    private static List<BreakerState> states(TestRun run) {
+    private static List<BreakerState> breakerStates(TestRun run) {
         return run.trace().all(BreakerChanged.class).map(BreakerChanged::to).toList();
     }
 
     /// Negative control: without it all ask, and all wait for nothing.
     @Test
     void aCircuitBreakerSparesClientsTheWaitForAPartitionThatIsGone() {
-        var run = runWithFault(ISOLATION, clients("breaker", breaker(1000, 3)));
-        var causes = count(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
+        var run = runWithFault(ISOLATION, clientSettings("breaker", breakerSettings(1000, 3)));
+        var causes =
+                countOccurrences(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
         assertThat(causes).containsOnlyKeys(FailureCause.TIMED_OUT, FailureCause.CIRCUIT_OPEN);
-        assertThat(states(run))
+        assertThat(breakerStates(run))
                 .startsWith(BreakerState.OPEN, BreakerState.HALF_OPEN, BreakerState.OPEN)
                 .endsWith(BreakerState.HALF_OPEN, BreakerState.CLOSED);
-        var free = runWithFault(ISOLATION, clients());
+        var free = runWithFault(ISOLATION, clientSettings());
         assertThat(causes.get(FailureCause.TIMED_OUT))
                 .isLessThan(free.count(RequestFailed.class) / 2);
-        assertThat(states(free)).isEmpty();
+        assertThat(breakerStates(free)).isEmpty();
     }
 
     @Test
     void aRejectedRequestIsCountedOnceDespiteRetriesAndHedging() {
-        long all = run(clients()).count(RequestAnswered.class);
+        long all = run(clientSettings()).count(RequestAnswered.class);
         for (var users : List.of(Optional.<Integer>empty(), Optional.of(20))) {
             var run =
                     runWithFault(
                             ISOLATION,
-                            clients(
-                                    "breaker", breaker(1000, 3),
+                            clientSettings(
+                                    "breaker", breakerSettings(1000, 3),
                                     "bulkhead", Optional.of(3),
                                     "retries", 2,
                                     "hedge", Optional.of(Duration.ofMillis(300)),
@@ -289,8 +301,9 @@ class ImpatientClientsTest {
 
     @Test
     void aBulkheadLimitsOutstandingRequestsPerShard() {
-        var run = runWithFault(ISOLATION, clients("bulkhead", Optional.of(10)));
-        var causes = count(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
+        var run = runWithFault(ISOLATION, clientSettings("bulkhead", Optional.of(10)));
+        var causes =
+                countOccurrences(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
         assertThat(causes).containsOnlyKeys(FailureCause.TIMED_OUT, FailureCause.BULKHEAD_FULL);
         // Ten wait for a second each, for three seconds.
         assertThat(causes.get(FailureCause.TIMED_OUT)).isBetween(30L, 40L);
@@ -298,7 +311,7 @@ class ImpatientClientsTest {
 
     @Test
     void regularArrivalsAreEvenlySpaced() {
-        var run = run(clients(), "arrivals", Arrivals.REGULAR);
+        var run = run(clientSettings(), "arrivals", Arrivals.REGULAR);
         assertThat(run.count(RequestAnswered.class)).isBetween(999L, 1000L);
         assertThat(responseCounts(run, RequestAnswered::latency))
                 .containsOnlyKeys(Duration.ofMillis(11));
@@ -309,7 +322,7 @@ class ImpatientClientsTest {
     /// 1000 operations a second would be the most; 2000 are asked for, from 2 s to 3 s.
     private static TestRun runOverloaded(Workers workers) {
         return run(
-                clients(),
+                clientSettings(),
                 "workers",
                 Optional.of(workers),
                 "schedule",
@@ -328,7 +341,7 @@ class ImpatientClientsTest {
     }
 
     private static SortedMap<ShedCause, Long> shedCounts(TestRun run) {
-        return count(run.trace().all(RequestShed.class).map(RequestShed::cause));
+        return countOccurrences(run.trace().all(RequestShed.class).map(RequestShed::cause));
     }
 
     @Test
@@ -369,11 +382,13 @@ class ImpatientClientsTest {
     @Test
     void asManyOperationsRunAtOnceAsThereAreWorkers() {
         var workers = Optional.of(new Workers(4, Optional.of(0), false, Optional.empty()));
-        var run = run(clients(), "workers", workers, "service", Settings.millis(100));
+        var run = run(clientSettings(), "workers", workers, "service", Settings.millis(100));
         // Erlang's formula for 10 erlangs and 4 servers: 0.647.
         long refused = run.count(RequestShed.class);
         assertThat(refused).isBetween(600L, 700L);
-        assertThat(count(run.trace().all(OperationCompleted.class).map(o -> o.latency())))
+        assertThat(
+                        countOccurrences(
+                                run.trace().all(OperationCompleted.class).map(o -> o.latency())))
                 .containsOnlyKeys(Duration.ofMillis(100));
     }
 
@@ -381,7 +396,7 @@ class ImpatientClientsTest {
 
     @Test
     void settingsThatWouldBeIgnoredAreRefused() {
-        var workload = system(clients()).workload().orElseThrow();
+        var workload = modelSettings(clientSettings()).workload().orElseThrow();
         var retry = new Retry(Duration.ofMillis(50));
         assertRejected(() -> RecordCopier.in(workload, "onReject", retry));
         var workers = Optional.of(oneWorker("dropExpired", true));
@@ -389,11 +404,11 @@ class ImpatientClientsTest {
                 () -> RecordCopier.in(workload, "workers", workers, "clients", Optional.empty()));
         assertRejected(() ->
                 RecordCopier.in(workload, "workers", workers, "discipline", Discipline.CONCURRENT));
-        assertRejected(() -> clients("hedge", Optional.of(Duration.ofSeconds(1))));
-        assertRejected(() -> clients("timeout", Duration.ZERO));
-        assertRejected(() -> clients("retries", -1));
-        assertRejected(() -> clients("users", Optional.of(0)));
-        assertRejected(() -> clients("bulkhead", Optional.of(0)));
+        assertRejected(() -> clientSettings("hedge", Optional.of(Duration.ofSeconds(1))));
+        assertRejected(() -> clientSettings("timeout", Duration.ZERO));
+        assertRejected(() -> clientSettings("retries", -1));
+        assertRejected(() -> clientSettings("users", Optional.of(0)));
+        assertRejected(() -> clientSettings("bulkhead", Optional.of(0)));
         assertRejected(() -> oneWorker("count", 0));
         assertRejected(() -> oneWorker("queue", Optional.of(-1)));
         assertRejected(() -> new RetryBudget(new Probability(0.1), 0));

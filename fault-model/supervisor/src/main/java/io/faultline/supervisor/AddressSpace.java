@@ -18,12 +18,12 @@ final class AddressSpace {
     /// The processes that use it; several after `vfork`.
     private int referenceCount = 1;
 
-    /// @param object the mapped object, compared by identity
+    /// @param mappedObject the mapped object, compared by identity
     /// @param diskMapping present if stores can reach the simulated disk
     record Region(
             long start,
             long end,
-            Object object,
+            Object mappedObject,
             long offset,
             Optional<DiskMappings.Mapping> diskMapping) {
         long length() {
@@ -33,12 +33,12 @@ final class AddressSpace {
         Region clippedTo(long from, long to) {
             long first = Math.max(start, from);
             return new Region(
-                    first, Math.min(end, to), object, offset + first - start, diskMapping);
+                    first, Math.min(end, to), mappedObject, offset + first - start, diskMapping);
         }
     }
 
     /// Identifies a word of memory in every process that maps it.
-    record Word(Object object, long offset) {}
+    record Word(Object mappedObject, long offset) {}
 
     /// The end of the last page of a range.
     static long pageAlignedEnd(long start, long length) {
@@ -51,7 +51,7 @@ final class AddressSpace {
         return copy;
     }
 
-    AddressSpace share() {
+    AddressSpace retainShared() {
         referenceCount++;
         return this;
     }
@@ -64,7 +64,7 @@ final class AddressSpace {
     }
 
     /// Adds a region in place of whatever was there.
-    void add(Region region) {
+    void addReplacingOverlaps(Region region) {
         region.diskMapping.ifPresent(DiskMappings.Mapping::retain);
         remove(region.start, region.end);
         regions.put(region.start, region);
@@ -104,13 +104,13 @@ final class AddressSpace {
         return regions.isEmpty();
     }
 
-    boolean maps(Object object) {
-        return regions.values().stream().anyMatch(it -> it.object == object);
+    boolean hasMappingOf(Object object) {
+        return regions.values().stream().anyMatch(it -> it.mappedObject == object);
     }
 
     Word wordAt(long address) {
         return regionAt(address)
-                .map(it -> new Word(it.object, it.offset + address - it.start))
+                .map(it -> new Word(it.mappedObject, it.offset + address - it.start))
                 .orElseGet(() -> new Word(this, address));
     }
 }

@@ -12,26 +12,29 @@ import java.util.stream.Collectors;
 
 /// The simulated kernel's handlers for the attributes of a file: permissions, owner, times and
 /// extended attributes. The `flags` are those of an `*at` call.
-record AttributeCalls(Kernel kernel, PathCalls paths) {
+record AttributeCalls(Kernel kernel, PathCalls pathCalls) {
     private static final long UTIME_NOW = (1L << 30) - 1;
     private static final long UTIME_OMIT = (1L << 30) - 2;
-    private static final int TIME_SIZE = 16;
-    private static final long MICROSECOND = 1000;
+    private static final int TIME_STRUCT_SIZE = 16;
+    private static final long NANOS_PER_MICRO = 1000;
     private static final int XATTR_CREATE = 1;
     private static final int XATTR_REPLACE = 2;
     private static final int XATTR_SIZE_MAX = 65_536;
 
     long chmod(InterceptedCall call, PathArgument path, int flags, int mode) {
-        paths.handle(call, path, flags)
-                .ifPresent(file -> kernel.files().attributeOperations().setPermissions(file, mode));
+        pathCalls
+                .handle(call, path, flags)
+                .ifPresent(file ->
+                        kernel.fileSystem().attributeOperations().setPermissions(file, mode));
         return 0;
     }
 
     /// @param index of the argument with the owner; the group follows it
     long chown(InterceptedCall call, PathArgument path, int flags, int index) {
-        paths.handle(call, path, flags)
+        pathCalls
+                .handle(call, path, flags)
                 .ifPresent(file ->
-                        kernel.files()
+                        kernel.fileSystem()
                                 .attributeOperations()
                                 .setOwner(file, call.intArg(index), call.intArg(index + 1)));
         return 0;
@@ -53,12 +56,12 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
                 path,
                 0,
                 times,
-                TIME_SIZE,
+                TIME_STRUCT_SIZE,
                 at ->
                         OptionalLong.of(
                                 toNanos(
                                         call.memory.readLong(at),
-                                        call.memory.readLong(at + Long.BYTES) * MICROSECOND)));
+                                        call.memory.readLong(at + Long.BYTES) * NANOS_PER_MICRO)));
     }
 
     /// Without a path, it applies to the descriptor.
@@ -69,22 +72,23 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
                 new PathArgument(call.intArg(0), hasPath ? call.pathArg(1) : ""),
                 hasPath ? call.intArg(3) : Flag.AT_EMPTY_PATH.bit(),
                 call.arg(2),
-                TIME_SIZE,
+                TIME_STRUCT_SIZE,
                 at -> {
                     long fraction = call.memory.readLong(at + Long.BYTES);
                     return fraction == UTIME_OMIT
                             ? OptionalLong.empty()
                             : OptionalLong.of(
                                     fraction == UTIME_NOW
-                                            ? kernel.clock().realtime()
+                                            ? kernel.clock().realtimeNanos()
                                             : toNanos(call.memory.readLong(at), fraction));
                 });
     }
 
     private static long toNanos(long seconds, long fraction) {
-        ErrnoException.failIf(fraction < 0 || fraction >= GuestClock.SECOND, Errno.EINVAL);
-        long most = Long.MAX_VALUE / GuestClock.SECOND - 1;
-        return Math.clamp(seconds, -most, most) * GuestClock.SECOND + fraction;
+        ErrnoException.failIf(
+                fraction < 0 || fraction >= GuestClock.NANOS_PER_SECOND, Errno.EINVAL);
+        long most = Long.MAX_VALUE / GuestClock.NANOS_PER_SECOND - 1;
+        return Math.clamp(seconds, -most, most) * GuestClock.NANOS_PER_SECOND + fraction;
     }
 
     /// @param times the address of the access time, which the modification time follows; 0 for now
@@ -95,21 +99,24 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
             long times,
             int size,
             LongFunction<OptionalLong> decode) {
-        var now = OptionalLong.of(kernel.clock().realtime());
+        var now = OptionalLong.of(kernel.clock().realtimeNanos());
         var accessed = times == 0 ? now : decode.apply(times);
         var modified = times == 0 ? now : decode.apply(times + size);
         if (accessed.isPresent() || modified.isPresent()) {
-            paths.handle(call, path, flags)
+            pathCalls
+                    .handle(call, path, flags)
                     .ifPresent(file ->
-                            kernel.files()
+                            kernel.fileSystem()
                                     .attributeOperations()
-                                    .change(file, () -> file.node().setTimes(accessed, modified)));
+                                    .applyAttributeChange(
+                                            file, () -> file.node().setTimes(accessed, modified)));
         }
         return 0;
     }
 
     private FileHandle xattrHandle(InterceptedCall call, PathArgument path, int flags) {
-        return paths.handle(call, path, flags)
+        return pathCalls
+                .handle(call, path, flags)
                 .orElseThrow(() -> new ErrnoException(Errno.EOPNOTSUPP));
     }
 
@@ -129,7 +136,7 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
 
     long listxattr(InterceptedCall call, PathArgument path, int flags) {
         var names =
-                paths.handle(call, path, flags).stream()
+                pathCalls.handle(call, path, flags).stream()
                         .flatMap(it -> it.node().extendedAttributes().keySet().stream());
         return writeResult(
                 call,
@@ -156,7 +163,9 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
         ErrnoException.failIf(
                 call.hasFlag(4, XATTR_REPLACE) && !attributes.containsKey(name), Errno.ENODATA);
         var value = call.memory.read(call.arg(2), call.intArg(3));
-        kernel.files().attributeOperations().change(file, () -> attributes.put(name, value));
+        kernel.fileSystem()
+                .attributeOperations()
+                .applyAttributeChange(file, () -> attributes.put(name, value));
         return 0;
     }
 
@@ -164,9 +173,9 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
         var file = xattrHandle(call, path, flags);
         var name = xattrName(call);
         ErrnoException.failIf(!file.node().extendedAttributes().containsKey(name), Errno.ENODATA);
-        kernel.files()
+        kernel.fileSystem()
                 .attributeOperations()
-                .change(file, () -> file.node().extendedAttributes().remove(name));
+                .applyAttributeChange(file, () -> file.node().extendedAttributes().remove(name));
         return 0;
     }
 }

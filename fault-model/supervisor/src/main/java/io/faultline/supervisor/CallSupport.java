@@ -2,11 +2,11 @@ package io.faultline.supervisor;
 
 import static io.faultline.linux.Errno.ENOSYS;
 import static io.faultline.linux.Errno.EPERM;
-import static io.faultline.linux.abi.Support.denied;
-import static io.faultline.linux.abi.Support.fallback;
-import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.deniedAsOnLinux;
 import static io.faultline.linux.abi.Support.partial;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
+import static io.faultline.linux.abi.Support.unsupportedWithFallback;
 
 import io.faultline.linux.abi.Feature;
 import io.faultline.linux.abi.Support;
@@ -25,7 +25,7 @@ final class CallSupport {
 
     /// Any number that Linux 6.1 does not have. A program that tries one expects old kernels.
     private static final Support NEWER_CALL_SUPPORT =
-            fallback(ENOSYS, "the calls of Linux 6.1 instead of a newer one");
+            unsupportedWithFallback(ENOSYS, "the calls of Linux 6.1 instead of a newer one");
 
     static {
         register(partial("a hint without effect"), SystemCall.FADVISE64, SystemCall.READAHEAD);
@@ -102,25 +102,25 @@ final class CallSupport {
                                 + " a mapping give no event, as on Linux"),
                 SystemCall.INOTIFY_ADD_WATCH);
         register(partial("a datagram socket is not shut down"), SystemCall.SHUTDOWN);
-        register(fallback(ENOSYS, "`clone`"), SystemCall.CLONE3);
-        register(fallback(ENOSYS, "`getcpu`"), SystemCall.RSEQ);
-        register(fallback(ENOSYS, "`newfstatat`"), SystemCall.STATX);
-        register(fallback(ENOSYS, "`openat`"), SystemCall.OPENAT2);
-        register(fallback(ENOSYS, "`mprotect` or signals"), SystemCall.MEMBARRIER);
-        register(fallback(ENOSYS, "`epoll` and threads"), SystemCall.IO_URING_SETUP);
+        register(unsupportedWithFallback(ENOSYS, "`clone`"), SystemCall.CLONE3);
+        register(unsupportedWithFallback(ENOSYS, "`getcpu`"), SystemCall.RSEQ);
+        register(unsupportedWithFallback(ENOSYS, "`newfstatat`"), SystemCall.STATX);
+        register(unsupportedWithFallback(ENOSYS, "`openat`"), SystemCall.OPENAT2);
+        register(unsupportedWithFallback(ENOSYS, "`mprotect` or signals"), SystemCall.MEMBARRIER);
+        register(unsupportedWithFallback(ENOSYS, "`epoll` and threads"), SystemCall.IO_URING_SETUP);
         register(
-                fallback(ENOSYS, "one memory node"),
+                unsupportedWithFallback(ENOSYS, "one memory node"),
                 SystemCall.GET_MEMPOLICY,
                 SystemCall.SET_MEMPOLICY,
                 SystemCall.MBIND);
         register(
-                fallback(ENOSYS, "`mprotect`"),
+                unsupportedWithFallback(ENOSYS, "`mprotect`"),
                 SystemCall.PKEY_ALLOC,
                 SystemCall.PKEY_MPROTECT,
                 SystemCall.PKEY_FREE);
-        register(fallback(ENOSYS, "`futex`"), SystemCall.FUTEX_WAITV);
+        register(unsupportedWithFallback(ENOSYS, "`futex`"), SystemCall.FUTEX_WAITV);
         register(
-                denied(EPERM, "needs a capability"),
+                deniedAsOnLinux(EPERM, "needs a capability"),
                 SystemCall.MOUNT,
                 SystemCall.UMOUNT2,
                 SystemCall.SETTIMEOFDAY,
@@ -155,9 +155,9 @@ final class CallSupport {
                 SystemCall.FSPICK,
                 SystemCall.MOUNT_SETATTR,
                 SystemCall.LOOKUP_DCOOKIE);
-        register(optional(EPERM), SystemCall.UNSHARE);
+        register(unsupportedOptional(EPERM), SystemCall.UNSHARE);
         register(
-                optional(ENOSYS),
+                unsupportedOptional(ENOSYS),
                 SystemCall.IO_SETUP,
                 SystemCall.PERF_EVENT_OPEN,
                 SystemCall.SECCOMP,

@@ -45,26 +45,26 @@ final class CallTable {
 
     CallTable(Kernel kernel) {
         this.kernel = kernel;
-        addTime(new TimeCalls(kernel));
-        addProcesses(new ProcessCalls(kernel));
-        addSignals(new GuestSignalCalls(kernel));
-        addMemory(new MemoryCalls(kernel, new LibraryPatches(kernel)));
-        addMachine(new MachineCalls(kernel));
-        addCredentials(new CredentialCalls(kernel));
-        addScheduling(new SchedulingCalls(kernel));
-        addDescriptors(new LockCalls(kernel));
-        addTransfers(new TransferCalls(kernel));
-        addPolling(new MultiplexingCalls(kernel));
-        addNetwork(new NetworkCalls(kernel));
+        registerTimeCalls(new TimeCalls(kernel));
+        registerProcessCalls(new ProcessCalls(kernel));
+        registerSignalCalls(new GuestSignalCalls(kernel));
+        registerMemoryCalls(new MemoryCalls(kernel, new LibraryPatches(kernel)));
+        registerMachineCalls(new MachineCalls(kernel));
+        registerCredentialCalls(new CredentialCalls(kernel));
+        registerSchedulingCalls(new SchedulingCalls(kernel));
+        registerDescriptorCalls(new LockCalls(kernel));
+        registerTransferCalls(new TransferCalls(kernel));
+        registerPollingCalls(new MultiplexingCalls(kernel));
+        registerNetworkCalls(new NetworkCalls(kernel));
         var paths = new PathCalls(kernel);
-        addPaths(paths);
-        addEntries(new DirectoryEntryCalls(kernel, paths));
-        addAttributes(new AttributeCalls(kernel, paths));
-        addFiles(new OpenFileCalls(kernel));
+        registerPathCalls(paths);
+        registerDirectoryEntryCalls(new DirectoryEntryCalls(kernel, paths));
+        registerAttributeCalls(new AttributeCalls(kernel, paths));
+        registerOpenFileCalls(new OpenFileCalls(kernel));
         for (var call : SystemCall.values()) {
             Invariants.check(
                     (handlers.containsKey(call) || NOT_INTERCEPTED.contains(call))
-                            != CallSupport.of(call).support().fails(),
+                            != CallSupport.of(call).support().failsWithErrno(),
                     "exactly the system calls that do not fail have a handler");
         }
     }
@@ -72,11 +72,11 @@ final class CallTable {
     /// @return the result, a negated error number, [InterceptedCall#BLOCKED] or
     ///   [InterceptedCall#NO_RETURN]
     long handle(InterceptedCall call) {
-        kernel.mounts().actAs(call.process.credentials);
+        kernel.mounts().setCallerCredentials(call.process.credentials);
         try {
-            var handler = handlers.get(call.name);
+            var handler = handlers.get(call.systemCall);
             if (handler == null) {
-                throw kernel.refuse(CallSupport.of(call.name));
+                throw kernel.refuseFeature(CallSupport.of(call.systemCall));
             }
             return handler.applyAsLong(call);
         } catch (ErrnoException e) {
@@ -90,7 +90,7 @@ final class CallTable {
         }
     }
 
-    private void addTime(TimeCalls time) {
+    private void registerTimeCalls(TimeCalls time) {
         register(time::clockGettime, SystemCall.CLOCK_GETTIME);
         register(time::clockGetres, SystemCall.CLOCK_GETRES);
         register(time::gettimeofday, SystemCall.GETTIMEOFDAY);
@@ -100,7 +100,7 @@ final class CallTable {
         register(time::nanosleep, SystemCall.NANOSLEEP);
         register(time::clockNanosleep, SystemCall.CLOCK_NANOSLEEP);
         register(time::schedYield, SystemCall.SCHED_YIELD);
-        register(time::clockSpin, SystemCall.CLOCK_SPIN);
+        register(time::sleepAfterClockPolling, SystemCall.CLOCK_SPIN);
         register(call -> time.adjtimex(call, call.arg(0)), SystemCall.ADJTIMEX);
         register(call -> time.adjtimex(call, call.arg(1)), SystemCall.CLOCK_ADJTIME);
         var timers = new TimerCalls(kernel, time);
@@ -117,7 +117,7 @@ final class CallTable {
         register(timers::timerDelete, SystemCall.TIMER_DELETE);
     }
 
-    private void addProcesses(ProcessCalls processes) {
+    private void registerProcessCalls(ProcessCalls processes) {
         register(call -> call.process.id, SystemCall.GETPID);
         register(call -> call.thread.id, SystemCall.GETTID);
         register(call -> call.process.processGroup, SystemCall.GETPGRP);
@@ -140,22 +140,22 @@ final class CallTable {
         register(processes::waitid, SystemCall.WAITID);
     }
 
-    private void addSignals(GuestSignalCalls signals) {
+    private void registerSignalCalls(GuestSignalCalls signals) {
         register(signals::kill, SystemCall.KILL);
-        register(call -> signals.killThread(call, 0), SystemCall.TKILL);
-        register(call -> signals.killThread(call, 1), SystemCall.TGKILL);
+        register(call -> signals.signalThread(call, 0), SystemCall.TKILL);
+        register(call -> signals.signalThread(call, 1), SystemCall.TGKILL);
         register(signals::pause, SystemCall.PAUSE);
         register(signals::sigsuspend, SystemCall.RT_SIGSUSPEND);
         register(signals::sigtimedwait, SystemCall.RT_SIGTIMEDWAIT);
-        register(InterceptedCall::executeUnchanged, SystemCall.RT_SIGPENDING);
+        register(InterceptedCall::passToRealKernel, SystemCall.RT_SIGPENDING);
         register(call -> signals.signalfd(call, 0), SystemCall.SIGNALFD);
         register(call -> signals.signalfd(call, call.intArg(3)), SystemCall.SIGNALFD4);
         register(signals::sigqueueinfo, SystemCall.RT_SIGQUEUEINFO);
-        register(signals::queueToThread, SystemCall.RT_TGSIGQUEUEINFO);
+        register(signals::queueSignalToThread, SystemCall.RT_TGSIGQUEUEINFO);
         register(signals::pidfdSendSignal, SystemCall.PIDFD_SEND_SIGNAL);
     }
 
-    private void addMemory(MemoryCalls memory) {
+    private void registerMemoryCalls(MemoryCalls memory) {
         register(memory::mmap, SystemCall.MMAP);
         register(memory::msync, SystemCall.MSYNC);
         register(memory::munmap, SystemCall.MUNMAP);
@@ -178,7 +178,7 @@ final class CallTable {
         register(segments::shmctl, SystemCall.SHMCTL);
     }
 
-    private void addCredentials(CredentialCalls ids) {
+    private void registerCredentialCalls(CredentialCalls ids) {
         register(
                 call -> Integer.toUnsignedLong(call.process.credentials.user().real()),
                 SystemCall.GETUID);
@@ -200,10 +200,10 @@ final class CallTable {
         register(call -> ids.changeUser(call, CredentialCalls::setId), SystemCall.SETUID);
         register(call -> ids.changeGroup(call, CredentialCalls::setId), SystemCall.SETGID);
         register(
-                call -> ids.changeUser(call, CredentialCalls::setRealAndEffective),
+                call -> ids.changeUser(call, CredentialCalls::withRealAndEffectiveIds),
                 SystemCall.SETREUID);
         register(
-                call -> ids.changeGroup(call, CredentialCalls::setRealAndEffective),
+                call -> ids.changeGroup(call, CredentialCalls::withRealAndEffectiveIds),
                 SystemCall.SETREGID);
         register(
                 call -> ids.changeUser(call, CredentialCalls::setRealEffectiveSaved),
@@ -228,24 +228,24 @@ final class CallTable {
         register(ids::chroot, SystemCall.CHROOT);
     }
 
-    private void addMachine(MachineCalls machine) {
+    private void registerMachineCalls(MachineCalls machine) {
         register(call -> call.intArg(0) == -1 ? 0 : -Errno.EINVAL, SystemCall.PERSONALITY);
         register(machine::getrandom, SystemCall.GETRANDOM);
         register(machine::uname, SystemCall.UNAME);
         register(machine::sysinfo, SystemCall.SYSINFO);
         var paths = new PathCalls(kernel);
         register(
-                call -> machine.statfs(call, paths.isInMemory(call, cwdRelativePath(call, 0), 0)),
+                call -> machine.statfs(call, paths.isOnTmpfs(call, cwdRelativePath(call, 0), 0)),
                 SystemCall.STATFS);
         register(
                 call ->
                         machine.statfs(
-                                call, paths.isInMemory(call, descriptorPath(call), EMPTY_PATH)),
+                                call, paths.isOnTmpfs(call, descriptorPath(call), EMPTY_PATH)),
                 SystemCall.FSTATFS);
         register(machine::getcpu, SystemCall.GETCPU);
     }
 
-    private void addScheduling(SchedulingCalls scheduling) {
+    private void registerSchedulingCalls(SchedulingCalls scheduling) {
         register(
                 call -> scheduling.prlimit(call, 0, call.intArg(0), 0, call.arg(1)),
                 SystemCall.GETRLIMIT);
@@ -271,7 +271,7 @@ final class CallTable {
         register(_ -> 0, SystemCall.IOPRIO_GET, SystemCall.IOPRIO_SET);
     }
 
-    private void addDescriptors(LockCalls locks) {
+    private void registerDescriptorCalls(LockCalls locks) {
         var descriptors = new DescriptorCalls(kernel, locks);
         register(descriptors::close, SystemCall.CLOSE);
         register(descriptors::closeRange, SystemCall.CLOSE_RANGE);
@@ -289,17 +289,28 @@ final class CallTable {
         register(call -> descriptors.inotifyInit(call, call.intArg(0)), SystemCall.INOTIFY_INIT1);
     }
 
-    private void addTransfers(TransferCalls transfers) {
-        register(call -> transfers.read(call, GuestBuffers.single(call), 0), SystemCall.READ);
-        register(call -> transfers.read(call, GuestBuffers.vector(call), 0), SystemCall.READV);
-        register(call -> transfers.readAt(call, GuestBuffers.single(call)), SystemCall.PREAD64);
-        register(call -> transfers.readAt(call, GuestBuffers.vector(call)), SystemCall.PREADV);
-        register(call -> transfers.write(call, GuestBuffers.single(call), 0), SystemCall.WRITE);
-        register(call -> transfers.write(call, GuestBuffers.vector(call), 0), SystemCall.WRITEV);
+    private void registerTransferCalls(TransferCalls transfers) {
         register(
-                call -> transfers.writeAt(call, GuestBuffers.single(call), 0), SystemCall.PWRITE64);
-        register(call -> transfers.writeAt(call, GuestBuffers.vector(call), 0), SystemCall.PWRITEV);
-        register(call -> call.description(0).seek(call.arg(1), call.intArg(2)), SystemCall.LSEEK);
+                call -> transfers.read(call, GuestBuffers.fromBufferArguments(call), 0),
+                SystemCall.READ);
+        register(call -> transfers.read(call, GuestBuffers.fromIovecs(call), 0), SystemCall.READV);
+        register(
+                call -> transfers.readAt(call, GuestBuffers.fromBufferArguments(call)),
+                SystemCall.PREAD64);
+        register(call -> transfers.readAt(call, GuestBuffers.fromIovecs(call)), SystemCall.PREADV);
+        register(
+                call -> transfers.write(call, GuestBuffers.fromBufferArguments(call), 0),
+                SystemCall.WRITE);
+        register(
+                call -> transfers.write(call, GuestBuffers.fromIovecs(call), 0), SystemCall.WRITEV);
+        register(
+                call -> transfers.writeAt(call, GuestBuffers.fromBufferArguments(call), 0),
+                SystemCall.PWRITE64);
+        register(
+                call -> transfers.writeAt(call, GuestBuffers.fromIovecs(call), 0),
+                SystemCall.PWRITEV);
+        register(
+                call -> call.descriptionArg(0).seek(call.arg(1), call.intArg(2)), SystemCall.LSEEK);
         register(transfers::preadv2, SystemCall.PREADV2);
         register(transfers::pwritev2, SystemCall.PWRITEV2);
         var copies = new CopyCalls(kernel, transfers);
@@ -315,7 +326,7 @@ final class CallTable {
         register(messages::sendmmsg, SystemCall.SENDMMSG);
     }
 
-    private void addPolling(MultiplexingCalls polls) {
+    private void registerPollingCalls(MultiplexingCalls polls) {
         register(polls::poll, SystemCall.POLL);
         register(polls::ppoll, SystemCall.PPOLL);
         register(polls::select, SystemCall.SELECT);
@@ -332,7 +343,7 @@ final class CallTable {
                 SystemCall.EPOLL_PWAIT2);
     }
 
-    private void addNetwork(NetworkCalls network) {
+    private void registerNetworkCalls(NetworkCalls network) {
         register(network::socket, SystemCall.SOCKET);
         register(network::socketpair, SystemCall.SOCKETPAIR);
         register(network::bind, SystemCall.BIND);
@@ -348,7 +359,7 @@ final class CallTable {
         register(options::setsockopt, SystemCall.SETSOCKOPT);
     }
 
-    private void addPaths(PathCalls paths) {
+    private void registerPathCalls(PathCalls paths) {
         register(
                 call -> paths.open(call, cwdRelativePath(call, 0), call.intArg(1), call.intArg(2)),
                 SystemCall.OPEN);
@@ -397,11 +408,11 @@ final class CallTable {
         register(call -> paths.chdir(call, dirfdItself(call)), SystemCall.FCHDIR);
         register(paths::getcwd, SystemCall.GETCWD);
         register(paths::umask, SystemCall.UMASK);
-        register(paths::addWatch, SystemCall.INOTIFY_ADD_WATCH);
-        register(paths::removeWatch, SystemCall.INOTIFY_RM_WATCH);
+        register(paths::inotifyAddWatch, SystemCall.INOTIFY_ADD_WATCH);
+        register(paths::inotifyRemoveWatch, SystemCall.INOTIFY_RM_WATCH);
     }
 
-    private void addEntries(DirectoryEntryCalls entries) {
+    private void registerDirectoryEntryCalls(DirectoryEntryCalls entries) {
         register(
                 call -> entries.mknod(call, cwdRelativePath(call, 0), call.intArg(1)),
                 SystemCall.MKNOD);
@@ -451,7 +462,7 @@ final class CallTable {
         register(call -> entries.truncate(call, cwdRelativePath(call, 0)), SystemCall.TRUNCATE);
     }
 
-    private void addAttributes(AttributeCalls attributes) {
+    private void registerAttributeCalls(AttributeCalls attributes) {
         register(
                 call -> attributes.chmod(call, cwdRelativePath(call, 0), 0, call.intArg(1)),
                 SystemCall.CHMOD);
@@ -515,7 +526,7 @@ final class CallTable {
     }
 
     private static PathArgument descriptorPath(InterceptedCall call) {
-        call.description(0);
+        call.descriptionArg(0);
         return new PathArgument(call.intArg(0), "");
     }
 
@@ -531,10 +542,10 @@ final class CallTable {
         return new PathArgument(call.intArg(0), ".");
     }
 
-    private void addFiles(OpenFileCalls files) {
+    private void registerOpenFileCalls(OpenFileCalls files) {
         register(files::fstat, SystemCall.FSTAT);
         register(
-                files::advise,
+                files::ignoreAdvice,
                 SystemCall.FADVISE64,
                 SystemCall.READAHEAD,
                 SystemCall.SYNC_FILE_RANGE);

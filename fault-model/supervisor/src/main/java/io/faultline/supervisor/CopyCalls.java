@@ -13,20 +13,20 @@ import java.util.function.IntConsumer;
 
 /// The simulated kernel's handlers for the calls that copy between two descriptors: `sendfile`,
 /// `splice` and `copy_file_range`.
-record CopyCalls(Kernel kernel, TransferCalls transfers) {
+record CopyCalls(Kernel kernel, TransferCalls transferCalls) {
     /// How much one call copies into a file.
     private static final int MAX_FILE_COPY_BYTES = 1 << 26;
 
     /// One side of a copy.
     ///
-    /// @param offset the address of the position in a file; 0 for its file offset
-    private record End(OpenFileDescription description, long offset) {
-        long position(InterceptedCall call) {
-            if (offset == 0) {
+    /// @param offsetAddress the address of the position in a file; 0 for its file offset
+    private record End(OpenFileDescription description, long offsetAddress) {
+        long readPosition(InterceptedCall call) {
+            if (offsetAddress == 0) {
                 return description instanceof SeekableFile file ? file.position() : 0;
             }
             ErrnoException.failIf(!(description instanceof SeekableFile), Errno.ESPIPE);
-            long position = call.memory.readLong(offset);
+            long position = call.memory.readLong(offsetAddress);
             ErrnoException.failIf(position < 0, Errno.EINVAL);
             return position;
         }
@@ -35,8 +35,8 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
     long sendfile(InterceptedCall call) {
         return copy(
                 call,
-                new End(call.description(1, OpenFile.class, Errno.EINVAL), call.arg(2)),
-                new End(call.description(0), 0),
+                new End(call.descriptionArg(1, OpenFile.class, Errno.EINVAL), call.arg(2)),
+                new End(call.descriptionArg(0), 0),
                 call.arg(3),
                 0);
     }
@@ -44,18 +44,18 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
     long splice(InterceptedCall call) {
         int flags = kernel.requireSupportedFlags(Flag.Group.SPLICE, call.intArg(5));
         ErrnoException.failIf(
-                !(call.description(0) instanceof Pipe.End)
-                        && !(call.description(2) instanceof Pipe.End),
+                !(call.descriptionArg(0) instanceof Pipe.End)
+                        && !(call.descriptionArg(2) instanceof Pipe.End),
                 Errno.EINVAL);
         return copy(call, Flag.SPLICE_F_NONBLOCK.isIn(flags) ? Flag.MSG_DONTWAIT.bit() : 0);
     }
 
     long copyFileRange(InterceptedCall call) {
-        var source = call.description(0, OpenFile.class, Errno.EINVAL);
-        var sink = call.description(2, OpenFile.class, Errno.EINVAL);
+        var source = call.descriptionArg(0, OpenFile.class, Errno.EINVAL);
+        var sink = call.descriptionArg(2, OpenFile.class, Errno.EINVAL);
         ErrnoException.failIf(call.intArg(5) != 0, Errno.EINVAL);
         ErrnoException.failIf(source.isDirectory() || sink.isDirectory(), Errno.EISDIR);
-        ErrnoException.failIf(OpenFlags.has(sink.flags(), OpenFlags.APPEND), Errno.EBADF);
+        ErrnoException.failIf(OpenFlags.has(sink.flags(), OpenFlags.O_APPEND), Errno.EBADF);
         return copy(call, 0);
     }
 
@@ -63,8 +63,8 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
     private long copy(InterceptedCall call, int flags) {
         return copy(
                 call,
-                new End(call.description(0), call.arg(1)),
-                new End(call.description(2), call.arg(3)),
+                new End(call.descriptionArg(0), call.arg(1)),
+                new End(call.descriptionArg(2), call.arg(3)),
                 call.arg(4),
                 flags);
     }
@@ -78,10 +78,10 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
         ErrnoException.failIf(
                 length < 0
                         || sink.description instanceof OpenFile
-                                && OpenFlags.has(sink.description.flags(), OpenFlags.APPEND),
+                                && OpenFlags.has(sink.description.flags(), OpenFlags.O_APPEND),
                 Errno.EINVAL);
-        long from = source.position(call);
-        long to = sink.position(call);
+        long from = source.readPosition(call);
+        long to = sink.readPosition(call);
         int limit =
                 (int)
                         Math.min(
@@ -96,7 +96,7 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
                             ? file.readAt(from, limit)
                             : source.description.peek(limit);
         } catch (ErrnoException e) {
-            return transfers.failOrBlock(
+            return transferCalls.failOrBlock(
                     call, source.description, OpenFileDescription.POLLIN, flags, e.errno());
         }
         if (data.length == 0) {
@@ -106,18 +106,18 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
                 count -> {
                     if (!(source.description instanceof SeekableFile file)) {
                         source.description.read(count);
-                    } else if (source.offset == 0) {
-                        file.moveTo(from + count);
+                    } else if (source.offsetAddress == 0) {
+                        file.setPosition(from + count);
                     }
-                    call.memory.writeLongs(source.offset, from + count);
-                    call.memory.writeLongs(sink.offset, to + count);
+                    call.memory.writeLongs(source.offsetAddress, from + count);
+                    call.memory.writeLongs(sink.offsetAddress, to + count);
                 };
         if (sink.description instanceof OpenFile file) {
-            return transfers.writeFile(
+            return transferCalls.writeFile(
                     call,
                     file,
                     data,
-                    sink.offset == 0 ? TransferCalls.CURRENT_OFFSET : to,
+                    sink.offsetAddress == 0 ? TransferCalls.CURRENT_OFFSET : to,
                     0,
                     copied);
         }
@@ -126,7 +126,7 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
             copied.accept(count);
             return count;
         } catch (ErrnoException e) {
-            return transfers.failOrBlock(
+            return transferCalls.failOrBlock(
                     call, sink.description, OpenFileDescription.POLLOUT, flags, e.errno());
         }
     }

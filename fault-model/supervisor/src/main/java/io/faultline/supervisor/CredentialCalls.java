@@ -31,11 +31,11 @@ record CredentialCalls(Kernel kernel) {
     }
 
     static Ids setId(Ids ids, InterceptedCall call, boolean isPrivileged) {
-        return ids.set(call.intArg(0), isPrivileged);
+        return ids.afterSetuid(call.intArg(0), isPrivileged);
     }
 
-    static Ids setRealAndEffective(Ids ids, InterceptedCall call, boolean isPrivileged) {
-        return ids.setRealAndEffective(call.intArg(0), call.intArg(1), isPrivileged);
+    static Ids withRealAndEffectiveIds(Ids ids, InterceptedCall call, boolean isPrivileged) {
+        return ids.afterSetreuid(call.intArg(0), call.intArg(1), isPrivileged);
     }
 
     static Ids setRealEffectiveSaved(Ids ids, InterceptedCall call, boolean isPrivileged) {
@@ -67,7 +67,7 @@ record CredentialCalls(Kernel kernel) {
         if (wanted != Credentials.UNCHANGED_ID
                 && wanted != ids.effective()
                 && call.process.credentials.capabilities().has(capability)) {
-            kernel.refuse(Facility.FILE_SYSTEM_IDS);
+            kernel.refuseFeature(Facility.FILE_SYSTEM_IDS);
         }
         return Integer.toUnsignedLong(ids.effective());
     }
@@ -94,7 +94,7 @@ record CredentialCalls(Kernel kernel) {
         requireCapability(call, Capabilities.SETGID);
         ErrnoException.failIf(call.intArg(0) < 0 || call.intArg(0) > NGROUPS_MAX, Errno.EINVAL);
         call.process.credentials =
-                call.process.credentials.withGroups(
+                call.process.credentials.withSupplementaryGroups(
                         IntStream.range(0, call.intArg(0))
                                 .map(i ->
                                         call.memory.readInt(call.arg(1) + (long) i * Integer.BYTES))
@@ -111,7 +111,7 @@ record CredentialCalls(Kernel kernel) {
 
     long chroot(InterceptedCall call) {
         requireCapability(call, Capabilities.SYS_CHROOT);
-        throw kernel.refuse(Facility.CHANGING_THE_ROOT);
+        throw kernel.refuseFeature(Facility.CHANGING_THE_ROOT);
     }
 
     long capget(InterceptedCall call) {
@@ -119,7 +119,7 @@ record CredentialCalls(Kernel kernel) {
             call.memory.writeInt(call.arg(0), CAPABILITY_VERSION_3);
         }
         var own = call.process.credentials.capabilities();
-        var data = Abi.struct(wordsPerSet(call) * CAPABILITY_SET_COUNT * Integer.BYTES);
+        var data = Abi.structBuffer(wordsPerSet(call) * CAPABILITY_SET_COUNT * Integer.BYTES);
         for (int shift = 0; data.hasRemaining(); shift += Integer.SIZE) {
             data.putInt((int) (own.effective() >> shift))
                     .putInt((int) (own.permitted() >> shift))
@@ -163,7 +163,7 @@ record CredentialCalls(Kernel kernel) {
     }
 
     /// The options of `prctl(2)` that concern capabilities.
-    long prctl(InterceptedCall call, PrctlOption option) {
+    long capabilityPrctl(InterceptedCall call, PrctlOption option) {
         var own = call.process.credentials.capabilities();
         if (option == PrctlOption.PR_CAPBSET_DROP || option == PrctlOption.PR_SET_SECUREBITS) {
             requireCapability(call, Capabilities.SETPCAP);
@@ -171,20 +171,21 @@ record CredentialCalls(Kernel kernel) {
         return switch (option) {
             case PR_CAPBSET_READ -> own.bounding() >> capabilityArgument(call) & 1;
             case PR_CAPBSET_DROP ->
-                    changeCapabilities(call, it -> it.withoutBounding(capabilityArgument(call)));
+                    changeCapabilities(
+                            call, it -> it.dropFromBoundingSet(capabilityArgument(call)));
             case PR_GET_SECUREBITS -> own.secureBits();
             case PR_SET_SECUREBITS ->
                     changeCapabilities(call, it -> it.withSecureBits(call.intArg(1)));
-            case PR_GET_KEEPCAPS -> (own.secureBits() & Capabilities.KEEP_CAPS) == 0 ? 0 : 1;
+            case PR_GET_KEEPCAPS -> (own.secureBits() & Capabilities.SECBIT_KEEP_CAPS) == 0 ? 0 : 1;
             case PR_SET_KEEPCAPS ->
                     changeCapabilities(
                             call,
                             it ->
                                     it.withSecureBits(
-                                            it.secureBits() & ~Capabilities.KEEP_CAPS
+                                            it.secureBits() & ~Capabilities.SECBIT_KEEP_CAPS
                                                     | (call.arg(1) == 0
                                                             ? 0
-                                                            : Capabilities.KEEP_CAPS)));
+                                                            : Capabilities.SECBIT_KEEP_CAPS)));
             default ->
                     throw new IllegalArgumentException(option + " does not concern capabilities");
         };

@@ -14,7 +14,7 @@ import java.util.List;
 
 /// The simulated kernel's handlers for the system calls that manage file descriptors: `close`,
 /// `dup`, `fcntl`, `pipe`, `eventfd` and `inotify_init`.
-record DescriptorCalls(Kernel kernel, LockCalls locks) {
+record DescriptorCalls(Kernel kernel, LockCalls lockCalls) {
     private static final int FD_CLOEXEC = 1;
     private static final int CLOSE_RANGE_CLOEXEC = 4;
     private static final int EFD_SEMAPHORE = 1;
@@ -22,9 +22,9 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
     private static final int F_OWNER_PGRP = 2;
 
     /// Validates the flags of a call that accepts only `O_NONBLOCK` and `O_CLOEXEC`.
-    static int creationFlags(int flags) {
+    static int validateCreationFlags(int flags) {
         ErrnoException.failIf(
-                (flags & ~(OpenFlags.NON_BLOCKING | OpenFlags.CLOSE_ON_EXEC)) != 0, Errno.EINVAL);
+                (flags & ~(OpenFlags.O_NONBLOCK | OpenFlags.O_CLOEXEC)) != 0, Errno.EINVAL);
         return flags;
     }
 
@@ -38,8 +38,8 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
         if (!description.isOpen()
                 && description instanceof InetSocket socket
                 && socket.isStream()) {
-            return call.withTimeout(socket.tcp().lingerNanos())
-                    .await(() -> socket.tcp().lingerNanos() == 0, InterceptedCall.OnSignal.WAIT);
+            return call.withTimeout(socket.asTcp().lingerNanos())
+                    .await(() -> socket.asTcp().lingerNanos() == 0, InterceptedCall.OnSignal.WAIT);
         }
         return 0;
     }
@@ -61,11 +61,11 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
     }
 
     long dup(InterceptedCall call) {
-        return call.process.descriptors.add(call.description(0), 0);
+        return call.process.descriptors.add(call.descriptionArg(0), 0);
     }
 
     long dup2(InterceptedCall call) {
-        var description = call.description(0);
+        var description = call.descriptionArg(0);
         return call.intArg(0) == call.intArg(1)
                 ? call.intArg(0)
                 : call.process.descriptors.put(call.intArg(1), description, false);
@@ -73,17 +73,16 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
 
     long dup3(InterceptedCall call) {
         ErrnoException.failIf(
-                call.intArg(0) == call.intArg(1)
-                        || (call.intArg(2) & ~OpenFlags.CLOSE_ON_EXEC) != 0,
+                call.intArg(0) == call.intArg(1) || (call.intArg(2) & ~OpenFlags.O_CLOEXEC) != 0,
                 Errno.EINVAL);
         return call.process.descriptors.put(
-                call.intArg(1), call.description(0), call.hasFlag(2, OpenFlags.CLOSE_ON_EXEC));
+                call.intArg(1), call.descriptionArg(0), call.hasFlag(2, OpenFlags.O_CLOEXEC));
     }
 
     long fcntl(InterceptedCall call) {
         var descriptors = call.process.descriptors;
-        var description = call.description(0);
-        var command = kernel.lookUp(FcntlCommand.TABLE, call.intArg(1));
+        var description = call.descriptionArg(0);
+        var command = kernel.lookUpFeature(FcntlCommand.TABLE, call.intArg(1));
         int argument = call.intArg(2);
         return switch (command) {
             case F_DUPFD, F_DUPFD_CLOEXEC -> {
@@ -103,23 +102,23 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
                 yield 0;
             }
             case F_GETLK, F_SETLK, F_SETLKW, F_OFD_GETLK, F_OFD_SETLK, F_OFD_SETLKW ->
-                    locks.fcntl(call, command);
+                    lockCalls.fcntlLock(call, command);
             case F_SETOWN -> {
-                description.setOwner(argument);
+                description.setSignalOwner(argument);
                 yield 0;
             }
-            case F_GETOWN -> description.owner();
+            case F_GETOWN -> description.signalOwner();
             case F_GETOWN_EX -> {
                 call.memory.write(
                         call.arg(2),
-                        Abi.struct(Long.BYTES)
-                                .putInt(description.owner() < 0 ? F_OWNER_PGRP : F_OWNER_PID)
-                                .putInt(Math.abs(description.owner())));
+                        Abi.structBuffer(Long.BYTES)
+                                .putInt(description.signalOwner() < 0 ? F_OWNER_PGRP : F_OWNER_PID)
+                                .putInt(Math.abs(description.signalOwner())));
                 yield 0;
             }
-            case F_GETPIPE_SZ -> call.description(0, Pipe.End.class, Errno.EBADF).capacity();
+            case F_GETPIPE_SZ -> call.descriptionArg(0, Pipe.End.class, Errno.EBADF).capacity();
             case F_SETPIPE_SZ ->
-                    call.description(0, Pipe.End.class, Errno.EBADF).setCapacity(argument);
+                    call.descriptionArg(0, Pipe.End.class, Errno.EBADF).setCapacity(argument);
             case F_SETSIG,
                     F_SETLEASE,
                     F_GETLEASE,
@@ -127,25 +126,26 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
                     F_ADD_SEALS,
                     F_GET_SEALS,
                     F_SET_RW_HINT ->
-                    throw kernel.refuse(command);
+                    throw kernel.refuseFeature(command);
         };
     }
 
     long pipe(InterceptedCall call, int flags) {
-        return addPair(
+        return addDescriptorPair(
                 call,
                 call.arg(0),
-                Pipe.create(creationFlags(flags), kernel.scheduler()::recheckBlockedCalls),
+                Pipe.createEnds(
+                        validateCreationFlags(flags), kernel.scheduler()::recheckBlockedCalls),
                 flags);
     }
 
-    static long addPair(
+    static long addDescriptorPair(
             InterceptedCall call,
             long address,
             List<? extends OpenFileDescription> ends,
             int flags) {
-        call.process.descriptors.requireFree(2);
-        var numbers = Abi.struct(2 * Integer.BYTES);
+        call.process.descriptors.requireFreeNumbers(2);
+        var numbers = Abi.structBuffer(2 * Integer.BYTES);
         ends.forEach(end -> numbers.putInt(call.process.descriptors.add(end, flags)));
         call.memory.write(address, numbers);
         return 0;
@@ -156,12 +156,13 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
                 new EventCounter(
                         Integer.toUnsignedLong(call.intArg(0)),
                         (flags & EFD_SEMAPHORE) != 0,
-                        creationFlags(flags & ~EFD_SEMAPHORE),
+                        validateCreationFlags(flags & ~EFD_SEMAPHORE),
                         kernel.scheduler()::recheckBlockedCalls);
         return call.process.descriptors.add(counter, flags);
     }
 
     long inotifyInit(InterceptedCall call, int flags) {
-        return call.process.descriptors.add(kernel.files().newInotify(creationFlags(flags)), flags);
+        return call.process.descriptors.add(
+                kernel.fileSystem().newInotify(validateCreationFlags(flags)), flags);
     }
 }

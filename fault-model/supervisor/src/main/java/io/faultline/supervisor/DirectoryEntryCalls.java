@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 
 /// The simulated kernel's handlers for the system calls that change directory entries, such as
 /// `mkdir`, `unlink`, `rename` and `link`.
-record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
-    private static final int TYPE_SHIFT = 12;
+record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
+    private static final int FILE_TYPE_SHIFT = 12;
 
     /// Makes a change, unless the disk model stalls the call before a crash.
     private long applyChange(InterceptedCall call, PathArgument path, Consumer<Location> change) {
-        var location = paths.resolve(call, path, false);
+        var location = pathCalls.resolve(call, path, false);
         if (OpenFileCalls.stallIfCrashPoint(kernel, call, location)) {
             return InterceptedCall.BLOCKED;
         }
@@ -33,7 +33,7 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 call,
                 path,
                 it ->
-                        kernel.files()
+                        kernel.fileSystem()
                                 .entryOperations()
                                 .makeDirectory(
                                         it,
@@ -42,25 +42,25 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
 
     long remove(InterceptedCall call, PathArgument path, boolean isDirectory) {
         return applyChange(
-                call, path, it -> kernel.files().entryOperations().remove(it, isDirectory));
+                call, path, it -> kernel.fileSystem().entryOperations().remove(it, isDirectory));
     }
 
     /// An ordinary user cannot create a device.
     long mknod(InterceptedCall call, PathArgument path, int mode) {
-        int code = (char) mode >> TYPE_SHIFT;
+        int code = (char) mode >> FILE_TYPE_SHIFT;
         var type =
                 Stream.of(FileType.REGULAR, FileType.PIPE, FileType.SOCKET)
                         .filter(it -> code == 0 || it.code() == code)
                         .findFirst()
                         .orElseThrow(() ->
                                 call.process.credentials.capabilities().has(Capabilities.MKNOD)
-                                        ? kernel.refuse(Facility.DEVICE_NODES)
+                                        ? kernel.refuseFeature(Facility.DEVICE_NODES)
                                         : new ErrnoException(Errno.EPERM));
         return applyChange(
                 call,
                 path,
                 it ->
-                        kernel.files()
+                        kernel.fileSystem()
                                 .makeNode(
                                         it,
                                         type,
@@ -68,18 +68,19 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
     }
 
     long rename(InterceptedCall call, PathArgument from, PathArgument to, int flags) {
-        var target = paths.resolve(call, to, false);
+        var target = pathCalls.resolve(call, to, false);
         boolean exchanges =
                 Flag.RENAME_EXCHANGE.isIn(kernel.requireSupportedFlags(Flag.Group.RENAME, flags));
         ErrnoException.failIf(exchanges && Flag.RENAME_NOREPLACE.isIn(flags), Errno.EINVAL);
         ErrnoException.failIf(
-                Flag.RENAME_NOREPLACE.isIn(flags) && kernel.files().exists(target), Errno.EEXIST);
+                Flag.RENAME_NOREPLACE.isIn(flags) && kernel.fileSystem().exists(target),
+                Errno.EEXIST);
         return applyChange(
                 call,
                 from,
                 it -> {
-                    kernel.files().entryOperations().rename(it, target, exchanges);
-                    kernel.processes().onRename(it.name(), target.name(), exchanges);
+                    kernel.fileSystem().entryOperations().rename(it, target, exchanges);
+                    kernel.processes().onRename(it.guestPath(), target.guestPath(), exchanges);
                 });
     }
 
@@ -89,9 +90,9 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 Flag.AT_SYMLINK_FOLLOW.isIn(kernel.requireSupportedFlags(Flag.Group.AT, flags));
         var open =
                 from.path().isEmpty() && Flag.AT_EMPTY_PATH.isIn(flags)
-                        ? call.description(0)
+                        ? call.descriptionArg(0)
                         : kernel.systemFiles()
-                                .descriptor(call.process, from.path())
+                                .descriptionNamedBy(call.process, from.path())
                                 .filter(_ -> follows)
                                 .orElse(null);
         return applyChange(
@@ -99,11 +100,11 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 to,
                 it -> {
                     if (open instanceof OpenFile file) {
-                        kernel.files().entryOperations().link(file, it);
+                        kernel.fileSystem().entryOperations().link(file, it);
                     } else {
-                        kernel.files()
+                        kernel.fileSystem()
                                 .entryOperations()
-                                .link(paths.resolve(call, from, follows), it);
+                                .link(pathCalls.resolve(call, from, follows), it);
                     }
                 });
     }
@@ -112,11 +113,13 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
         return applyChange(
                 call,
                 path,
-                it -> kernel.files().entryOperations().makeSymbolicLink(call.pathArg(0), it));
+                it -> kernel.fileSystem().entryOperations().makeSymbolicLink(call.pathArg(0), it));
     }
 
     long truncate(InterceptedCall call, PathArgument path) {
-        var file = kernel.files().open(paths.resolve(call, path, true), OpenFlags.WRITE_ONLY, 0);
+        var file =
+                kernel.fileSystem()
+                        .open(pathCalls.resolve(call, path, true), OpenFlags.O_WRONLY, 0);
         file.retain();
         try {
             OpenFileCalls.requireWithinSizeLimit(kernel, call, call.arg(1));

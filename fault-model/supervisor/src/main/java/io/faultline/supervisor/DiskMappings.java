@@ -7,7 +7,7 @@ import io.faultline.supervisor.file.OpenFile;
 /// model identifies a mapping by address, but addresses are not unique across processes, so each
 /// mapping is given a host-wide range of keys instead.
 final class DiskMappings {
-    private static final long UNREGISTERED = -1;
+    private static final long UNREGISTERED_KEY = -1;
 
     private final Disk disk;
     private long nextKey;
@@ -22,8 +22,8 @@ final class DiskMappings {
         private final OpenFile file;
         private final long fileOffset;
         private final long length;
-        private long key = UNREGISTERED;
-        private int references;
+        private long diskKey = UNREGISTERED_KEY;
+        private int referenceCount;
 
         private Mapping(OpenFile file, long fileOffset, long length) {
             this.file = file;
@@ -36,26 +36,26 @@ final class DiskMappings {
         }
 
         /// From now on, the disk looks for stores to its pages.
-        void allowStores() {
-            if (key == UNREGISTERED) {
-                key = nextKey;
+        void startTrackingStores() {
+            if (diskKey == UNREGISTERED_KEY) {
+                diskKey = nextKey;
                 nextKey += length;
-                file.registerMapping(fileOffset, length, key);
+                file.registerMapping(fileOffset, length, diskKey);
             }
         }
 
-        boolean allowsStores() {
-            return key != UNREGISTERED;
+        boolean tracksStores() {
+            return diskKey != UNREGISTERED_KEY;
         }
 
         void retain() {
-            references++;
+            referenceCount++;
             file.retain();
         }
 
         void release() {
-            if (--references == 0 && allowsStores()) {
-                disk.unmap(key);
+            if (--referenceCount == 0 && tracksStores()) {
+                disk.unregisterMapping(diskKey);
             }
             file.release();
         }

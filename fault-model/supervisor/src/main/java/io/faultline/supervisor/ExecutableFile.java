@@ -20,11 +20,11 @@ import java.util.function.Function;
 /// script or binary, because the real kernel would look for it outside the host.
 ///
 /// @param interpreterArguments for a script, the words that replace the first argument; else empty
-/// @param relink present if the dynamic linker is a file of the host
+/// @param linkerReplacement present if the dynamic linker is a file of the host
 record ExecutableFile(
         Location location,
         List<String> interpreterArguments,
-        Optional<GuestLauncher.Relink> relink) {
+        Optional<GuestLauncher.Relink> linkerReplacement) {
 
     /// `BINPRM_BUF_SIZE`, and how many scripts may interpret each other.
     private static final int MAX_SHEBANG_BYTES = 256;
@@ -34,7 +34,8 @@ record ExecutableFile(
     /// The first of some paths that can be executed.
     ///
     /// @throws ErrnoException as `execvp` fails
-    static ExecutableFile search(Kernel kernel, GuestProcess process, List<String> paths) {
+    static ExecutableFile findFirstExecutable(
+            Kernel kernel, GuestProcess process, List<String> paths) {
         int errno = Errno.ENOENT;
         for (var path : paths) {
             try {
@@ -57,13 +58,16 @@ record ExecutableFile(
                                     kernel.systemFiles().followLink(process, leading.getFirst()),
                                     true);
             var start =
-                    read(kernel, location, it -> GuestText.decode(it.readAt(0, MAX_SHEBANG_BYTES)));
+                    openAndRead(
+                            kernel,
+                            location,
+                            it -> GuestText.decode(it.readAt(0, MAX_SHEBANG_BYTES)));
             if (!start.startsWith("#!")) {
                 ErrnoException.failIf(!start.startsWith("\177ELF"), Errno.ENOEXEC);
                 return new ExecutableFile(
                         location,
                         scripts == 0 ? List.of() : leading,
-                        relink(kernel, process, location));
+                        linkerReplacement(kernel, process, location));
             }
             // All text after the interpreter is one argument.
             leading.addAll(
@@ -79,25 +83,25 @@ record ExecutableFile(
         throw new ErrnoException(Errno.ELOOP);
     }
 
-    private static Optional<GuestLauncher.Relink> relink(
+    private static Optional<GuestLauncher.Relink> linkerReplacement(
             Kernel kernel, GuestProcess process, Location binary) {
-        return read(kernel, binary, it -> new ElfFile(it::readAt).interpreter())
+        return openAndRead(kernel, binary, it -> new ElfFile(it::readAt).interpreter())
                 .flatMap(interpreter -> {
                     var linker =
                             kernel.mounts()
                                     .resolve(process.workingDirectory, interpreter.path(), true);
                     boolean isReal =
                             interpreter.path().startsWith("/")
-                                    && linker.name().equals(linker.realPath());
+                                    && linker.guestPath().equals(linker.realPath());
                     return Optional.of(
-                                    read(
+                                    openAndRead(
                                             kernel,
                                             linker,
                                             _ ->
                                                     new GuestLauncher.Relink(
-                                                            kernel.files().contentPath(linker),
-                                                            interpreter::replace,
-                                                            kernel.files()
+                                                            kernel.fileSystem().contentPath(linker),
+                                                            interpreter::replacePathIn,
+                                                            kernel.fileSystem()
                                                                     .relinkedCopyPath(
                                                                             binary, linker))))
                             .filter(_ -> !isReal);
@@ -105,13 +109,16 @@ record ExecutableFile(
     }
 
     /// Opens an executable file for as long as a function reads it.
-    private static <T> T read(Kernel kernel, Location location, Function<OpenFile, T> reader) {
-        var stat = kernel.files().stat(location);
+    private static <T> T openAndRead(
+            Kernel kernel, Location location, Function<OpenFile, T> reader) {
+        var stat = kernel.fileSystem().stat(location);
         ErrnoException.failIf(
                 !FileType.REGULAR.matches(stat)
-                        || !kernel.mounts().caller().mayAccess(stat, Credentials.EXECUTE),
+                        || !kernel.mounts()
+                                .callerCredentials()
+                                .mayAccess(stat, Credentials.EXECUTE),
                 Errno.EACCES);
-        var file = kernel.files().open(location, OpenFlags.READ_ONLY, 0);
+        var file = kernel.fileSystem().open(location, OpenFlags.O_RDONLY, 0);
         file.retain();
         try {
             return reader.apply(file);
@@ -120,13 +127,13 @@ record ExecutableFile(
         }
     }
 
-    GuestLauncher.Binary binary(Kernel kernel, GuestProcess process) {
+    GuestLauncher.Binary toLauncherBinary(Kernel kernel, GuestProcess process) {
         var user = process.credentials.user();
         var group = process.credentials.group();
         return new GuestLauncher.Binary(
-                kernel.files().contentPath(location),
-                !location.name().equals(location.realPath()),
-                relink,
+                kernel.fileSystem().contentPath(location),
+                !location.guestPath().equals(location.realPath()),
+                linkerReplacement,
                 List.of(user.real(), user.effective(), group.real(), group.effective()));
     }
 }

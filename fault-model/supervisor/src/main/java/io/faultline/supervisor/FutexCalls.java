@@ -20,12 +20,12 @@ record FutexCalls(Kernel kernel) {
 
     long futex(InterceptedCall call) {
         ErrnoException.failIf(call.arg(0) % Integer.BYTES != 0, Errno.EINVAL);
-        var word = call.process.memory.wordAt(call.arg(0));
+        var word = call.process.addressSpace.wordAt(call.arg(0));
         var futexes = kernel.futexes();
-        var operation = kernel.lookUp(FutexOperation.TABLE, call.intArg(1) & FUTEX_CMD_MASK);
+        var operation = kernel.lookUpFeature(FutexOperation.TABLE, call.intArg(1) & FUTEX_CMD_MASK);
         return switch (operation) {
-            case FUTEX_WAIT -> await(call, word, true);
-            case FUTEX_WAIT_BITSET -> await(call, word, false);
+            case FUTEX_WAIT -> awaitWake(call, word, true);
+            case FUTEX_WAIT_BITSET -> awaitWake(call, word, false);
             case FUTEX_WAKE ->
                     futexes.wake(word, Math.max(1, call.intArg(2)), Futexes.BITSET_MATCH_ANY);
             case FUTEX_WAKE_BITSET ->
@@ -42,15 +42,15 @@ record FutexCalls(Kernel kernel) {
             case FUTEX_LOCK_PI2 -> lock(call, call.hasFlag(1, FUTEX_CLOCK_REALTIME));
             case FUTEX_TRYLOCK_PI -> tryLock(call) ? 0 : -Errno.EAGAIN;
             case FUTEX_UNLOCK_PI -> unlock(call);
-            case FUTEX_WAKE_OP -> throw kernel.refuse(operation);
+            case FUTEX_WAKE_OP -> throw kernel.refuseFeature(operation);
         };
     }
 
-    private long await(InterceptedCall call, AddressSpace.Word word, boolean isRelative) {
+    private long awaitWake(InterceptedCall call, AddressSpace.Word word, boolean isRelative) {
         if (!call.isRetry()) {
             ErrnoException.failIf(call.memory.readInt(call.arg(0)) != call.intArg(2), Errno.EAGAIN);
             long time = call.readTimespec(call.arg(3));
-            if (isRelative || time == InterceptedCall.FOREVER) {
+            if (isRelative || time == InterceptedCall.NO_TIMEOUT) {
                 call.withTimeout(time);
             } else {
                 call.withDeadline(new Deadline(call.hasFlag(1, FUTEX_CLOCK_REALTIME), time));
@@ -88,7 +88,7 @@ record FutexCalls(Kernel kernel) {
         long time = call.readTimespec(call.arg(3));
         long unlocks = kernel.futexes().unlockCount();
         return call.withDeadline(
-                        time == InterceptedCall.FOREVER
+                        time == InterceptedCall.NO_TIMEOUT
                                 ? Deadline.NEVER
                                 : new Deadline(isRealtime, time))
                 .await(
@@ -109,8 +109,8 @@ record FutexCalls(Kernel kernel) {
     /// (`get_robust_list(2)`). The real kernel cannot, because it knows other thread ids.
     ///
     /// @return false if the list is corrupt, which ends the walk as on Linux
-    boolean releaseRobust(GuestThread thread) {
-        long head = thread.tracee.robustList();
+    boolean releaseRobustFutexes(GuestThread thread) {
+        long head = thread.tracee.robustListAddress();
         var memory = thread.tracee.memory();
         try {
             if (head != 0) {
@@ -141,7 +141,7 @@ record FutexCalls(Kernel kernel) {
         }
         if ((value & FUTEX_TID_MASK) == thread.id || value == 0) {
             kernel.futexes()
-                    .wake(thread.process.memory.wordAt(address), 1, Futexes.BITSET_MATCH_ANY);
+                    .wake(thread.process.addressSpace.wordAt(address), 1, Futexes.BITSET_MATCH_ANY);
             kernel.futexes().recordUnlock();
         }
     }

@@ -47,10 +47,10 @@ final class Futexes {
             var entry = each.next();
             var waiter = entry.getValue();
             if (waiter.word.offset() == word.offset()
-                    && waiter.word.object() == word.object()
+                    && waiter.word.mappedObject() == word.mappedObject()
                     && (waiter.bitset & bits) != 0) {
                 each.remove();
-                scheduler.complete(entry.getKey(), 0);
+                scheduler.completeBlockedCall(entry.getKey(), 0);
                 woken++;
             }
         }

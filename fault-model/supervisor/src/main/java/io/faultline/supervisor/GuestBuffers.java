@@ -7,25 +7,25 @@ import io.faultline.supervisor.ptrace.GuestMemory;
 /// The buffers in a native guest's memory that a read or write system call uses, with scatter and
 /// gather operations over them.
 ///
-/// @param ranges pairs of an address and a length, as in `struct iovec`
-record GuestBuffers(GuestMemory memory, long... ranges) {
+/// @param addressLengthPairs pairs of an address and a length, as in `struct iovec`
+record GuestBuffers(GuestMemory memory, long... addressLengthPairs) {
     /// `MAX_RW_COUNT`, beyond which Linux makes a transfer short.
     private static final int MAX_RW_COUNT = 0x7FFF_F000;
 
     private static final int IOV_MAX = 1024;
 
     /// The buffer in the second and third argument.
-    static GuestBuffers single(InterceptedCall call) {
+    static GuestBuffers fromBufferArguments(InterceptedCall call) {
         ErrnoException.failIf(call.arg(2) < 0, Errno.EINVAL);
         return new GuestBuffers(call.memory, call.arg(1), call.arg(2));
     }
 
     /// The vector in the second and third argument.
-    static GuestBuffers vector(InterceptedCall call) {
-        return vector(call.memory, call.arg(1), call.intArg(2));
+    static GuestBuffers fromIovecs(InterceptedCall call) {
+        return fromIovecs(call.memory, call.arg(1), call.intArg(2));
     }
 
-    static GuestBuffers vector(GuestMemory memory, long address, long count) {
+    static GuestBuffers fromIovecs(GuestMemory memory, long address, long count) {
         ErrnoException.failIf(count < 0 || count > IOV_MAX, Errno.EINVAL);
         var ranges = new long[2 * (int) count];
         memory.readStruct(address, Long.BYTES * ranges.length).asLongBuffer().get(ranges);
@@ -34,8 +34,8 @@ record GuestBuffers(GuestMemory memory, long... ranges) {
 
     int length() {
         long total = 0;
-        for (int i = 1; i < ranges.length; i += 2) {
-            total += Math.clamp(ranges[i], 0, MAX_RW_COUNT);
+        for (int i = 1; i < addressLengthPairs.length; i += 2) {
+            total += Math.clamp(addressLengthPairs[i], 0, MAX_RW_COUNT);
         }
         return (int) Math.min(total, MAX_RW_COUNT);
     }
@@ -65,11 +65,11 @@ record GuestBuffers(GuestMemory memory, long... ranges) {
     private void forEachRange(int offset, int length, Copy copy) {
         long skipped = offset;
         int done = 0;
-        for (int i = 0; i < ranges.length && done < length; i += 2) {
-            int count = Math.clamp(ranges[i + 1] - skipped, 0, length - done);
-            copy.copy(ranges[i] + skipped, done, count);
+        for (int i = 0; i < addressLengthPairs.length && done < length; i += 2) {
+            int count = Math.clamp(addressLengthPairs[i + 1] - skipped, 0, length - done);
+            copy.copy(addressLengthPairs[i] + skipped, done, count);
             done += count;
-            skipped = Math.max(0, skipped - ranges[i + 1]);
+            skipped = Math.max(0, skipped - addressLengthPairs[i + 1]);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 /// System calls and clock reads cost a little virtual time, so within a step these clocks run ahead
 /// of the simulation, which catches up before the next step.
 final class GuestClock {
-    static final long SECOND = 1_000_000_000;
+    static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /// How often a thread may read the clock without a system call before others run.
     private static final int CLOCK_READ_BUDGET = 1000;
@@ -21,8 +21,8 @@ final class GuestClock {
     private final Set<IntervalTimer> realtimeTimers = new LinkedHashSet<>();
     private final SimulatedHost host;
     private final SharedPages sharedPages;
-    private long monotonic;
-    private long realtimeOffset;
+    private long monotonicNanos;
+    private long realtimeOffsetNanos;
 
     /// A time on one of the two clocks, in nanoseconds.
     record Deadline(boolean isRealtime, long nanos) {
@@ -36,23 +36,24 @@ final class GuestClock {
     GuestClock(SimulatedHost host, SharedPages sharedPages) {
         this.host = host;
         this.sharedPages = sharedPages;
-        synchronize();
+        catchUpWithHost();
     }
 
-    void synchronize() {
+    void catchUpWithHost() {
         long now = host.nanoTime();
-        monotonic = Math.max(monotonic, now);
-        realtimeOffset = host.epochNanos() - now;
+        monotonicNanos = Math.max(monotonicNanos, now);
+        realtimeOffsetNanos = host.epochNanos() - now;
     }
 
     /// Writes the time to the shared page, before a guest runs its own code.
     void writeToSharedPage() {
-        sharedPages.setClock(monotonic, realtimeOffset, CLOCK_READ_BUDGET, MUTEX_LOCK_BUDGET);
+        sharedPages.setClock(
+                monotonicNanos, realtimeOffsetNanos, CLOCK_READ_BUDGET, MUTEX_LOCK_BUDGET);
     }
 
     /// Reads the time back from the shared page, after the guest has stopped.
     void readFromSharedPage() {
-        monotonic = Math.max(monotonic, sharedPages.clock());
+        monotonicNanos = Math.max(monotonicNanos, sharedPages.clock());
     }
 
     /// The timers that wait for a time on the real-time clock.
@@ -61,31 +62,32 @@ final class GuestClock {
     }
 
     void advance(long nanos) {
-        monotonic += nanos;
+        monotonicNanos += nanos;
     }
 
-    long monotonic() {
-        return monotonic;
+    long monotonicNanos() {
+        return monotonicNanos;
     }
 
-    long realtime() {
-        return monotonic + realtimeOffset;
+    long realtimeNanos() {
+        return monotonicNanos + realtimeOffsetNanos;
     }
 
     /// How far it is ahead of the simulation.
     long nanosAhead() {
-        return Math.max(0, monotonic - host.nanoTime());
+        return Math.max(0, monotonicNanos - host.nanoTime());
     }
 
     /// @param nanos [Long#MAX_VALUE] for never
     Deadline in(long nanos) {
-        return nanos > Long.MAX_VALUE - monotonic
+        return nanos > Long.MAX_VALUE - monotonicNanos
                 ? Deadline.NEVER
-                : new Deadline(false, monotonic + nanos);
+                : new Deadline(false, monotonicNanos + nanos);
     }
 
     /// The time until a deadline; 0 if it has passed.
-    long remaining(Deadline deadline) {
-        return Math.max(0, deadline.nanos - (deadline.isRealtime ? realtime() : monotonic));
+    long nanosUntil(Deadline deadline) {
+        return Math.max(
+                0, deadline.nanos - (deadline.isRealtime ? realtimeNanos() : monotonicNanos));
     }
 }

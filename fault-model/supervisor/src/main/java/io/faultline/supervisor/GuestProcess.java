@@ -35,32 +35,32 @@ final class GuestProcess {
     GuestProcess parent;
 
     /// Its first real thread, whose id is that of the real process.
-    Tracee leader;
+    Tracee leaderTracee;
 
-    AddressSpace memory = new AddressSpace();
-    String executable = "";
+    AddressSpace addressSpace = new AddressSpace();
+    String executablePath = "";
     ProcessObserver observer;
     Credentials credentials = Credentials.SERVICE_USER;
     String workingDirectory = "/";
     int processGroup;
-    int session;
+    int sessionId;
     int umask = DEFAULT_UMASK;
     int parentDeathSignal;
-    int exitedChildren;
+    int exitedChildCount;
     boolean isSubreaper;
     ResourceLimits limits = new ResourceLimits();
-    SchedulingCalls.Settings scheduling = SchedulingCalls.Settings.DEFAULT;
-    final ProcessorTime cpu = new ProcessorTime();
+    SchedulingCalls.Settings schedulingSettings = SchedulingCalls.Settings.DEFAULT;
+    final ProcessorTime cpuTime = new ProcessorTime();
 
     /// Whether `munmap`, `mprotect` and `mremap` stop, which they do from its first shared mapping
     /// on.
-    boolean interceptsMappings;
+    boolean interceptsMappingCalls;
 
     /// The `struct sigaction` that it has last set for `SIGSEGV`; null for the default.
     byte[] segfaultAction;
 
     /// The loops with a counter that have ended after their thread gave way.
-    final List<Set<Long>> waitingLoops = new ArrayList<>(0);
+    final List<Set<Long>> knownBusyWaitLoops = new ArrayList<>(0);
 
     /// Notifies its [SignalFile]s of a new signal.
     Runnable signalListener = () -> {};
@@ -93,7 +93,7 @@ final class GuestProcess {
         this.id = id;
         descriptors = new DescriptorTable(inodes, this::onDescriptorClose);
         processGroup = id;
-        session = id;
+        sessionId = id;
     }
 
     GuestProcess(int id, GuestProcess parent, boolean sharesMemory) {
@@ -101,18 +101,19 @@ final class GuestProcess {
         this.parent = parent;
         descriptors = parent.descriptors.copy(this::onDescriptorClose);
         mappedFileDescriptors.putAll(parent.mappedFileDescriptors);
-        memory = sharesMemory ? parent.memory.share() : parent.memory.copy();
-        executable = parent.executable;
+        addressSpace =
+                sharesMemory ? parent.addressSpace.retainShared() : parent.addressSpace.copy();
+        executablePath = parent.executablePath;
         observer = parent.observer.onFork();
         sideCommand = parent.sideCommand;
         credentials = parent.credentials;
         workingDirectory = parent.workingDirectory;
         processGroup = parent.processGroup;
-        session = parent.session;
+        sessionId = parent.sessionId;
         umask = parent.umask;
         limits = parent.limits.copy();
-        scheduling = parent.scheduling;
-        interceptsMappings = parent.interceptsMappings;
+        schedulingSettings = parent.schedulingSettings;
+        interceptsMappingCalls = parent.interceptsMappingCalls;
         segfaultAction = parent.segfaultAction;
     }
 
@@ -137,7 +138,7 @@ final class GuestProcess {
     }
 
     /// The file name of its program.
-    String name() {
-        return executable.substring(executable.lastIndexOf('/') + 1);
+    String programName() {
+        return executablePath.substring(executablePath.lastIndexOf('/') + 1);
     }
 }

@@ -22,9 +22,9 @@ import java.util.function.UnaryOperator;
 /// simulation event; a blocked call is retried when its condition holds or its timeout expires.
 final class GuestScheduler {
     /// The virtual time that a system call takes, and a read of the time stamp counter.
-    private static final long CALL_NANOS = 1000;
+    private static final long SYSTEM_CALL_NANOS = 1000;
 
-    private static final long TIMESTAMP_NANOS = 25;
+    private static final long TIMESTAMP_READ_NANOS = 25;
 
     /// The average number of stops after which a thread is preempted.
     private static final int MEAN_STOPS_PER_PREEMPTION = 50;
@@ -91,15 +91,15 @@ final class GuestScheduler {
         cancelWait(thread);
         thread.isScheduled = true;
         pendingWorkCount++;
-        if (thread.step == null) {
-            thread.step = kernelEntry.apply(() -> step(thread));
+        if (thread.stepTask == null) {
+            thread.stepTask = kernelEntry.apply(() -> runStep(thread));
         }
-        var step = thread.step;
+        var step = thread.stepTask;
         if (thread.pendingWorkNanos > 0) {
-            thread.endWork = kernel.host().scheduleAfterWork(thread.pendingWorkNanos, step);
+            thread.endWorkCallback = kernel.host().scheduleAfterWork(thread.pendingWorkNanos, step);
             thread.pendingWorkNanos = 0;
         } else {
-            kernel.host().schedule(kernel.clock().nanosAhead() + delay, step);
+            kernel.host().scheduleStep(kernel.clock().nanosAhead() + delay, step);
         }
     }
 
@@ -108,21 +108,21 @@ final class GuestScheduler {
         if (thread.call != null && blockedCalls.remove(thread.call)) {
             cancelTimer(thread.call);
         }
-        if (thread.endWork != null && !isStopped) {
-            thread.endWork.run();
-            thread.endWork = null;
+        if (thread.endWorkCallback != null && !isStopped) {
+            thread.endWorkCallback.run();
+            thread.endWorkCallback = null;
         }
     }
 
     private static void cancelTimer(InterceptedCall call) {
-        if (call.cancelTimer != null) {
-            call.cancelTimer.run();
-            call.cancelTimer = null;
+        if (call.timerCanceller != null) {
+            call.timerCanceller.run();
+            call.timerCanceller = null;
         }
     }
 
     /// Ends a blocked call with a result.
-    void complete(InterceptedCall call, long result) {
+    void completeBlockedCall(InterceptedCall call, long result) {
         call.result = OptionalLong.of(result);
         wake(call.thread);
     }
@@ -142,14 +142,14 @@ final class GuestScheduler {
 
     /// Wakes the threads whose conditions now hold.
     void recheckBlockedCalls() {
-        wakeAll(call -> call.wakeCondition != null && call.wakeCondition.getAsBoolean());
+        wakeMatchingCalls(call -> call.wakeCondition != null && call.wakeCondition.getAsBoolean());
     }
 
     void recheckRealtimeDeadlines() {
-        wakeAll(call -> call.deadline.isRealtime());
+        wakeMatchingCalls(call -> call.deadline.isRealtime());
     }
 
-    private void wakeAll(Predicate<InterceptedCall> which) {
+    private void wakeMatchingCalls(Predicate<InterceptedCall> which) {
         var woken = new ArrayList<GuestThread>(0);
         for (var call : blockedCalls) {
             if (which.test(call)) {
@@ -159,11 +159,11 @@ final class GuestScheduler {
         woken.forEach(this::wake);
     }
 
-    private void step(GuestThread thread) {
-        thread.endWork = null;
+    private void runStep(GuestThread thread) {
+        thread.endWorkCallback = null;
         var delay =
                 !thread.hasExited && (thread.call == null || attemptCall(thread.call))
-                        ? run(thread)
+                        ? runUntilDescheduled(thread)
                         : OptionalLong.empty();
         thread.isScheduled = false;
         reportCpuTime(thread.process);
@@ -177,7 +177,7 @@ final class GuestScheduler {
     }
 
     /// @return the time until the thread's next step; empty if it has blocked or ended
-    private OptionalLong run(GuestThread thread) {
+    private OptionalLong runUntilDescheduled(GuestThread thread) {
         affinity.pinGuest(thread.tracee);
         int signal = 0;
         while (true) {
@@ -197,7 +197,7 @@ final class GuestScheduler {
                 onProcessDeath(thread, stop);
                 return OptionalLong.empty();
             }
-            if (stop.isIntercepted()) {
+            if (stop.isSeccompStop()) {
                 if (kernel.segfaultHandlers().recordSigaction(thread)) {
                     continue;
                 }
@@ -208,19 +208,21 @@ final class GuestScheduler {
             } else {
                 var trap =
                         stop.signal() == SignalDelivery.SIGSEGV
-                                ? thread.tracee.emulateTrapped(kernel.clock().monotonic())
+                                ? thread.tracee.emulateTrappedInstruction(
+                                        kernel.clock().monotonicNanos())
                                 : Trap.NONE;
                 if (trap == Trap.NONE) {
-                    signal = kernel.signals().onDeliveryStop(thread, stop.signal());
+                    signal = kernel.signalDelivery().onDeliveryStop(thread, stop.signal());
                     continue;
                 }
                 kernel.segfaultHandlers().restoreHandler(thread);
                 if (trap == Trap.IDENTIFICATION) {
                     continue;
                 }
-                kernel.clock().advance(TIMESTAMP_NANOS);
+                kernel.clock().advance(TIMESTAMP_READ_NANOS);
             }
-            if (Long.remainderUnsigned(kernel.host().schedulingRandom(), MEAN_STOPS_PER_PREEMPTION)
+            if (Long.remainderUnsigned(
+                            kernel.host().schedulerRandomLong(), MEAN_STOPS_PER_PREEMPTION)
                     == 0) {
                 return OptionalLong.of(0);
             }
@@ -233,7 +235,7 @@ final class GuestScheduler {
             long total =
                     Math.max(
                             process.reportedCpuNanos,
-                            kernel.realSystem().processorTime(process.leader.tid()));
+                            kernel.realSystem().cpuTimeNanos(process.leaderTracee.tid()));
             kernel.host().reportCpuTime(total - process.reportedCpuNanos);
             process.reportedCpuNanos = total;
         }
@@ -241,11 +243,11 @@ final class GuestScheduler {
 
     /// Lets a thread that waits in a loop sleep.
     private OptionalLong sleepSpinningThread(GuestThread thread) {
-        if (!thread.countingLoop.isEmpty()) {
+        if (!thread.countingLoopAddresses.isEmpty()) {
             if (thread.consecutiveSpins >= MAX_COUNTING_SLEEPS) {
                 abortEndlessLoop(thread);
             }
-            kernel.refuse(Facility.COUNTING_LOOPS);
+            kernel.refuseFeature(Facility.COUNTING_LOOPS);
         }
         long sleep = SPIN_SLEEP_NANOS << Math.min(thread.consecutiveSpins++, MAX_SLEEP_DOUBLINGS);
         thread.chargeCpuTime(sleep);
@@ -261,7 +263,7 @@ final class GuestScheduler {
 
     /// The real kernel has ended the process, which a fatal signal makes it do.
     private void onProcessDeath(GuestThread thread, PtraceStop stop) {
-        if (spinDetector.hasKilled()) {
+        if (spinDetector.hasKilledProcess()) {
             abortEndlessLoop(thread);
             return;
         }
@@ -274,21 +276,21 @@ final class GuestScheduler {
 
     private void abortEndlessLoop(GuestThread thread) {
         kernel.host()
-                .abort(
+                .abortRun(
                         "%s makes no progress: thread %s of %s (process %s) has computed for %s s without a system call, during which no other thread runs and virtual time stands still"
                                 .formatted(
                                         kernel.host().name(),
                                         thread.id,
-                                        thread.process.name(),
+                                        thread.process.programName(),
                                         thread.process.id,
-                                        spinDetector.limit().toSeconds()));
+                                        spinDetector.cpuTimeLimit().toSeconds()));
     }
 
     private InterceptedCall beginCall(GuestThread thread) {
-        kernel.clock().advance(CALL_NANOS);
-        thread.chargeCpuTime(CALL_NANOS);
+        kernel.clock().advance(SYSTEM_CALL_NANOS);
+        thread.chargeCpuTime(SYSTEM_CALL_NANOS);
         thread.call = new InterceptedCall(thread, kernel.clock());
-        if (kernel.host().tracesCalls()) {
+        if (kernel.host().tracesSystemCalls()) {
             thread.call.traceDetails = new ArrayList<>();
         }
         return thread.call;
@@ -301,14 +303,14 @@ final class GuestScheduler {
                 call.result.isPresent() ? call.result.getAsLong() : kernel.callTable().handle(call);
         if (result == InterceptedCall.BLOCKED && !thread.hasExited) {
             if (call.onSignal == InterceptedCall.OnSignal.WAIT
-                    || !kernel.signals().isDeliverable(thread)) {
+                    || !kernel.signalDelivery().hasDeliverableSignal(thread)) {
                 block(call);
                 return false;
             }
-            result = interrupt(call);
+            result = interruptBySignal(call);
         }
         thread.call = null;
-        call.release();
+        call.releaseDescriptions();
         if (call.traceDetails != null) {
             kernel.host()
                     .onCallReturned(
@@ -324,22 +326,22 @@ final class GuestScheduler {
         blockedCalls.add(call);
         if (!call.deadline.isNever()) {
             var clock = kernel.clock();
-            call.cancelTimer =
+            call.timerCanceller =
                     kernel.host()
                             .after(
-                                    clock.nanosAhead() + clock.remaining(call.deadline),
+                                    clock.nanosAhead() + clock.nanosUntil(call.deadline),
                                     () -> onTimeout(call));
         }
     }
 
     private void onTimeout(InterceptedCall call) {
         if (blockedCalls.remove(call)) {
-            call.cancelTimer = null;
+            call.timerCanceller = null;
             wake(call.thread);
         }
     }
 
-    private long interrupt(InterceptedCall call) {
+    private long interruptBySignal(InterceptedCall call) {
         call.onInterrupt.run();
         if (call.bytesTransferred > 0) {
             return call.bytesTransferred;
@@ -349,7 +351,7 @@ final class GuestScheduler {
             call.thread.tracee.execute(
                     SystemCall.RT_SIGSUSPEND, call.signalMaskAddress, Long.BYTES);
         } else if (call.onSignal == InterceptedCall.OnSignal.RESTART) {
-            call.thread.tracee.interrupt();
+            call.thread.tracee.interruptSyscall();
             return InterceptedCall.NO_RETURN;
         }
         return -Errno.EINTR;

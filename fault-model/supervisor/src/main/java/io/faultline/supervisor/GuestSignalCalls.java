@@ -12,7 +12,7 @@ record GuestSignalCalls(Kernel kernel) {
         var signal = signalArgument(call, 1, SignalInfo.SI_USER);
         int group = id == 0 ? call.process.processGroup : -id;
         var targets =
-                kernel.processes().all().stream()
+                kernel.processes().allProcesses().stream()
                         .filter(it ->
                                 id == -1
                                         ? it != call.process && it.id != ProcessTable.INIT_PID
@@ -24,30 +24,31 @@ record GuestSignalCalls(Kernel kernel) {
                         .filter(it -> call.process.credentials.maySignal(it.credentials))
                         .toList();
         ErrnoException.failIf(permitted.isEmpty(), Errno.EPERM);
-        permitted.forEach(process -> kernel.signals().send(process, signal));
+        permitted.forEach(process -> kernel.signalDelivery().send(process, signal));
         return 0;
     }
 
     /// @param index of the argument with the thread id; the signal follows it
-    long killThread(InterceptedCall call, int index) {
-        kernel.signals()
+    long signalThread(InterceptedCall call, int index) {
+        kernel.signalDelivery()
                 .send(
-                        kernel.processes().thread(call.intArg(index)),
+                        kernel.processes().threadById(call.intArg(index)),
                         signalArgument(call, index + 1, SignalInfo.SI_TKILL));
         return 0;
     }
 
     /// As `rt_sigqueueinfo(2)`.
     long sigqueueinfo(InterceptedCall call) {
-        kernel.signals()
+        kernel.signalDelivery()
                 .send(
                         kernel.processes().get(call.process, call.intArg(0)),
                         readQueuedSignal(call, 1));
         return 0;
     }
 
-    long queueToThread(InterceptedCall call) {
-        kernel.signals().send(kernel.processes().thread(call.intArg(1)), readQueuedSignal(call, 2));
+    long queueSignalToThread(InterceptedCall call) {
+        kernel.signalDelivery()
+                .send(kernel.processes().threadById(call.intArg(1)), readQueuedSignal(call, 2));
         return 0;
     }
 
@@ -62,9 +63,9 @@ record GuestSignalCalls(Kernel kernel) {
     }
 
     long pidfdSendSignal(InterceptedCall call) {
-        var target = call.description(0, ProcessDescriptor.class, Errno.EBADF).process();
-        ErrnoException.failIf(!kernel.processes().all().contains(target), Errno.ESRCH);
-        kernel.signals()
+        var target = call.descriptionArg(0, ProcessDescriptor.class, Errno.EBADF).process();
+        ErrnoException.failIf(!kernel.processes().allProcesses().contains(target), Errno.ESRCH);
+        kernel.signalDelivery()
                 .send(
                         target,
                         call.arg(2) == 0
@@ -90,7 +91,7 @@ record GuestSignalCalls(Kernel kernel) {
 
     long sigtimedwait(InterceptedCall call) {
         long wanted = call.memory.readLong(call.arg(0));
-        var signal = kernel.signals().accept(call.thread, wanted);
+        var signal = kernel.signalDelivery().takePendingInSet(call.thread, wanted);
         if (signal.isPresent()) {
             call.memory.write(call.arg(1), signal.get().encode());
             return signal.get().number();
@@ -105,13 +106,13 @@ record GuestSignalCalls(Kernel kernel) {
     long signalfd(InterceptedCall call, int flags) {
         long mask = call.memory.readLong(call.arg(1));
         if (call.intArg(0) != -1) {
-            call.description(0, SignalFile.class, Errno.EINVAL).setMask(mask);
+            call.descriptionArg(0, SignalFile.class, Errno.EINVAL).setMask(mask);
             return call.intArg(0);
         }
         var file =
                 new SignalFile(
                         call.process,
-                        DescriptorCalls.creationFlags(flags),
+                        DescriptorCalls.validateCreationFlags(flags),
                         kernel.scheduler()::recheckBlockedCalls);
         file.setMask(mask);
         return call.process.descriptors.add(file, flags);

@@ -23,18 +23,18 @@ final class GuestThread {
 
     /// The addresses of a loop with a counter in which it has given way, since its last system
     /// call.
-    Set<Long> countingLoop = Set.of();
+    Set<Long> countingLoopAddresses = Set.of();
 
-    final ProcessorTime cpu = new ProcessorTime();
+    final ProcessorTime cpuTime = new ProcessorTime();
 
     /// The nanoseconds of declared work that precede its next step.
     long pendingWorkNanos;
 
     /// Ends the work that it is doing; else null.
-    Runnable endWork;
+    Runnable endWorkCallback;
 
     /// Runs its next step. It is created once, because steps are frequent.
-    Runnable step;
+    Runnable stepTask;
 
     /// Whether a step of it is posted or running.
     boolean isScheduled;
@@ -48,8 +48,8 @@ final class GuestThread {
     }
 
     void chargeCpuTime(long nanos) {
-        cpu.add(nanos);
-        process.cpu.add(nanos);
+        cpuTime.add(nanos);
+        process.cpuTime.add(nanos);
     }
 
     /// The signals that it blocks now.

@@ -26,10 +26,10 @@ final class InterceptedCall {
     static final long NO_RETURN = Long.MIN_VALUE + 1;
 
     /// Stands for no timeout.
-    static final long FOREVER = Long.MAX_VALUE;
+    static final long NO_TIMEOUT = Long.MAX_VALUE;
 
     private static final long MAX_TIMEOUT_SECONDS = 4_000_000_000L;
-    private static final long MICROSECOND = 1000;
+    private static final long NANOS_PER_MICRO = 1000;
 
     /// What a signal with a handler does to a blocked call (`signal(7)`).
     enum OnSignal {
@@ -44,7 +44,7 @@ final class InterceptedCall {
     final GuestThread thread;
     final GuestProcess process;
     final GuestMemory memory;
-    final SystemCall name;
+    final SystemCall systemCall;
 
     /// The address of the signal mask that holds during the call; 0 for the thread's own.
     long signalMaskAddress;
@@ -55,7 +55,7 @@ final class InterceptedCall {
     int bytesTransferred;
 
     /// Whether it has waited for the disk model's crash point.
-    boolean hasStalled;
+    boolean hasStalledAtCrashPoint;
 
     /// Null until the call first blocks.
     Deadline deadline;
@@ -63,7 +63,7 @@ final class InterceptedCall {
     BooleanSupplier wakeCondition;
     OnSignal onSignal = OnSignal.WAIT;
     Runnable onInterrupt = () -> {};
-    Runnable cancelTimer;
+    Runnable timerCanceller;
     OptionalLong result = OptionalLong.empty();
 
     /// What a trace shows besides the arguments; null if there is no trace.
@@ -79,7 +79,7 @@ final class InterceptedCall {
     private final List<OpenFileDescription> heldDescriptions = new ArrayList<>(1);
 
     /// The description that each argument has referred to at its first use.
-    private final OpenFileDescription[] descriptions = new OpenFileDescription[6];
+    private final OpenFileDescription[] descriptionsByArgument = new OpenFileDescription[6];
 
     private final Registers registers;
     private final GuestClock clock;
@@ -90,7 +90,7 @@ final class InterceptedCall {
         process = thread.process;
         memory = thread.tracee.memory();
         registers = thread.tracee.registers();
-        name = SystemCall.of(registers.callNumber());
+        systemCall = SystemCall.of(registers.callNumber());
     }
 
     long number() {
@@ -117,63 +117,67 @@ final class InterceptedCall {
         return path;
     }
 
-    OpenFileDescription description(int index) {
-        if (descriptions[index] == null) {
-            descriptions[index] = process.descriptors.get(intArg(index));
-            hold(descriptions[index]);
+    OpenFileDescription descriptionArg(int index) {
+        if (descriptionsByArgument[index] == null) {
+            descriptionsByArgument[index] = process.descriptors.get(intArg(index));
+            retainUntilReturn(descriptionsByArgument[index]);
         }
-        return descriptions[index];
+        return descriptionsByArgument[index];
     }
 
-    void hold(OpenFileDescription description) {
+    void retainUntilReturn(OpenFileDescription description) {
         description.retain();
         heldDescriptions.add(description);
     }
 
     /// The call has returned, or its thread has ended.
-    void release() {
+    void releaseDescriptions() {
         heldDescriptions.forEach(OpenFileDescription::release);
         heldDescriptions.clear();
     }
 
     /// The description in an argument, which must be of a type.
-    <T> T description(int index, Class<T> type, int errno) {
-        var description = description(index);
+    <T> T descriptionArg(int index, Class<T> type, int errno) {
+        var description = descriptionArg(index);
         ErrnoException.failIf(!type.isInstance(description), errno);
         return type.cast(description);
     }
 
-    /// The nanoseconds in a `struct timespec`; [#FOREVER] at address 0.
+    /// The nanoseconds in a `struct timespec`; [#NO_TIMEOUT] at address 0.
     long readTimespec(long address) {
         return readTime(address, 1);
     }
 
-    /// The nanoseconds in a `struct timeval`; [#FOREVER] at address 0.
+    /// The nanoseconds in a `struct timeval`; [#NO_TIMEOUT] at address 0.
     long readTimeval(long address) {
-        return readTime(address, MICROSECOND);
+        return readTime(address, NANOS_PER_MICRO);
     }
 
     private long readTime(long address, long unit) {
         if (address == 0) {
-            return FOREVER;
+            return NO_TIMEOUT;
         }
         var time = memory.readStruct(address, 2 * Long.BYTES);
         long seconds = time.getLong();
         long fraction = time.getLong();
         ErrnoException.failIf(
-                seconds < 0 || fraction < 0 || fraction >= GuestClock.SECOND / unit, Errno.EINVAL);
+                seconds < 0 || fraction < 0 || fraction >= GuestClock.NANOS_PER_SECOND / unit,
+                Errno.EINVAL);
         return seconds > MAX_TIMEOUT_SECONDS
-                ? FOREVER
-                : seconds * GuestClock.SECOND + fraction * unit;
+                ? NO_TIMEOUT
+                : seconds * GuestClock.NANOS_PER_SECOND + fraction * unit;
     }
 
     void writeTimespec(long address, long nanos) {
-        memory.writeLongs(address, nanos / GuestClock.SECOND, nanos % GuestClock.SECOND);
+        memory.writeLongs(
+                address, nanos / GuestClock.NANOS_PER_SECOND, nanos % GuestClock.NANOS_PER_SECOND);
     }
 
     void writeTimeval(long address, long nanos) {
         memory.writeLongs(
-                address, nanos / GuestClock.SECOND, nanos % GuestClock.SECOND / MICROSECOND);
+                address,
+                nanos / GuestClock.NANOS_PER_SECOND,
+                nanos % GuestClock.NANOS_PER_SECOND / NANOS_PER_MICRO);
     }
 
     /// Applies a signal mask for the duration of the call; none at address 0.
@@ -187,8 +191,8 @@ final class InterceptedCall {
         return deadline != null;
     }
 
-    boolean hasExpired() {
-        return isRetry() && clock.remaining(deadline) == 0;
+    boolean hasTimedOut() {
+        return isRetry() && clock.nanosUntil(deadline) == 0;
     }
 
     /// Sets the timeout, unless an earlier attempt has.
@@ -203,12 +207,13 @@ final class InterceptedCall {
 
     /// Blocks until a condition holds, or returns a result if the timeout has expired.
     ///
-    /// @param wakes null if only a signal, the timeout or [GuestScheduler#complete] ends the wait
+    /// @param wakes null if only a signal, the timeout or [GuestScheduler#completeBlockedCall] ends
+    ///   the wait
     long await(BooleanSupplier wakes, OnSignal effect, long onTimeout) {
-        withTimeout(FOREVER);
+        withTimeout(NO_TIMEOUT);
         wakeCondition = wakes;
         onSignal = effect;
-        return clock.remaining(deadline) == 0 ? onTimeout : BLOCKED;
+        return clock.nanosUntil(deadline) == 0 ? onTimeout : BLOCKED;
     }
 
     /// Blocks without a timeout.
@@ -217,8 +222,8 @@ final class InterceptedCall {
     }
 
     /// Passes the call to the real kernel, unmodified.
-    long executeUnchanged() {
-        return thread.tracee.execute(name, arg(0), arg(1), arg(2), arg(3), arg(4), arg(5));
+    long passToRealKernel() {
+        return thread.tracee.execute(systemCall, arg(0), arg(1), arg(2), arg(3), arg(4), arg(5));
     }
 
     TracedCall toTracedCall(long returned) {
@@ -227,6 +232,7 @@ final class InterceptedCall {
             arguments.add("0x" + Long.toHexString(arg(i)));
         }
         arguments.addAll(new LinkedHashSet<>(traceDetails));
-        return new TracedCall(thread.id, name.toString(), String.join(", ", arguments), returned);
+        return new TracedCall(
+                thread.id, systemCall.toString(), String.join(", ", arguments), returned);
     }
 }

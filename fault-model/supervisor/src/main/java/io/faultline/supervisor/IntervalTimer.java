@@ -12,7 +12,7 @@ final class IntervalTimer {
     private final Optional<ProcessorTime> cpuTime;
     private final LongConsumer onExpiry;
     private Deadline nextDeadline = Deadline.NEVER;
-    private long interval;
+    private long intervalNanos;
     private Runnable cancel = () -> {};
     private Runnable onClockSet = () -> {};
 
@@ -26,18 +26,18 @@ final class IntervalTimer {
 
     /// @param delay until it first expires; 0 to stop it
     /// @param period 0 if it expires only once
-    void set(long delay, long period) {
-        setAt(
-                delay == 0 || delay == InterceptedCall.FOREVER
+    void startAfter(long delay, long period) {
+        startAt(
+                delay == 0 || delay == InterceptedCall.NO_TIMEOUT
                         ? Deadline.NEVER
                         : new Deadline(false, now(false) + delay),
                 period);
     }
 
     /// A deadline on the real-time clock moves when that clock is set (`timer_settime(2)`).
-    void setAt(Deadline first, long period) {
+    void startAt(Deadline first, long period) {
         cancel();
-        interval = period;
+        intervalNanos = period;
         if (!first.isNever()) {
             arm(first);
         }
@@ -50,7 +50,10 @@ final class IntervalTimer {
 
     private long now(boolean isRealtime) {
         return cpuTime.map(ProcessorTime::nanos)
-                .orElse(isRealtime ? kernel.clock().realtime() : kernel.clock().monotonic());
+                .orElse(
+                        isRealtime
+                                ? kernel.clock().realtimeNanos()
+                                : kernel.clock().monotonicNanos());
     }
 
     private void arm(Deadline deadline) {
@@ -63,14 +66,14 @@ final class IntervalTimer {
                                         deadline.nanos(),
                                         () -> scheduler.after(0, () -> expire(deadline)))
                         : scheduler.after(
-                                kernel.clock().remaining(deadline), () -> expire(deadline));
+                                kernel.clock().nanosUntil(deadline), () -> expire(deadline));
         if (deadline.isRealtime()) {
             kernel.clock().realtimeTimers().add(this);
         }
     }
 
     void handleClockSet() {
-        setAt(nextDeadline, interval);
+        startAt(nextDeadline, intervalNanos);
         onClockSet.run();
     }
 
@@ -86,9 +89,9 @@ final class IntervalTimer {
         }
         cancel();
         long periods = 1;
-        if (interval != 0 && interval != InterceptedCall.FOREVER) {
-            periods += Math.max(0, late) / interval;
-            arm(new Deadline(deadline.isRealtime(), deadline.nanos() + periods * interval));
+        if (intervalNanos != 0 && intervalNanos != InterceptedCall.NO_TIMEOUT) {
+            periods += Math.max(0, late) / intervalNanos;
+            arm(new Deadline(deadline.isRealtime(), deadline.nanos() + periods * intervalNanos));
         }
         onExpiry.accept(periods);
     }
@@ -101,13 +104,13 @@ final class IntervalTimer {
     }
 
     /// 0 if it is stopped.
-    long remaining() {
+    long remainingNanos() {
         return nextDeadline.isNever()
                 ? 0
                 : Math.max(1, nextDeadline.nanos() - now(nextDeadline.isRealtime()));
     }
 
-    long interval() {
-        return interval;
+    long intervalNanos() {
+        return intervalNanos;
     }
 }

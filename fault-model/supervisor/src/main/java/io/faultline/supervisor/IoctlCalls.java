@@ -27,7 +27,7 @@ record IoctlCalls(Kernel kernel) {
     private static final int TX_QUEUE_LENGTH = 1000;
 
     long ioctl(InterceptedCall call) {
-        var description = call.description(0);
+        var description = call.descriptionArg(0);
         int number = call.intArg(1);
         boolean isForTerminal =
                 (number & REQUEST_TYPE_MASK) == Ioctl.OTHER_TERMINAL_REQUESTS.number();
@@ -37,11 +37,11 @@ record IoctlCalls(Kernel kernel) {
                         .orElseGet(() ->
                                 isForTerminal
                                         ? Ioctl.OTHER_TERMINAL_REQUESTS
-                                        : kernel.lookUp(Ioctl.TABLE, number));
+                                        : kernel.lookUpFeature(Ioctl.TABLE, number));
         return switch (request) {
             case FIONREAD -> writeIntResult(call, description.available());
-            case FIONBIO -> setFlag(call, OpenFlags.NON_BLOCKING);
-            case FIOASYNC -> setFlag(call, OpenFlags.ASYNC);
+            case FIONBIO -> setOrClearStatusFlag(call, OpenFlags.O_NONBLOCK);
+            case FIOASYNC -> setOrClearStatusFlag(call, OpenFlags.O_ASYNC);
             case FIOCLEX, FIONCLEX -> {
                 call.process.descriptors.setCloseOnExec(call.intArg(0), request == Ioctl.FIOCLEX);
                 yield 0;
@@ -49,17 +49,18 @@ record IoctlCalls(Kernel kernel) {
             case SIOCOUTQ ->
                     writeIntResult(
                             call,
-                            call.description(0, GuestSocket.class, Errno.ENOTTY).outgoingBytes());
+                            call.descriptionArg(0, GuestSocket.class, Errno.ENOTTY)
+                                    .outgoingBytes());
             case SIOCOUTQNSD ->
                     writeIntResult(
                             call,
                             (int)
-                                    call.description(0, InetSocket.class, Errno.ENOTTY)
-                                            .tcp()
+                                    call.descriptionArg(0, InetSocket.class, Errno.ENOTTY)
+                                            .asTcp()
                                             .info()
                                             .unsentBytes());
             case SIOCGIFCONF -> listInterfaces(call);
-            case SIOCGIFNAME -> interfaceName(call);
+            case SIOCGIFNAME -> writeInterfaceName(call);
             case SIOCGIFINDEX -> describeInterface(call, (it, value) -> value.putInt(it.index()));
             case SIOCGIFFLAGS ->
                     describeInterface(call, (it, value) -> value.putShort((short) it.flags()));
@@ -112,7 +113,7 @@ record IoctlCalls(Kernel kernel) {
                     RNDGETENTCNT,
                     SIOCETHTOOL,
                     SIOCATMARK ->
-                    throw kernel.refuse(request);
+                    throw kernel.refuseFeature(request);
         };
     }
 
@@ -121,8 +122,8 @@ record IoctlCalls(Kernel kernel) {
         return 0;
     }
 
-    private static long setFlag(InterceptedCall call, int flag) {
-        var description = call.description(0);
+    private static long setOrClearStatusFlag(InterceptedCall call, int flag) {
+        var description = call.descriptionArg(0);
         description.setFlags(
                 call.memory.readInt(call.arg(2)) == 0
                         ? description.flags() & ~flag
@@ -131,8 +132,8 @@ record IoctlCalls(Kernel kernel) {
     }
 
     private List<NetworkInterface> interfaces(InterceptedCall call) {
-        call.description(0, GuestSocket.class, Errno.ENOTTY);
-        return NetworkInterface.of(kernel.host().sockets().address());
+        call.descriptionArg(0, GuestSocket.class, Errno.ENOTTY);
+        return NetworkInterface.loopbackAndEthernet(kernel.host().sockets().address());
     }
 
     private NetworkInterface findInterface(
@@ -144,7 +145,7 @@ record IoctlCalls(Kernel kernel) {
     }
 
     private static ByteBuffer newIfreq(NetworkInterface named) {
-        return Abi.struct(IFREQ_SIZE).put(GuestText.encode(named.name())).position(IFNAMSIZ);
+        return Abi.structBuffer(IFREQ_SIZE).put(GuestText.encode(named.name())).position(IFNAMSIZ);
     }
 
     private static ByteBuffer putAddress(ByteBuffer value, int address) {
@@ -159,7 +160,7 @@ record IoctlCalls(Kernel kernel) {
         return 0;
     }
 
-    private long interfaceName(InterceptedCall call) {
+    private long writeInterfaceName(InterceptedCall call) {
         int index = call.memory.readInt(call.arg(2) + IFNAMSIZ);
         call.memory.write(
                 call.arg(2),

@@ -29,12 +29,12 @@ final class Kernel {
     private final GuestClock clock;
     private final GuestScheduler scheduler;
     private final ProcessTable processes;
-    private final SignalDelivery signals;
+    private final SignalDelivery signalDelivery;
     private final Futexes futexes;
     private final MountTable mounts;
-    private final GuestFileSystem files;
+    private final GuestFileSystem fileSystem;
     private final SystemFiles systemFiles;
-    private final DiskMappings mappings;
+    private final DiskMappings diskMappings;
     private final UnixSocketNamespace unixSocketNamespace = new UnixSocketNamespace(this);
     private final SegfaultHandlers segfaultHandlers = new SegfaultHandlers(this);
     private final CallTable callTable;
@@ -50,39 +50,41 @@ final class Kernel {
         clock = new GuestClock(host, sharedPages);
         scheduler = new GuestScheduler(this, tracing);
         processes =
-                new ProcessTable(this, new GuestLauncher(realSystem, sharedPages, host::random));
-        signals = new SignalDelivery(this);
+                new ProcessTable(
+                        this, new GuestLauncher(realSystem, sharedPages, host::guestRandomLong));
+        signalDelivery = new SignalDelivery(this);
         futexes = new Futexes(scheduler);
         mounts = new MountTable(realSystem, hostFiles, command.installations());
-        files =
+        fileSystem =
                 new GuestFileSystem(
                         realSystem,
                         hostFiles,
                         mounts,
                         host.disk(),
-                        clock::realtime,
+                        clock::realtimeNanos,
                         scheduler::recheckBlockedCalls,
                         directory -> systemFiles().namesIn(directory));
         systemFiles = new SystemFiles(this, defaults);
-        mappings = new DiskMappings(host.disk());
+        diskMappings = new DiskMappings(host.disk());
         callTable = new CallTable(this);
     }
 
     /// Fails a call because of a feature that does not work, and reports it if its level says so.
     ///
     /// @return the exception to throw
-    ErrnoException refuse(Feature feature) {
+    ErrnoException refuseFeature(Feature feature) {
         Invariants.check(
-                feature.support().fails(), "only a feature that is listed as failing is refused");
-        if (feature.support().isReported() && reportedFeatures.add(feature.name())) {
+                feature.support().failsWithErrno(),
+                "only a feature that is listed as failing is refused");
+        if (feature.support().isReportedAsUnsupported() && reportedFeatures.add(feature.name())) {
             host.reportUnsupported(feature);
         }
-        return new ErrnoException(feature.support().errno());
+        return new ErrnoException(feature.support().errnoIfRefused());
     }
 
     /// The feature with a number, even if it fails. An unlisted number is refused.
-    <F extends Feature.Numbered> F lookUp(FeatureTable<F> table, int number) {
-        return table.find(number).orElseThrow(() -> refuse(table.unlisted(number)));
+    <F extends Feature.Numbered> F lookUpFeature(FeatureTable<F> table, int number) {
+        return table.find(number).orElseThrow(() -> refuseFeature(table.unlisted(number)));
     }
 
     /// Refuses a call if one of its flags does not work.
@@ -91,15 +93,15 @@ final class Kernel {
     int requireSupportedFlags(Flag.Group group, int flags) {
         var failing = group.firstFailingFlag(flags);
         if (failing.isPresent()) {
-            throw refuse(failing.get());
+            throw refuseFeature(failing.get());
         }
         return flags;
     }
 
     byte[] randomBytes(int count) {
-        var bytes = Abi.struct(Math.ceilDiv(count, Long.BYTES) * Long.BYTES);
+        var bytes = Abi.structBuffer(Math.ceilDiv(count, Long.BYTES) * Long.BYTES);
         while (bytes.hasRemaining()) {
-            bytes.putLong(host.random());
+            bytes.putLong(host.guestRandomLong());
         }
         return Arrays.copyOf(bytes.array(), count);
     }
@@ -109,7 +111,7 @@ final class Kernel {
         scheduler.stop();
         processes.killAll(isSimulated);
 
-        files.closeAll();
+        fileSystem.closeAll();
         sharedPages.close();
         realSystem.close();
     }
@@ -138,8 +140,8 @@ final class Kernel {
         return processes;
     }
 
-    SignalDelivery signals() {
-        return signals;
+    SignalDelivery signalDelivery() {
+        return signalDelivery;
     }
 
     SegfaultHandlers segfaultHandlers() {
@@ -154,16 +156,16 @@ final class Kernel {
         return mounts;
     }
 
-    GuestFileSystem files() {
-        return files;
+    GuestFileSystem fileSystem() {
+        return fileSystem;
     }
 
     SystemFiles systemFiles() {
         return systemFiles;
     }
 
-    DiskMappings mappings() {
-        return mappings;
+    DiskMappings diskMappings() {
+        return diskMappings;
     }
 
     UnixSocketNamespace unixSocketNamespace() {

@@ -33,25 +33,26 @@ final class LibraryPatches {
     }
 
     /// @param address at which the file has just been mapped privately
-    void apply(Tracee tracee, OpenFile file, MemoryCalls.Mapping mapping, long address) {
-        if ((mapping.protection() & PROT_EXEC) != 0 && file.name().contains("/libstdc++")) {
-            for (var symbol : new ElfFile(file::readAt).symbols(RANDOM_DEVICE_SYMBOL)) {
+    void patchMappedLibrary(
+            Tracee tracee, OpenFile file, MemoryCalls.Mapping mapping, long address) {
+        if ((mapping.protection() & PROT_EXEC) != 0 && file.guestPath().contains("/libstdc++")) {
+            for (var symbol : new ElfFile(file::readAt).symbolsNamed(RANDOM_DEVICE_SYMBOL)) {
                 long at = symbol.fileOffset() - mapping.offset();
                 if (at >= 0 && at < mapping.length()) {
-                    tracee.patch(address + at, Abi.INSTRUCTIONS.randomFunctionCode());
+                    tracee.patchCode(address + at, Abi.INSTRUCTION_SET.randomFunctionCode());
                 }
             }
         } else if (isFirstSegment(mapping)
                 && (file.mount() == Mount.INSTALLED || file.mount() == Mount.IMAGE)
-                && isThreadLibrary(file.name())) {
+                && isThreadLibrary(file.guestPath())) {
             for (var symbol :
                     mutexSymbolCache.computeIfAbsent(
                             file.node(),
-                            _ -> new ElfFile(file::readAt).symbols(MUTEX_LOCK_SYMBOL))) {
+                            _ -> new ElfFile(file::readAt).symbolsNamed(MUTEX_LOCK_SYMBOL))) {
                 long counted = kernel.sharedPages().countingTrampoline(address + symbol.value());
-                tracee.patch(
-                        address + symbol.valueAddress(),
-                        Abi.struct(Long.BYTES).putLong(counted - address).array());
+                tracee.patchCode(
+                        address + symbol.addressFieldLocation(),
+                        Abi.structBuffer(Long.BYTES).putLong(counted - address).array());
             }
         }
     }

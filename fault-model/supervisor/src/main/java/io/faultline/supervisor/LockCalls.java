@@ -34,11 +34,11 @@ record LockCalls(Kernel kernel) {
         int operation = call.intArg(1) & ~LOCK_NB;
         ErrnoException.failIf(
                 operation != LOCK_SH && operation != LOCK_EX && operation != LOCK_UN, Errno.EINVAL);
-        if (!(call.description(0) instanceof OpenFile file)) {
+        if (!(call.descriptionArg(0) instanceof OpenFile file)) {
             return 0;
         }
         var lock = new FileNode.Lock(file, true, operation == LOCK_EX, 0, Long.MAX_VALUE);
-        if (operation == LOCK_UN || !file.node().holds(lock)) {
+        if (operation == LOCK_UN || !file.node().hasLock(lock)) {
             unlock(file.node(), lock);
         }
         return operation == LOCK_UN
@@ -46,12 +46,12 @@ record LockCalls(Kernel kernel) {
                 : lock(call, new Request(file.node(), lock), !call.hasFlag(1, LOCK_NB));
     }
 
-    long fcntl(InterceptedCall call, FcntlCommand command) {
+    long fcntlLock(InterceptedCall call, FcntlCommand command) {
         var request = call.memory.readStruct(call.arg(2), FLOCK_SIZE);
         short type = request.getShort(0);
         boolean isQuery = command == FcntlCommand.F_GETLK || command == FcntlCommand.F_OFD_GETLK;
         ErrnoException.failIf(type < F_RDLCK || type > F_UNLCK, Errno.EINVAL);
-        var description = call.description(0);
+        var description = call.descriptionArg(0);
         ErrnoException.failIf(
                 !isQuery
                         && (type == F_WRLCK && !description.isWritable()
@@ -62,7 +62,7 @@ record LockCalls(Kernel kernel) {
             return 0;
         }
         var lock =
-                decode(
+                decodeFlockStruct(
                         request,
                         file,
                         command.number() >= FcntlCommand.F_OFD_GETLK.number()
@@ -73,7 +73,7 @@ record LockCalls(Kernel kernel) {
                     call.arg(2),
                     file.node()
                             .conflictingLock(lock)
-                            .map(LockCalls::encode)
+                            .map(LockCalls::encodeFlockStruct)
                             .orElse(request.putShort(0, F_UNLCK)));
             return 0;
         }
@@ -92,7 +92,8 @@ record LockCalls(Kernel kernel) {
                 command == FcntlCommand.F_SETLKW || command == FcntlCommand.F_OFD_SETLKW);
     }
 
-    private static FileNode.Lock decode(ByteBuffer request, OpenFile file, Object owner) {
+    private static FileNode.Lock decodeFlockStruct(
+            ByteBuffer request, OpenFile file, Object owner) {
         short whence = request.getShort(2);
         ErrnoException.failIf(whence < 0 || whence > SEEK_END, Errno.EINVAL);
         long start = request.getLong(8) + List.of(0L, file.position(), file.size()).get(whence);
@@ -109,8 +110,8 @@ record LockCalls(Kernel kernel) {
                         : Math.max(start, start + length));
     }
 
-    private static ByteBuffer encode(FileNode.Lock lock) {
-        return Abi.struct(FLOCK_SIZE)
+    private static ByteBuffer encodeFlockStruct(FileNode.Lock lock) {
+        return Abi.structBuffer(FLOCK_SIZE)
                 .putShort(lock.isExclusive() ? F_WRLCK : F_RDLCK)
                 .putLong(8, lock.from())
                 .putLong(16, lock.to() == Long.MAX_VALUE ? 0 : lock.to() - lock.from())
@@ -130,7 +131,8 @@ record LockCalls(Kernel kernel) {
             return 0;
         }
         ErrnoException.failIf(!waits, Errno.EAGAIN);
-        ErrnoException.failIf(waitsFor(request, call.process, new HashSet<>()), Errno.EDEADLK);
+        ErrnoException.failIf(
+                waitsTransitivelyFor(request, call.process, new HashSet<>()), Errno.EDEADLK);
         call.awaitedLock = request;
         return call.await(
                 () -> request.file.conflictingLock(request.lock).isEmpty(),
@@ -138,7 +140,8 @@ record LockCalls(Kernel kernel) {
     }
 
     /// Whether a chain of blocked POSIX locks leads from a request to a process.
-    private static boolean waitsFor(Request request, GuestProcess process, Set<GuestProcess> seen) {
+    private static boolean waitsTransitivelyFor(
+            Request request, GuestProcess process, Set<GuestProcess> seen) {
         if (!(request.lock.owner() instanceof GuestProcess)
                 || !(request.file
                                 .conflictingLock(request.lock)
@@ -153,6 +156,7 @@ record LockCalls(Kernel kernel) {
                                 .anyMatch(it ->
                                         it.call != null
                                                 && it.call.awaitedLock != null
-                                                && waitsFor(it.call.awaitedLock, process, seen));
+                                                && waitsTransitivelyFor(
+                                                        it.call.awaitedLock, process, seen));
     }
 }

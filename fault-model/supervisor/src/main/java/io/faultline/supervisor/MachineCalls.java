@@ -20,12 +20,12 @@ record MachineCalls(Kernel kernel) {
     private static final int STATFS_SIZE = 120;
     private static final long XFS_SUPER_MAGIC = 0x5846_5342;
     private static final long TMPFS_MAGIC = 0x0102_1994;
-    private static final int GRND_FLAGS = 7;
+    private static final int VALID_GETRANDOM_FLAGS = 7;
     private static final long DISK_BLOCKS = 1 << 24;
     private static final int NAME_MAX = 255;
 
     long getrandom(InterceptedCall call) {
-        ErrnoException.failIf((call.intArg(2) & ~GRND_FLAGS) != 0, Errno.EINVAL);
+        ErrnoException.failIf((call.intArg(2) & ~VALID_GETRANDOM_FLAGS) != 0, Errno.EINVAL);
         var bytes = kernel.randomBytes((int) Math.min(call.arg(1), MAX_GETRANDOM_BYTES));
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
@@ -40,7 +40,7 @@ record MachineCalls(Kernel kernel) {
                         "#1 SMP",
                         Abi.ARCHITECTURE.names().unameMachine(),
                         "(none)");
-        var names = Abi.struct(fields.size() * UTSNAME_FIELD_SIZE);
+        var names = Abi.structBuffer(fields.size() * UTSNAME_FIELD_SIZE);
         for (int i = 0; i < fields.size(); i++) {
             names.put(i * UTSNAME_FIELD_SIZE, fields.get(i).getBytes(StandardCharsets.UTF_8));
         }
@@ -49,7 +49,9 @@ record MachineCalls(Kernel kernel) {
     }
 
     long sysinfo(InterceptedCall call) {
-        var info = Abi.struct(SYSINFO_SIZE).putLong(kernel.clock().monotonic() / GuestClock.SECOND);
+        var info =
+                Abi.structBuffer(SYSINFO_SIZE)
+                        .putLong(kernel.clock().monotonicNanos() / GuestClock.NANOS_PER_SECOND);
         call.memory.write(
                 call.arg(0),
                 info.putLong(32, MEMORY_BYTES).putLong(40, MEMORY_BYTES / 2).putInt(104, 1));
@@ -59,7 +61,7 @@ record MachineCalls(Kernel kernel) {
     long statfs(InterceptedCall call, boolean isInMemory) {
         long free = isInMemory || kernel.host().disk().hasFreeSpace() ? DISK_BLOCKS / 2 : 0;
         var info =
-                Abi.struct(STATFS_SIZE)
+                Abi.structBuffer(STATFS_SIZE)
                         .putLong(isInMemory ? TMPFS_MAGIC : XFS_SUPER_MAGIC)
                         .putLong(Abi.PAGE_SIZE);
         info.putLong(DISK_BLOCKS).putLong(free).putLong(free).putLong(DISK_BLOCKS).putLong(free);

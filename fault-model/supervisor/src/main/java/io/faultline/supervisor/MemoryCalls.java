@@ -20,7 +20,7 @@ import java.util.function.IntConsumer;
 
 /// The simulated kernel's handlers for memory mappings: `mmap`, `mremap`, `mprotect`, `munmap` and
 /// `msync`. Private anonymous memory is left to the real kernel.
-record MemoryCalls(Kernel kernel, LibraryPatches patches) {
+record MemoryCalls(Kernel kernel, LibraryPatches libraryPatches) {
     static final int PROT_READ_WRITE = 3;
     private static final int PROT_WRITE = 2;
     private static final int MS_ASYNC = 1;
@@ -36,11 +36,11 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
     long mmap(InterceptedCall call) {
         int flags = kernel.requireSupportedFlags(Flag.Group.MAP, call.intArg(3));
         var mapping = new Mapping(call.arg(0), call.arg(1), call.arg(2), flags, call.arg(5));
-        if (!Flag.MAP_ANONYMOUS.isIn(flags) && !Device.isZero(call.description(4))) {
-            return map(call, call.description(4, OpenFile.class, Errno.ENODEV), mapping);
+        if (!Flag.MAP_ANONYMOUS.isIn(flags) && !Device.isDevZero(call.descriptionArg(4))) {
+            return mapFile(call, call.descriptionArg(4, OpenFile.class, Errno.ENODEV), mapping);
         }
         long address =
-                ErrnoException.check(
+                ErrnoException.throwIfErrno(
                         call.thread.tracee.execute(
                                 SystemCall.MMAP,
                                 mapping.address,
@@ -49,40 +49,41 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
                                 flags | Flag.MAP_ANONYMOUS.bit(),
                                 -1,
                                 0));
-        register(call, address, mapping, new Object(), Optional.empty());
+        recordMapping(call, address, mapping, new Object(), Optional.empty());
         return address;
     }
 
     /// @return the address
-    long map(InterceptedCall call, OpenFile file, Mapping mapping) {
+    long mapFile(InterceptedCall call, OpenFile file, Mapping mapping) {
         long address =
-                ErrnoException.check(
+                ErrnoException.throwIfErrno(
                         call.thread.tracee.execute(
                                 SystemCall.MMAP,
                                 mapping.address,
                                 mapping.length,
                                 mapping.protection,
                                 mapping.flags,
-                                realDescriptor(call, file),
+                                openInRealProcess(call, file),
                                 mapping.offset));
         if (!Flag.MAP_SHARED.isIn(mapping.flags) || file.mount() == Mount.INSTALLED) {
-            call.process.memory.remove(
+            call.process.addressSpace.remove(
                     address, AddressSpace.pageAlignedEnd(address, mapping.length));
-            patches.apply(call.thread.tracee, file, mapping, address);
+            libraryPatches.patchMappedLibrary(call.thread.tracee, file, mapping, address);
             return address;
         }
         var onDisk =
                 Optional.of(file)
                         .filter(it -> it.mount() == Mount.DISK && it.isWritable())
-                        .map(it -> kernel.mappings().create(it, mapping.offset, mapping.length));
-        register(call, address, mapping, file.node(), onDisk);
+                        .map(it ->
+                                kernel.diskMappings().create(it, mapping.offset, mapping.length));
+        recordMapping(call, address, mapping, file.node(), onDisk);
         if ((mapping.protection & PROT_WRITE) != 0) {
-            onDisk.ifPresent(DiskMappings.Mapping::allowStores);
+            onDisk.ifPresent(DiskMappings.Mapping::startTrackingStores);
         }
         return address;
     }
 
-    private static void register(
+    private static void recordMapping(
             InterceptedCall call,
             long address,
             Mapping mapping,
@@ -91,18 +92,19 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
         var process = call.process;
         long end = AddressSpace.pageAlignedEnd(address, mapping.length);
         if (!Flag.MAP_SHARED.isIn(mapping.flags)) {
-            process.memory.remove(address, end);
+            process.addressSpace.remove(address, end);
             return;
         }
-        process.memory.add(new AddressSpace.Region(address, end, object, mapping.offset, onDisk));
-        if (!process.interceptsMappings) {
-            process.interceptsMappings = true;
+        process.addressSpace.addReplacingOverlaps(
+                new AddressSpace.Region(address, end, object, mapping.offset, onDisk));
+        if (!process.interceptsMappingCalls) {
+            process.interceptsMappingCalls = true;
             call.thread.tracee.interceptMappingChanges();
         }
     }
 
     /// Makes the real process open a file that the supervisor holds open for it.
-    private long realDescriptor(InterceptedCall call, OpenFile file) {
+    private long openInRealProcess(InterceptedCall call, OpenFile file) {
         var mapped = call.process.mappedFileDescriptors;
         var tracee = call.thread.tracee;
         if (!mapped.containsKey(file)) {
@@ -110,22 +112,22 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
                 tracee.execute(SystemCall.CLOSE_RANGE, GuestLauncher.FIRST_FREE_DESCRIPTOR, -1, 0);
                 mapped.clear();
             }
-            int flags = file.flags() & OpenFlags.ACCESS_MODE | OpenFlags.CLOSE_ON_EXEC;
+            int flags = file.flags() & OpenFlags.O_ACCMODE | OpenFlags.O_CLOEXEC;
             mapped.put(
                     file,
-                    ErrnoException.check(
+                    ErrnoException.throwIfErrno(
                             tracee.execute(
                                     SystemCall.OPENAT,
                                     RealSystem.AT_FDCWD,
-                                    kernel.sharedPages().storePath(file.pathForChildren()),
+                                    kernel.sharedPages().storePath(file.realPathForChildProcess()),
                                     flags)));
         }
         return mapped.get(file);
     }
 
     long munmap(InterceptedCall call) {
-        ErrnoException.check(call.executeUnchanged());
-        call.process.memory.remove(call.arg(0), rangeEnd(call));
+        ErrnoException.throwIfErrno(call.passToRealKernel());
+        call.process.addressSpace.remove(call.arg(0), rangeEnd(call));
         return 0;
     }
 
@@ -135,20 +137,21 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
     }
 
     long mprotect(InterceptedCall call) {
-        long result = call.executeUnchanged();
+        long result = call.passToRealKernel();
         if (call.hasFlag(2, PROT_WRITE)) { // Even a call that fails may have changed a part.
             call.process
-                    .memory
+                    .addressSpace
                     .overlapping(call.arg(0), rangeEnd(call))
                     .forEach(region ->
-                            region.diskMapping().ifPresent(DiskMappings.Mapping::allowStores));
+                            region.diskMapping()
+                                    .ifPresent(DiskMappings.Mapping::startTrackingStores));
         }
         return result;
     }
 
     long mremap(InterceptedCall call) {
-        var memory = call.process.memory;
-        long address = ErrnoException.check(call.executeUnchanged());
+        var memory = call.process.addressSpace;
+        long address = ErrnoException.throwIfErrno(call.passToRealKernel());
         long end = AddressSpace.pageAlignedEnd(address, call.arg(2));
         var moved =
                 memory.regionAt(call.arg(0))
@@ -157,24 +160,24 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
                             var onDisk =
                                     old.diskMapping()
                                             .map(it ->
-                                                    kernel.mappings()
+                                                    kernel.diskMappings()
                                                             .create(
                                                                     it.file(),
                                                                     offset,
                                                                     end - address));
                             if (old.diskMapping()
-                                    .filter(DiskMappings.Mapping::allowsStores)
+                                    .filter(DiskMappings.Mapping::tracksStores)
                                     .isPresent()) {
-                                onDisk.orElseThrow().allowStores();
+                                onDisk.orElseThrow().startTrackingStores();
                             }
-                            old.diskMapping().ifPresent(it -> call.hold(it.file()));
+                            old.diskMapping().ifPresent(it -> call.retainUntilReturn(it.file()));
                             return new AddressSpace.Region(
-                                    address, end, old.object(), offset, onDisk);
+                                    address, end, old.mappedObject(), offset, onDisk);
                         });
         if (!call.hasFlag(3, MREMAP_DONTUNMAP)) {
             memory.remove(call.arg(0), rangeEnd(call));
         }
-        moved.ifPresentOrElse(memory::add, () -> memory.remove(address, end));
+        moved.ifPresentOrElse(memory::addReplacingOverlaps, () -> memory.remove(address, end));
         return address;
     }
 
@@ -183,22 +186,22 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
         ErrnoException.failIf(call.hasFlag(2, MS_SYNC) && call.hasFlag(2, MS_ASYNC), Errno.EINVAL);
         requireMapped(call, call.arg(2) & ~MS_SYNC);
         var regions =
-                call.process.memory.overlapping(call.arg(0), rangeEnd(call)).stream()
+                call.process.addressSpace.overlapping(call.arg(0), rangeEnd(call)).stream()
                         .filter(it -> it.diskMapping().isPresent())
                         .map(it -> it.clippedTo(call.arg(0), rangeEnd(call)))
                         .toList();
         if (regions.isEmpty() || !call.hasFlag(2, MS_SYNC)) {
             return 0;
         }
-        regions.forEach(it -> call.hold(it.diskMapping().orElseThrow().file()));
+        regions.forEach(it -> call.retainUntilReturn(it.diskMapping().orElseThrow().file()));
         return kernel.scheduler()
                 .awaitDisk(
                         call,
-                        done -> sync(regions.iterator(), done),
-                        result -> kernel.scheduler().complete(call, result));
+                        done -> syncRegions(regions.iterator(), done),
+                        result -> kernel.scheduler().completeBlockedCall(call, result));
     }
 
-    private static void sync(Iterator<AddressSpace.Region> regions, IntConsumer done) {
+    private static void syncRegions(Iterator<AddressSpace.Region> regions, IntConsumer done) {
         var region = regions.next();
         var file = region.diskMapping().orElseThrow().file();
         file.sync(
@@ -207,7 +210,7 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
                 region.length(),
                 result -> {
                     if (result == 0 && regions.hasNext() && file.isOpen()) {
-                        sync(regions, done);
+                        syncRegions(regions, done);
                     } else {
                         done.accept(result);
                     }
@@ -216,7 +219,7 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
 
     /// Without `MS_SYNC`, the real `msync` only validates its arguments.
     private static void requireMapped(InterceptedCall call, long flags) {
-        ErrnoException.check(
+        ErrnoException.throwIfErrno(
                 call.thread.tracee.execute(SystemCall.MSYNC, call.arg(0), call.arg(1), flags));
     }
 
@@ -232,6 +235,6 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
     long memfdCreate(InterceptedCall call) {
         int flags = kernel.requireSupportedFlags(Flag.Group.MEMORY_FILE, call.intArg(1));
         return call.process.descriptors.add(
-                kernel.files().openAnonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
+                kernel.fileSystem().openAnonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
     }
 }

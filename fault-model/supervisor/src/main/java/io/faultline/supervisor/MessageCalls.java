@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /// The simulated kernel's handlers for the socket calls that carry an address or pass descriptors
 /// (`SCM_RIGHTS`): `sendto`, `recvfrom`, `sendmsg`, `recvmsg` and their batch forms.
-record MessageCalls(Kernel kernel, TransferCalls transfers) {
+record MessageCalls(Kernel kernel, TransferCalls transferCalls) {
 
     /// The offsets in `struct msghdr`, and its size.
     private static final int NAME_LENGTH_OFFSET = 8;
@@ -34,7 +34,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     private static final int CONTROL_OFFSET = 32;
     private static final int CONTROL_LENGTH_OFFSET = 40;
     private static final int FLAGS_OFFSET = 48;
-    private static final int HEADER_SIZE = 56;
+    private static final int MSGHDR_SIZE = 56;
 
     /// The size of `struct cmsghdr`.
     private static final int CONTROL_HEADER_SIZE = 16;
@@ -46,9 +46,11 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     long recvfrom(InterceptedCall call) {
         long result =
-                transfers.read(
-                        call, GuestBuffers.single(call), checkReceiveFlags(call, call.intArg(3)));
-        storeSender(call, result, call.arg(4), call.arg(5));
+                transferCalls.read(
+                        call,
+                        GuestBuffers.fromBufferArguments(call),
+                        checkReceiveFlags(call, call.intArg(3)));
+        writeSenderAddress(call, result, call.arg(4), call.arg(5));
         return result;
     }
 
@@ -63,22 +65,22 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     private long receiveMessage(InterceptedCall call, int flags) {
         long address = call.arg(1);
-        var header = call.memory.readStruct(address, HEADER_SIZE);
+        var header = call.memory.readStruct(address, MSGHDR_SIZE);
         var socket = NetworkCalls.socketArgument(call);
-        var buffers = buffers(call, header);
-        long result = transfers.receive(call, buffers, checkReceiveFlags(call, flags));
+        var buffers = messageBuffers(call, header);
+        long result = transferCalls.receive(call, buffers, checkReceiveFlags(call, flags));
         if (result >= 0) {
             var control =
-                    Abi.struct(
+                    Abi.structBuffer(
                             Math.clamp(
                                     header.getLong(CONTROL_LENGTH_OFFSET), 0, MAX_CONTROL_BYTES));
             boolean isWhole =
                     switch (socket) {
                         case UnixSocket unix ->
-                                putRights(
+                                putPassedDescriptors(
                                         call,
                                         control,
-                                        unix.takeRights(),
+                                        unix.takePassedDescriptions(),
                                         Flag.MSG_CMSG_CLOEXEC.isIn(flags));
                         case InetSocket inet -> putPacketInfo(control, inet);
                         case NetlinkSocket _ -> true;
@@ -89,17 +91,19 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
             call.memory.writeInt(
                     address + FLAGS_OFFSET,
                     (isWhole ? 0 : MSG_CTRUNC)
-                            | (socket.messageLength() > buffers.length() ? Flag.MSG_TRUNC.bit() : 0)
+                            | (socket.lastMessageLength() > buffers.length()
+                                    ? Flag.MSG_TRUNC.bit()
+                                    : 0)
                             | flags & Flag.MSG_CMSG_CLOEXEC.bit());
         }
-        storeSender(call, result, header.getLong(0), address + NAME_LENGTH_OFFSET);
+        writeSenderAddress(call, result, header.getLong(0), address + NAME_LENGTH_OFFSET);
         return result;
     }
 
     private int checkReceiveFlags(InterceptedCall call, int flags) {
         NetworkCalls.socketArgument(call);
         if (Flag.MSG_OOB.isIn(flags)) {
-            throw kernel.refuse(Facility.URGENT_DATA);
+            throw kernel.refuseFeature(Facility.URGENT_DATA);
         }
         ErrnoException.failIf(Flag.MSG_ERRQUEUE.isIn(flags), Errno.EAGAIN);
         return kernel.requireSupportedFlags(Flag.Group.MESSAGE, flags);
@@ -114,12 +118,12 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         if (length > control.remaining()) {
             return false;
         }
-        int end = Math.min(control.position() + aligned(length), control.limit());
+        int end = Math.min(control.position() + alignToWord(length), control.limit());
         control.putLong(length).putInt(level.number).putInt(type).put(data.array()).position(end);
         return true;
     }
 
-    private static boolean putRights(
+    private static boolean putPassedDescriptors(
             InterceptedCall call,
             ByteBuffer control,
             List<OpenFileDescription> rights,
@@ -131,8 +135,8 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                         rights.size());
         try {
             if (count > 0) {
-                call.process.descriptors.requireFree(count);
-                var numbers = Abi.struct(Integer.BYTES * count);
+                call.process.descriptors.requireFreeNumbers(count);
+                var numbers = Abi.structBuffer(Integer.BYTES * count);
                 rights.subList(0, count)
                         .forEach(it ->
                                 numbers.putInt(call.process.descriptors.add(it, 0, closesOnExec)));
@@ -147,7 +151,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     }
 
     private boolean putPacketInfo(ByteBuffer control, InetSocket socket) {
-        if (!(socket.calls() instanceof UdpCalls udp)) {
+        if (!(socket.simulatedSocket() instanceof UdpCalls udp)) {
             return true;
         }
         var receiver =
@@ -163,7 +167,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                                 control,
                                 SocketOption.Level.IPV6,
                                 IPV6_PKTINFO,
-                                Abi.struct(20)
+                                Abi.structBuffer(20)
                                         .putLong(0)
                                         .putInt(0xFFFF_0000)
                                         .putInt(address)
@@ -172,18 +176,19 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                         || putControlMessage(
                                 control,
                                 SocketOption.Level.IP,
-                                SocketOption.IP_PKTINFO.option,
-                                Abi.struct(12)
+                                SocketOption.IP_PKTINFO.numberInLevel,
+                                Abi.structBuffer(12)
                                         .putInt(receiver.index())
                                         .putInt(address)
                                         .putInt(address)));
     }
 
-    private static int aligned(int length) {
+    private static int alignToWord(int length) {
         return Math.ceilDiv(length, Long.BYTES) * Long.BYTES;
     }
 
-    private static void storeSender(InterceptedCall call, long result, long name, long nameLength) {
+    private static void writeSenderAddress(
+            InterceptedCall call, long result, long name, long nameLength) {
         var sender = NetworkCalls.socketArgument(call);
         if (result >= 0) {
             SocketAddresses.writeTruncated(
@@ -191,7 +196,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                     name,
                     nameLength,
                     switch (sender) {
-                        case InetSocket inet when inet.calls() instanceof UdpCalls udp ->
+                        case InetSocket inet when inet.simulatedSocket() instanceof UdpCalls udp ->
                                 SocketAddresses.encodeInet(inet, udp.lastSender());
                         case UnixSocket unix when !unix.lastSenderName().isEmpty() ->
                                 SocketAddresses.encodeUnix(unix.lastSenderName());
@@ -202,7 +207,12 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     }
 
     long sendto(InterceptedCall call) {
-        return send(call, GuestBuffers.single(call), call.intArg(3), call.arg(4), call.intArg(5));
+        return send(
+                call,
+                GuestBuffers.fromBufferArguments(call),
+                call.intArg(3),
+                call.arg(4),
+                call.intArg(5));
     }
 
     long sendmsg(InterceptedCall call) {
@@ -219,12 +229,12 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         if (length < 0) {
             return length;
         }
-        call.memory.writeInt(call.arg(1) + HEADER_SIZE, (int) length);
+        call.memory.writeInt(call.arg(1) + MSGHDR_SIZE, (int) length);
         return 1;
     }
 
     private long sendMessage(InterceptedCall call, int flags) {
-        var header = call.memory.readStruct(call.arg(1), HEADER_SIZE);
+        var header = call.memory.readStruct(call.arg(1), MSGHDR_SIZE);
         var rights =
                 call.bytesTransferred == 0
                         ? passedDescriptions(call, header)
@@ -238,7 +248,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         try {
             return send(
                     call,
-                    buffers(call, header),
+                    messageBuffers(call, header),
                     flags,
                     header.getLong(0),
                     header.getInt(NAME_LENGTH_OFFSET));
@@ -258,14 +268,16 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                     length < CONTROL_HEADER_SIZE
                             || at + length > header.getLong(CONTROL_LENGTH_OFFSET),
                     Errno.EINVAL);
-            int kind = SocketOption.key(control.getInt(), control.getInt());
+            int kind = SocketOption.tableKey(control.getInt(), control.getInt());
             boolean isRights =
-                    kind == SocketOption.key(SocketOption.Level.SOCKET.number, SCM_RIGHTS);
+                    kind == SocketOption.tableKey(SocketOption.Level.SOCKET.number, SCM_RIGHTS);
             // Packet information chooses the source address, of which each interface has only one.
             if (!isRights
                     && kind != SocketOption.IP_PKTINFO.number()
-                    && kind != SocketOption.key(SocketOption.Level.IPV6.number, IPV6_PKTINFO)) {
-                throw kernel.refuse(Facility.CONTROL_MESSAGES);
+                    && kind
+                            != SocketOption.tableKey(
+                                    SocketOption.Level.IPV6.number, IPV6_PKTINFO)) {
+                throw kernel.refuseFeature(Facility.CONTROL_MESSAGES);
             }
             for (long number = CONTROL_HEADER_SIZE;
                     isRights && number + Integer.BYTES <= length;
@@ -274,7 +286,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                         call.process.descriptors.get(
                                 call.memory.readInt(header.getLong(CONTROL_OFFSET) + at + number)));
             }
-            at += aligned((int) length);
+            at += alignToWord((int) length);
         }
         return rights;
     }
@@ -285,7 +297,8 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         return switch (NetworkCalls.socketArgument(call)) {
             case GuestSocket socket when Flag.MSG_OOB.isIn(flags) ->
                     sendUrgent(call, socket, buffers, flags);
-            case InetSocket socket when name != 0 && socket.calls() instanceof UdpCalls udp ->
+            case InetSocket socket
+                    when name != 0 && socket.simulatedSocket() instanceof UdpCalls udp ->
                     udp.send(
                             buffers.gather(0, buffers.length()),
                             0,
@@ -301,17 +314,17 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                         socket.isBlocking()
                                 && !Flag.MSG_DONTWAIT.isIn(flags)
                                 && receiver.available() > 0
-                                && !socket.fits(buffers.length(), receiver);
+                                && !socket.hasRoomForDatagram(buffers.length(), receiver);
                 yield waits
                         ? TransferCalls.await(
                                 call,
                                 socket,
                                 OpenFileDescription.POLLOUT,
-                                () -> socket.fits(buffers.length(), receiver),
+                                () -> socket.hasRoomForDatagram(buffers.length(), receiver),
                                 -Errno.EAGAIN)
                         : socket.send(buffers.gather(0, buffers.length()), receiver);
             }
-            default -> transfers.write(call, buffers, flags);
+            default -> transferCalls.write(call, buffers, flags);
         };
     }
 
@@ -319,7 +332,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     private long sendUrgent(
             InterceptedCall call, GuestSocket socket, GuestBuffers buffers, int flags) {
         if (!(socket instanceof InetSocket inet)) {
-            throw kernel.refuse(Facility.URGENT_DATA);
+            throw kernel.refuseFeature(Facility.URGENT_DATA);
         }
         var data = buffers.gather(0, buffers.length());
         try {
@@ -330,19 +343,19 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                                         Arrays.copyOfRange(
                                                 data, call.bytesTransferred, data.length - 1))
                                 : (int)
-                                        ErrnoException.check(
-                                                inet.tcp()
+                                        ErrnoException.throwIfErrno(
+                                                inet.asTcp()
                                                         .writeUrgent(data[call.bytesTransferred]));
             }
             return call.bytesTransferred;
         } catch (ErrnoException e) {
-            return transfers.failOrBlock(
+            return transferCalls.failOrBlock(
                     call, socket, OpenFileDescription.POLLOUT, flags, e.errno());
         }
     }
 
-    private static GuestBuffers buffers(InterceptedCall call, ByteBuffer header) {
-        return GuestBuffers.vector(
+    private static GuestBuffers messageBuffers(InterceptedCall call, ByteBuffer header) {
+        return GuestBuffers.fromIovecs(
                 call.memory, header.getLong(IOV_OFFSET), header.getLong(IOV_LENGTH_OFFSET));
     }
 }

@@ -43,19 +43,19 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     private static long timeoutNanos(int timeout) {
-        return timeout < 0 ? InterceptedCall.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeout);
+        return timeout < 0 ? InterceptedCall.NO_TIMEOUT : TimeUnit.MILLISECONDS.toNanos(timeout);
     }
 
     long poll(InterceptedCall call) {
-        return pollAll(call.withTimeout(timeoutNanos(call.intArg(2))));
+        return awaitPollEvents(call.withTimeout(timeoutNanos(call.intArg(2))));
     }
 
     long ppoll(InterceptedCall call) {
         call.useSignalMask(call.arg(3));
-        return pollAll(call.withTimeout(call.readTimespec(call.arg(2))));
+        return awaitPollEvents(call.withTimeout(call.readTimespec(call.arg(2))));
     }
 
-    private static long pollAll(InterceptedCall call) {
+    private static long awaitPollEvents(InterceptedCall call) {
         ErrnoException.failIf(
                 call.arg(1) < 0 || call.arg(1) > call.process.descriptors.limit(), Errno.EINVAL);
         var entries = call.memory.readStruct(call.arg(0), call.intArg(1) * POLLFD_SIZE);
@@ -73,7 +73,7 @@ record MultiplexingCalls(Kernel kernel) {
             }
         }
         long result =
-                await(
+                awaitAnyReady(
                         call,
                         interests,
                         it -> entries.putShort(it.index + 6, (short) it.readyEvents()));
@@ -84,12 +84,12 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     /// @return how many are ready
-    private static long await(
+    private static long awaitAnyReady(
             InterceptedCall call, List<Interest> interests, Consumer<Interest> report) {
         var ready = interests.stream().filter(it -> it.readyEvents() != 0).toList();
         ready.forEach(report);
-        if (ready.isEmpty() && !call.hasExpired()) {
-            interests.forEach(it -> call.hold(it.description));
+        if (ready.isEmpty() && !call.hasTimedOut()) {
+            interests.forEach(it -> call.retainUntilReturn(it.description));
         }
         return ready.isEmpty()
                 ? call.await(() -> isAnyReady(interests), InterceptedCall.OnSignal.FAIL, 0)
@@ -107,20 +107,20 @@ record MultiplexingCalls(Kernel kernel) {
 
     long select(InterceptedCall call) {
         call.withTimeout(call.readTimeval(call.arg(4)));
-        return selectAll(
+        return awaitSelectSets(
                 call,
-                () -> call.writeTimeval(call.arg(4), kernel.clock().remaining(call.deadline)));
+                () -> call.writeTimeval(call.arg(4), kernel.clock().nanosUntil(call.deadline)));
     }
 
     long pselect(InterceptedCall call) {
         call.useSignalMask(call.arg(5) == 0 ? 0 : call.memory.readLong(call.arg(5)));
         call.withTimeout(call.readTimespec(call.arg(4)));
-        return selectAll(
+        return awaitSelectSets(
                 call,
-                () -> call.writeTimespec(call.arg(4), kernel.clock().remaining(call.deadline)));
+                () -> call.writeTimespec(call.arg(4), kernel.clock().nanosUntil(call.deadline)));
     }
 
-    private static long selectAll(InterceptedCall call, Runnable storeRemaining) {
+    private static long awaitSelectSets(InterceptedCall call, Runnable storeRemaining) {
         int count = call.intArg(0);
         ErrnoException.failIf(count < 0, Errno.EINVAL);
         int size =
@@ -149,7 +149,7 @@ record MultiplexingCalls(Kernel kernel) {
         }
         var ready = new BitSet();
         call.onInterrupt = storeRemaining;
-        long result = await(call, interests, it -> ready.set(it.index));
+        long result = awaitAnyReady(call, interests, it -> ready.set(it.index));
         if (result != InterceptedCall.BLOCKED) {
             for (int set = 0; set < SELECT_SET_EVENTS.size(); set++) {
                 call.memory.write(
@@ -162,19 +162,19 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     long epollCreate(InterceptedCall call, long flags) {
-        ErrnoException.failIf(((int) flags & ~OpenFlags.CLOSE_ON_EXEC) != 0, Errno.EINVAL);
+        ErrnoException.failIf(((int) flags & ~OpenFlags.O_CLOEXEC) != 0, Errno.EINVAL);
         return call.process.descriptors.add(
                 new Epoll(kernel.scheduler()::recheckBlockedCalls), flags);
     }
 
     long epollCtl(InterceptedCall call) {
-        var epoll = call.description(0, Epoll.class, Errno.EINVAL);
+        var epoll = call.descriptionArg(0, Epoll.class, Errno.EINVAL);
         switch (call.intArg(1)) {
             case EPOLL_CTL_ADD ->
-                    epoll.add(call.intArg(2), call.description(2), eventArgument(call));
+                    epoll.add(call.intArg(2), call.descriptionArg(2), eventArgument(call));
             case EPOLL_CTL_MOD ->
-                    epoll.modify(call.intArg(2), call.description(2), eventArgument(call));
-            case EPOLL_CTL_DEL -> epoll.remove(call.intArg(2), call.description(2));
+                    epoll.modify(call.intArg(2), call.descriptionArg(2), eventArgument(call));
+            case EPOLL_CTL_DEL -> epoll.remove(call.intArg(2), call.descriptionArg(2));
             default -> throw new ErrnoException(Errno.EINVAL);
         }
         return 0;
@@ -192,7 +192,7 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     long epollWait(InterceptedCall call, long mask, long timeout) {
-        var epoll = call.description(0, Epoll.class, Errno.EINVAL);
+        var epoll = call.descriptionArg(0, Epoll.class, Errno.EINVAL);
         ErrnoException.failIf(call.intArg(2) <= 0, Errno.EINVAL);
         var events = epoll.takeEvents(call.intArg(2));
         if (events.isEmpty()) {
@@ -200,7 +200,7 @@ record MultiplexingCalls(Kernel kernel) {
             return call.withTimeout(timeout)
                     .await(() -> epoll.readyEvents() != 0, InterceptedCall.OnSignal.FAIL, 0);
         }
-        var array = Abi.struct(events.size() * Abi.EPOLL_EVENT_SIZE);
+        var array = Abi.structBuffer(events.size() * Abi.EPOLL_EVENT_SIZE);
         for (int i = 0; i < events.size(); i++) {
             int at = i * Abi.EPOLL_EVENT_SIZE;
             array.putInt(at, events.get(i).events())

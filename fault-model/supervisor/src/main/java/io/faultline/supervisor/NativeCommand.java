@@ -30,10 +30,10 @@ public record NativeCommand(
     public static final String SDK_DIRECTORY = "/dev";
 
     /// The file whose contents go to [SimulatedHost#openSdkOutput].
-    public static final String SDK_OUTPUT = SDK_DIRECTORY + "/sdk.jsonl";
+    public static final String SDK_OUTPUT_FILE = SDK_DIRECTORY + "/sdk.jsonl";
 
     private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
-    private static final Duration SPIN_LIMIT = Duration.ofSeconds(20);
+    private static final Duration DEFAULT_SPIN_LIMIT = Duration.ofSeconds(20);
 
     public NativeCommand {
         arguments = List.copyOf(arguments);
@@ -43,7 +43,7 @@ public record NativeCommand(
 
     public NativeCommand(
             List<String> arguments, Map<String, String> environment, List<Path> installations) {
-        this(arguments, environment, installations, "/", SPIN_LIMIT, Optional.empty());
+        this(arguments, environment, installations, "/", DEFAULT_SPIN_LIMIT, Optional.empty());
     }
 
     /// The same command in a container.
@@ -79,7 +79,7 @@ public record NativeCommand(
 
     /// All variables as `NAME=value`, with the defaults of a container.
     List<String> environmentEntries() {
-        var all = new TreeMap<>(Abi.ARCHITECTURE.environment());
+        var all = new TreeMap<>(Abi.ARCHITECTURE.featureMaskingEnvironment());
         all.putAll(Map.of("PATH", SYSTEM_PATH, "HOME", "/", "TZ", "UTC"));
         all.putAll(environment);
         return all.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList();

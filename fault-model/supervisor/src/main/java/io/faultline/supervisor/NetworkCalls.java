@@ -27,42 +27,42 @@ record NetworkCalls(Kernel kernel) {
 
     /// The socket in the first argument.
     static GuestSocket socketArgument(InterceptedCall call) {
-        return call.description(0, GuestSocket.class, Errno.ENOTSOCK);
+        return call.descriptionArg(0, GuestSocket.class, Errno.ENOTSOCK);
     }
 
     long socket(InterceptedCall call) {
         var type = SocketType.of(call.intArg(1));
-        int flags = call.intArg(1) & OpenFlags.NON_BLOCKING;
-        var family = kernel.lookUp(AddressFamily.TABLE, call.intArg(0));
-        call.process.descriptors.requireFree(1);
+        int flags = call.intArg(1) & OpenFlags.O_NONBLOCK;
+        var family = kernel.lookUpFeature(AddressFamily.TABLE, call.intArg(0));
+        call.process.descriptors.requireFreeNumbers(1);
         var socket =
                 switch (family) {
                     case AF_INET, AF_INET6 ->
                             new InetSocket(
-                                    inetCalls(call, type),
+                                    newSimulatedInetSocket(call, type),
                                     family == AddressFamily.AF_INET6,
                                     flags,
                                     kernel.scheduler()::recheckBlockedCalls);
                     case AF_NETLINK -> {
                         if (call.intArg(2) != NETLINK_ROUTE) {
-                            throw kernel.refuse(Facility.OTHER_NETLINK_FAMILIES);
+                            throw kernel.refuseFeature(Facility.OTHER_NETLINK_FAMILIES);
                         }
                         yield new NetlinkSocket(
                                 kernel.host().sockets().address(),
                                 call.process.id,
                                 flags,
-                                () -> kernel.refuse(Facility.OTHER_NETLINK_REQUESTS).errno(),
+                                () -> kernel.refuseFeature(Facility.OTHER_NETLINK_REQUESTS).errno(),
                                 kernel.scheduler()::recheckBlockedCalls);
                     }
                     case AF_UNIX ->
                             new UnixSocket(type, flags, kernel.scheduler()::recheckBlockedCalls);
-                    case AF_PACKET -> throw kernel.refuse(family);
+                    case AF_PACKET -> throw kernel.refuseFeature(family);
                 };
         return call.process.descriptors.add(socket, call.arg(1));
     }
 
     /// An ordinary user may open neither raw sockets nor, by default, ICMP sockets.
-    private SocketCalls inetCalls(InterceptedCall call, SocketType type) {
+    private SocketCalls newSimulatedInetSocket(InterceptedCall call, SocketType type) {
         int protocol = call.intArg(2);
         ErrnoException.failIf(type == SocketType.RAW, Errno.EPERM);
         ErrnoException.failIf(
@@ -75,7 +75,7 @@ record NetworkCalls(Kernel kernel) {
                 || protocol != 0
                         && protocol != SocketOption.Level.TCP.number
                         && protocol != IPPROTO_MPTCP) {
-            throw kernel.refuse(Facility.OTHER_IP_PROTOCOLS);
+            throw kernel.refuseFeature(Facility.OTHER_IP_PROTOCOLS);
         }
         call.process.observer.onSocketOpened();
         return kernel.host().sockets().tcp();
@@ -84,12 +84,12 @@ record NetworkCalls(Kernel kernel) {
     long socketpair(InterceptedCall call) {
         int flags = call.intArg(1);
         ErrnoException.failIf(call.intArg(0) != AddressFamily.AF_UNIX.number(), Errno.EOPNOTSUPP);
-        return DescriptorCalls.addPair(
+        return DescriptorCalls.addDescriptorPair(
                 call,
                 call.arg(3),
-                UnixSocket.pair(
+                UnixSocket.connectedPair(
                         SocketType.of(flags),
-                        flags & OpenFlags.NON_BLOCKING,
+                        flags & OpenFlags.O_NONBLOCK,
                         call.process.id,
                         kernel.scheduler()::recheckBlockedCalls),
                 flags);
@@ -125,8 +125,8 @@ record NetworkCalls(Kernel kernel) {
 
     long accept(InterceptedCall call, int flags) {
         var listener = socketArgument(call);
-        int nonBlocking = DescriptorCalls.creationFlags(flags) & OpenFlags.NON_BLOCKING;
-        call.process.descriptors.requireFree(1);
+        int nonBlocking = DescriptorCalls.validateCreationFlags(flags) & OpenFlags.O_NONBLOCK;
+        call.process.descriptors.requireFreeNumbers(1);
         if (listener.isListening() && listener.isBlocking() && listener.readyEvents() == 0) {
             return TransferCalls.await(
                     call,
@@ -141,7 +141,8 @@ record NetworkCalls(Kernel kernel) {
                 return finishAccept(
                         call,
                         socket,
-                        SocketAddresses.encodeInet(socket, socket.calls().remoteAddress()),
+                        SocketAddresses.encodeInet(
+                                socket, socket.simulatedSocket().remoteAddress()),
                         flags);
             }
             case UnixSocket unix -> {
@@ -169,7 +170,7 @@ record NetworkCalls(Kernel kernel) {
 
     /// A blocked call gets the outcome of its handshake by connecting again.
     private static long connect(InterceptedCall call, InetSocket socket) {
-        if (socket.calls() instanceof UdpCalls udp
+        if (socket.simulatedSocket() instanceof UdpCalls udp
                 && SocketAddresses.readFamily(call, call.arg(1)) == SocketAddresses.AF_UNSPEC) {
             udp.disconnect();
             return 0;
@@ -224,7 +225,7 @@ record NetworkCalls(Kernel kernel) {
                     case InetSocket socket ->
                             SocketAddresses.encodeInet(socket, socket.localAddress());
                     case UnixSocket socket -> SocketAddresses.encodeUnix(socket.name());
-                    case NetlinkSocket socket -> SocketAddresses.encodeNetlink(socket.port());
+                    case NetlinkSocket socket -> SocketAddresses.encodeNetlink(socket.portId());
                 });
         return 0;
     }

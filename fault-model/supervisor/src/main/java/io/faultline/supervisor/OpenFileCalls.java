@@ -23,7 +23,7 @@ record OpenFileCalls(Kernel kernel) {
     /// Blocks a call that changes a file if the disk model has chosen it as a crash point.
     static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, OpenFile file) {
         return file.mount() == MountTable.Mount.DISK
-                && stallIfCrashPoint(kernel, call, file.path());
+                && stallIfCrashPoint(kernel, call, file.realPath());
     }
 
     static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, Location location) {
@@ -33,14 +33,14 @@ record OpenFileCalls(Kernel kernel) {
 
     private static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, String path) {
         var disk = kernel.host().disk();
-        if (call.hasStalled || !disk.isStallDue()) {
+        if (call.hasStalledAtCrashPoint || !disk.isStallDue()) {
             return false;
         }
-        call.hasStalled = true;
+        call.hasStalledAtCrashPoint = true;
         kernel.scheduler()
                 .awaitDisk(
                         call,
-                        done -> disk.stall(call.name.toString(), path, done),
+                        done -> disk.stallUntilPlannedCrash(call.systemCall.toString(), path, done),
                         _ -> kernel.scheduler().wake(call.thread));
         return true;
     }
@@ -48,28 +48,28 @@ record OpenFileCalls(Kernel kernel) {
     /// Fails with `EFBIG`, and raises `SIGXFSZ`, if a size exceeds `RLIMIT_FSIZE`.
     static void requireWithinSizeLimit(Kernel kernel, InterceptedCall call, long size) {
         if (size > call.process.limits.softLimit(Resource.RLIMIT_FSIZE)) {
-            kernel.signals().raise(call.thread, SignalDelivery.SIGXFSZ);
+            kernel.signalDelivery().raise(call.thread, SignalDelivery.SIGXFSZ);
             throw new ErrnoException(Errno.EFBIG);
         }
     }
 
     long fstat(InterceptedCall call) {
-        call.memory.write(call.arg(1), call.description(0).stat().encode());
+        call.memory.write(call.arg(1), call.descriptionArg(0).stat().encode());
         return 0;
     }
 
     long getdents(InterceptedCall call) {
         var entries =
-                call.description(0, Directory.class, Errno.ENOTDIR).readEntries(call.intArg(2));
+                call.descriptionArg(0, Directory.class, Errno.ENOTDIR).readEntries(call.intArg(2));
         call.memory.write(call.arg(1), entries);
         return entries.length;
     }
 
     long ftruncate(InterceptedCall call) {
-        if (Device.isLog(call.description(0))) {
+        if (Device.isLogFile(call.descriptionArg(0))) {
             return 0;
         }
-        var file = call.description(0, OpenFile.class, Errno.EINVAL);
+        var file = call.descriptionArg(0, OpenFile.class, Errno.EINVAL);
         if (stallIfCrashPoint(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
         }
@@ -80,7 +80,7 @@ record OpenFileCalls(Kernel kernel) {
 
     long fallocate(InterceptedCall call) {
         int mode = kernel.requireSupportedFlags(Flag.Group.ALLOCATE, call.intArg(1));
-        var file = call.description(0, OpenFile.class, Errno.ENODEV);
+        var file = call.descriptionArg(0, OpenFile.class, Errno.ENODEV);
         long from = call.arg(2);
         long end = from + call.arg(3);
         boolean punches = Flag.FALLOC_FL_PUNCH_HOLE.isIn(mode);
@@ -92,7 +92,7 @@ record OpenFileCalls(Kernel kernel) {
             return InterceptedCall.BLOCKED;
         }
         if (!punches) {
-            file.reserve(from, end - from);
+            file.reserveBlocks(from, end - from);
         }
         if (punches || Flag.FALLOC_FL_ZERO_RANGE.isIn(mode)) {
             zeroRange(file, from, Math.min(end, file.size()));
@@ -115,15 +115,15 @@ record OpenFileCalls(Kernel kernel) {
     }
 
     /// For hints such as `posix_fadvise`, which have no effect on a file.
-    long advise(InterceptedCall call) {
-        return call.description(0) instanceof Pipe.End ? -Errno.ESPIPE : 0;
+    long ignoreAdvice(InterceptedCall call) {
+        return call.descriptionArg(0) instanceof Pipe.End ? -Errno.ESPIPE : 0;
     }
 
     long sync(InterceptedCall call, Disk.SyncMode mode) {
-        if (Device.isLog(call.description(0))) {
+        if (Device.isLogFile(call.descriptionArg(0))) {
             return 0;
         }
-        var file = call.description(0, OpenFile.class, Errno.EINVAL);
+        var file = call.descriptionArg(0, OpenFile.class, Errno.EINVAL);
         return file.mount() == MountTable.Mount.DISK
                 ? awaitSync(call, done -> file.sync(mode, 0, Disk.WHOLE_FILE, done))
                 : 0;
@@ -135,6 +135,9 @@ record OpenFileCalls(Kernel kernel) {
 
     private long awaitSync(InterceptedCall call, Consumer<IntConsumer> start) {
         return kernel.scheduler()
-                .awaitDisk(call, start, result -> kernel.scheduler().complete(call, result));
+                .awaitDisk(
+                        call,
+                        start,
+                        result -> kernel.scheduler().completeBlockedCall(call, result));
     }
 }

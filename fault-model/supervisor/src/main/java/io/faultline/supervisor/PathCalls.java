@@ -23,13 +23,13 @@ import java.util.Optional;
 /// `open`, `stat`, `access`, `readlink` and `chdir`.
 record PathCalls(Kernel kernel) {
 
-    static final int CREAT_FLAGS = OpenFlags.CREATE | OpenFlags.WRITE_ONLY | OpenFlags.TRUNCATE;
+    static final int CREAT_FLAGS = OpenFlags.O_CREAT | OpenFlags.O_WRONLY | OpenFlags.O_TRUNC;
     static final int PERMISSION_MASK = 0xFFF;
 
     private static final int RWX_FOR_ALL = 0x1FF;
     private static final int ACCESS_MODE_MASK = 7;
     private static final int AT_EACCESS = 0x200;
-    private static final int OWNER_SHIFT = 6;
+    private static final int OWNER_PERMISSION_SHIFT = 6;
 
     Location resolve(InterceptedCall call, PathArgument argument, boolean follows) {
         var path =
@@ -42,13 +42,13 @@ record PathCalls(Kernel kernel) {
                     instanceof Directory file)) {
                 throw new ErrnoException(Errno.ENOTDIR);
             }
-            directory = file.name();
+            directory = file.guestPath();
         }
         var location = kernel.mounts().resolve(directory, path, follows);
         ErrnoException.failIf(
                 (path.endsWith("/") || path.endsWith("/."))
-                        && kernel.files().exists(location)
-                        && !FileType.DIRECTORY.matches(kernel.files().stat(location)),
+                        && kernel.fileSystem().exists(location)
+                        && !FileType.DIRECTORY.matches(kernel.fileSystem().stat(location)),
                 Errno.ENOTDIR);
         return location;
     }
@@ -57,64 +57,66 @@ record PathCalls(Kernel kernel) {
     private Optional<OpenFileDescription> openSpecialFile(
             InterceptedCall call, Location location, int flags) {
         return kernel.systemFiles()
-                .open(call.process, location.name(), flags)
-                .filter(_ -> !kernel.files().exists(location));
+                .open(call.process, location.guestPath(), flags)
+                .filter(_ -> !kernel.fileSystem().exists(location));
     }
 
     long open(InterceptedCall call, PathArgument path, int flags, int mode) {
         if (call.openingFifo != null) {
-            return finishOpening(call, flags);
+            return awaitFifoPeer(call, flags);
         }
         kernel.requireSupportedFlags(Flag.Group.OPEN, flags);
-        call.process.descriptors.requireFree(1);
-        boolean creates = OpenFlags.has(flags, OpenFlags.CREATE);
+        call.process.descriptors.requireFreeNumbers(1);
+        boolean creates = OpenFlags.has(flags, OpenFlags.O_CREAT);
         boolean follows =
                 !OpenFlags.has(flags, Abi.O_NOFOLLOW)
-                        && !(creates && OpenFlags.has(flags, OpenFlags.EXCLUSIVE));
+                        && !(creates && OpenFlags.has(flags, OpenFlags.O_EXCL));
         var location = resolve(call, path, follows);
         var special = openSpecialFile(call, location, flags);
         if (special.isPresent()) {
             return call.process.descriptors.add(special.get(), flags);
         }
         kernel.systemFiles().refuseIfUnlisted(call.process, location);
-        if (!creates && (flags & OpenFlags.ACCESS_MODE) == OpenFlags.READ_ONLY) {
-            location = kernel.files().withBytecode(location, call.process.executable);
+        if (!creates && (flags & OpenFlags.O_ACCMODE) == OpenFlags.O_RDONLY) {
+            location =
+                    kernel.fileSystem().redirectToBytecode(location, call.process.executablePath);
         }
         ErrnoException.failIf(creates && path.path().endsWith("/"), Errno.EISDIR);
         var fifo =
-                !(creates && OpenFlags.has(flags, OpenFlags.EXCLUSIVE))
-                                && !OpenFlags.has(flags, OpenFlags.PATH | Abi.O_DIRECTORY)
-                        ? kernel.files().fifo(location)
+                !(creates && OpenFlags.has(flags, OpenFlags.O_EXCL))
+                                && !OpenFlags.has(flags, OpenFlags.O_PATH | Abi.O_DIRECTORY)
+                        ? kernel.fileSystem().fifo(location)
                         : Optional.<Pipe>empty();
         if (fifo.isPresent()) {
             return openFifo(call, fifo.get(), flags);
         }
         if (creates
-                && !kernel.files().exists(location)
+                && !kernel.fileSystem().exists(location)
                 && OpenFileCalls.stallIfCrashPoint(kernel, call, location)) {
             return InterceptedCall.BLOCKED;
         }
         return call.process.descriptors.add(
-                kernel.files().open(location, flags, mode & PERMISSION_MASK & ~call.process.umask),
+                kernel.fileSystem()
+                        .open(location, flags, mode & PERMISSION_MASK & ~call.process.umask),
                 flags);
     }
 
     private long openFifo(InterceptedCall call, Pipe fifo, int flags) {
         ErrnoException.failIf(
-                (flags & OpenFlags.ACCESS_MODE) == OpenFlags.WRITE_ONLY
-                        && OpenFlags.has(flags, OpenFlags.NON_BLOCKING)
+                (flags & OpenFlags.O_ACCMODE) == OpenFlags.O_WRONLY
+                        && OpenFlags.has(flags, OpenFlags.O_NONBLOCK)
                         && !fifo.hasReader(),
                 Errno.ENXIO);
-        call.openingFifo = fifo.open(flags, kernel.scheduler()::recheckBlockedCalls);
-        call.hold(call.openingFifo);
-        return finishOpening(call, flags);
+        call.openingFifo = fifo.openEnd(flags, kernel.scheduler()::recheckBlockedCalls);
+        call.retainUntilReturn(call.openingFifo);
+        return awaitFifoPeer(call, flags);
     }
 
     /// A blocking `open` of a FIFO waits for the other side.
-    private static long finishOpening(InterceptedCall call, int flags) {
+    private static long awaitFifoPeer(InterceptedCall call, int flags) {
         var end = call.openingFifo;
-        return end.isBlocking() && !end.hasMetPeer()
-                ? call.await(end::hasMetPeer, InterceptedCall.OnSignal.RESTART)
+        return end.isBlocking() && !end.hasPeerOpened()
+                ? call.await(end::hasPeerOpened, InterceptedCall.OnSignal.RESTART)
                 : call.process.descriptors.add(end, flags);
     }
 
@@ -122,18 +124,18 @@ record PathCalls(Kernel kernel) {
     /// pipe or generated file, whose attributes are fixed.
     Optional<FileHandle> handle(InterceptedCall call, PathArgument path, int flags) {
         kernel.requireSupportedFlags(Flag.Group.AT, flags);
-        if (isDescriptor(path, flags)) {
+        if (refersToDescriptor(path, flags)) {
             return call.process.descriptors.get(path.directoryDescriptor()) instanceof OpenFile file
                     ? Optional.of(file.handle())
                     : Optional.empty();
         }
         var location = resolve(call, path, flags);
-        return openSpecialFile(call, location, OpenFlags.READ_ONLY).isPresent()
+        return openSpecialFile(call, location, OpenFlags.O_RDONLY).isPresent()
                 ? Optional.empty()
-                : Optional.of(kernel.files().handle(location));
+                : Optional.of(kernel.fileSystem().handle(location));
     }
 
-    private static boolean isDescriptor(PathArgument path, int flags) {
+    private static boolean refersToDescriptor(PathArgument path, int flags) {
         return path.path().isEmpty()
                 && Flag.AT_EMPTY_PATH.isIn(flags)
                 && path.directoryDescriptor() != RealSystem.AT_FDCWD;
@@ -148,53 +150,53 @@ record PathCalls(Kernel kernel) {
     }
 
     /// For `statfs`: whether a file is in `/dev/shm`.
-    boolean isInMemory(InterceptedCall call, PathArgument path, int flags) {
-        if (isDescriptor(path, flags)) {
-            return call.description(0) instanceof OpenFile file && file.mount() == Mount.MEMORY;
+    boolean isOnTmpfs(InterceptedCall call, PathArgument path, int flags) {
+        if (refersToDescriptor(path, flags)) {
+            return call.descriptionArg(0) instanceof OpenFile file && file.mount() == Mount.MEMORY;
         }
         var location = resolve(call, path, true);
         stat(call, location);
         return location.mount() == Mount.MEMORY;
     }
 
-    long addWatch(InterceptedCall call) {
-        var inotify = call.description(0, Inotify.class, Errno.EINVAL);
+    long inotifyAddWatch(InterceptedCall call) {
+        var inotify = call.descriptionArg(0, Inotify.class, Errno.EINVAL);
         var location =
                 resolve(
                         call,
                         new PathArgument(RealSystem.AT_FDCWD, call.pathArg(1)),
                         !call.hasFlag(2, Inotify.IN_DONT_FOLLOW));
         ErrnoException.failIf(
-                !FileType.DIRECTORY.matches(kernel.files().stat(location))
+                !FileType.DIRECTORY.matches(kernel.fileSystem().stat(location))
                         && call.hasFlag(2, Inotify.IN_ONLYDIR),
                 Errno.ENOTDIR);
-        return inotify.addWatch(kernel.files().handle(location).node(), call.intArg(2));
+        return inotify.addWatch(kernel.fileSystem().handle(location).node(), call.intArg(2));
     }
 
-    long removeWatch(InterceptedCall call) {
-        call.description(0, Inotify.class, Errno.EINVAL).removeWatch(call.intArg(1));
+    long inotifyRemoveWatch(InterceptedCall call) {
+        call.descriptionArg(0, Inotify.class, Errno.EINVAL).removeWatch(call.intArg(1));
         return 0;
     }
 
     private Abi.Stat stat(InterceptedCall call, Location location) {
-        return openSpecialFile(call, location, OpenFlags.READ_ONLY)
+        return openSpecialFile(call, location, OpenFlags.O_RDONLY)
                 .map(OpenFileDescription::stat)
-                .orElseGet(() -> kernel.files().stat(location));
+                .orElseGet(() -> kernel.fileSystem().stat(location));
     }
 
     long stat(InterceptedCall call, PathArgument path, long result, int flags) {
         kernel.requireSupportedFlags(Flag.Group.AT, flags);
         Abi.Stat stat;
-        if (isDescriptor(path, flags)) {
+        if (refersToDescriptor(path, flags)) {
             stat = call.process.descriptors.get(path.directoryDescriptor()).stat();
         } else {
             var location = resolve(call, path, flags);
             stat =
                     Flag.AT_SYMLINK_NOFOLLOW.isIn(flags)
                                     && kernel.systemFiles()
-                                            .linkText(call.process, location.name())
+                                            .linkText(call.process, location.guestPath())
                                             .isPresent()
-                            ? FileType.LINK.stat(RWX_FOR_ALL)
+                            ? FileType.LINK.syntheticStat(RWX_FOR_ALL)
                             : stat(call, location);
         }
         call.memory.write(result, stat.encode());
@@ -204,14 +206,14 @@ record PathCalls(Kernel kernel) {
     long access(InterceptedCall call, PathArgument path, int wanted, int flags) {
         ErrnoException.failIf((wanted & ~ACCESS_MODE_MASK) != 0, Errno.EINVAL);
         var location = resolve(call, path, kernel.requireSupportedFlags(Flag.Group.AT, flags));
-        var device = openSpecialFile(call, location, OpenFlags.READ_ONLY);
+        var device = openSpecialFile(call, location, OpenFlags.O_RDONLY);
         if (device.isPresent()) { // It has no owner.
-            return (device.get().stat().mode() >> OWNER_SHIFT & wanted) == wanted
+            return (device.get().stat().mode() >> OWNER_PERMISSION_SHIFT & wanted) == wanted
                     ? 0
                     : -Errno.EACCES;
         }
         var caller = call.process.credentials;
-        kernel.files()
+        kernel.fileSystem()
                 .requireAccess(
                         location,
                         OpenFlags.has(flags, AT_EACCESS) ? caller : caller.asRealUser(),
@@ -223,8 +225,8 @@ record PathCalls(Kernel kernel) {
         var location = resolve(call, path, false);
         var target =
                 kernel.systemFiles()
-                        .linkText(call.process, location.name())
-                        .or(() -> kernel.mounts().linkTarget(location.name()));
+                        .linkText(call.process, location.guestPath())
+                        .or(() -> kernel.mounts().linkTarget(location.guestPath()));
         if (target.isEmpty()) {
             stat(call, location);
             return -Errno.EINVAL;
@@ -238,7 +240,7 @@ record PathCalls(Kernel kernel) {
     long chdir(InterceptedCall call, PathArgument path) {
         var location = resolve(call, path, true);
         ErrnoException.failIf(!FileType.DIRECTORY.matches(stat(call, location)), Errno.ENOTDIR);
-        call.process.workingDirectory = location.name();
+        call.process.workingDirectory = location.guestPath();
         return 0;
     }
 

@@ -9,24 +9,24 @@ final class PendingSignals {
     private static final int FIRST_REAL_TIME_SIGNAL = 32;
 
     private final List<SignalInfo> signals = new ArrayList<>(0);
-    private long mask;
+    private long pendingMask;
 
     static long maskBit(int signal) {
         return 1L << signal - 1;
     }
 
-    long mask() {
-        return mask;
+    long pendingMask() {
+        return pendingMask;
     }
 
     /// @return false if the signal merges with a pending one. A timer has only one pending signal
     boolean add(SignalInfo signal) {
         if (signal.number() < FIRST_REAL_TIME_SIGNAL
-                ? (mask & maskBit(signal.number())) != 0
+                ? (pendingMask & maskBit(signal.number())) != 0
                 : signal.code() == SignalInfo.SI_TIMER && signals.contains(signal)) {
             return false;
         }
-        mask |= maskBit(signal.number());
+        pendingMask |= maskBit(signal.number());
         signals.add(signal);
         return true;
     }
@@ -36,13 +36,13 @@ final class PendingSignals {
         var taken = signals.stream().filter(it -> it.number() == signal).findFirst().orElse(null);
         signals.remove(taken);
         if (signals.stream().noneMatch(it -> it.number() == signal)) {
-            mask &= ~maskBit(signal);
+            pendingMask &= ~maskBit(signal);
         }
         return taken;
     }
 
-    void retain(long kept) {
-        mask &= kept;
+    void retainOnly(long kept) {
+        pendingMask &= kept;
         signals.removeIf(it -> (kept & maskBit(it.number())) == 0);
     }
 }

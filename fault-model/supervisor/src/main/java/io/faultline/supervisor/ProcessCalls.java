@@ -47,14 +47,14 @@ record ProcessCalls(Kernel kernel) {
     }
 
     long getsid(InterceptedCall call) {
-        return kernel.processes().get(call.process, call.intArg(0)).session;
+        return kernel.processes().get(call.process, call.intArg(0)).sessionId;
     }
 
     long setsid(InterceptedCall call) {
         var process = call.process;
         ErrnoException.failIf(process.processGroup == process.id, Errno.EPERM);
         process.processGroup = process.id;
-        process.session = process.id;
+        process.sessionId = process.id;
         return process.id;
     }
 
@@ -65,7 +65,7 @@ record ProcessCalls(Kernel kernel) {
 
     long prctl(InterceptedCall call) {
         var process = call.process;
-        var option = kernel.lookUp(PrctlOption.TABLE, call.intArg(0));
+        var option = kernel.lookUpFeature(PrctlOption.TABLE, call.intArg(0));
         return switch (option) {
             case PR_SET_PDEATHSIG -> {
                 process.parentDeathSignal = call.intArg(1);
@@ -83,14 +83,14 @@ record ProcessCalls(Kernel kernel) {
                 call.memory.writeInt(call.arg(1), process.isSubreaper ? 1 : 0);
                 yield 0;
             }
-            case PR_SET_NAME, PR_GET_NAME -> call.executeUnchanged();
+            case PR_SET_NAME, PR_GET_NAME -> call.passToRealKernel();
             case PR_CAPBSET_READ,
                     PR_CAPBSET_DROP,
                     PR_GET_SECUREBITS,
                     PR_SET_SECUREBITS,
                     PR_GET_KEEPCAPS,
                     PR_SET_KEEPCAPS ->
-                    new CredentialCalls(kernel).prctl(call, option);
+                    new CredentialCalls(kernel).capabilityPrctl(call, option);
             case PR_GET_DUMPABLE, PR_GET_THP_DISABLE, PR_GET_NO_NEW_PRIVS, PR_GET_TIMERSLACK -> 1;
             case PR_SET_DUMPABLE,
                     PR_SET_TIMERSLACK,
@@ -100,18 +100,17 @@ record ProcessCalls(Kernel kernel) {
                     PR_CAP_AMBIENT ->
                     0;
             case PR_SET_SECCOMP, PR_SET_MM, PR_GET_AUXV, PR_SET_VMA, PR_SET_PTRACER ->
-                    throw kernel.refuse(option);
+                    throw kernel.refuseFeature(option);
         };
     }
 
     long pidfdOpen(InterceptedCall call) {
         ErrnoException.failIf(
-                call.intArg(0) <= 0 || (call.intArg(1) & ~OpenFlags.NON_BLOCKING) != 0,
-                Errno.EINVAL);
+                call.intArg(0) <= 0 || (call.intArg(1) & ~OpenFlags.O_NONBLOCK) != 0, Errno.EINVAL);
         return call.process.descriptors.add(
                 new ProcessDescriptor(
                         kernel.processes().get(call.process, call.intArg(0)), call.intArg(1)),
-                OpenFlags.CLOSE_ON_EXEC);
+                OpenFlags.O_CLOEXEC);
     }
 
     long cloneTask(InterceptedCall call) {
@@ -134,13 +133,13 @@ record ProcessCalls(Kernel kernel) {
     private long createTask(InterceptedCall call, long flags, long stack) {
         boolean isThread = Flag.CLONE_THREAD.isIn(flags);
         if (!isThread && (flags & THREAD_ONLY_FLAGS) != 0) {
-            throw kernel.refuse(Facility.SHARED_PROCESS_STATE);
+            throw kernel.refuseFeature(Facility.SHARED_PROCESS_STATE);
         }
         ErrnoException.failIf(
                 kernel.processes().threadCount()
                         >= call.process.limits.softLimit(Resource.RLIMIT_NPROC),
                 Errno.EAGAIN);
-        call.process.descriptors.requireFree(Flag.CLONE_PIDFD.isIn(flags) ? 1 : 0);
+        call.process.descriptors.requireFreeNumbers(Flag.CLONE_PIDFD.isIn(flags) ? 1 : 0);
         var tracee = call.thread.tracee;
         long result =
                 tracee.execute(
@@ -161,7 +160,7 @@ record ProcessCalls(Kernel kernel) {
                             + ": "
                             + Errno.message((int) -result));
         }
-        ErrnoException.check(result);
+        ErrnoException.throwIfErrno(result);
         var child =
                 isThread
                         ? kernel.processes().addThread(call.process, tracee.lastClone())
@@ -186,7 +185,7 @@ record ProcessCalls(Kernel kernel) {
             call.memory.writeInt(
                     call.arg(2),
                     call.process.descriptors.add(
-                            new ProcessDescriptor(child.process, 0), OpenFlags.CLOSE_ON_EXEC));
+                            new ProcessDescriptor(child.process, 0), OpenFlags.O_CLOEXEC));
         }
         if (Flag.CLONE_CHILD_SETTID.isIn(flags)) {
             child.tracee.memory().writeInt(call.arg(Abi.CLONE_CHILD_TID_INDEX), child.id);
@@ -206,7 +205,7 @@ record ProcessCalls(Kernel kernel) {
         kernel.requireSupportedFlags(Flag.Group.AT, call.intArg(4));
         if (!path.startsWith("/") && call.intArg(0) != RealSystem.AT_FDCWD) {
             path =
-                    call.description(0, OpenFile.class, Errno.EACCES).name()
+                    call.descriptionArg(0, OpenFile.class, Errno.EACCES).guestPath()
                             + (path.isEmpty() ? "" : "/" + path);
         }
         kernel.processes().execute(call.thread, path, call.arg(2), call.arg(3));
@@ -214,7 +213,7 @@ record ProcessCalls(Kernel kernel) {
     }
 
     long exit(InterceptedCall call) {
-        kernel.processes().exit(call.thread, toWaitStatus(call));
+        kernel.processes().exitThread(call.thread, toWaitStatus(call));
         return InterceptedCall.NO_RETURN;
     }
 
@@ -245,7 +244,9 @@ record ProcessCalls(Kernel kernel) {
                     case P_PID -> call.intArg(1);
                     case P_PGID -> -call.intArg(1);
                     case P_PIDFD ->
-                            call.description(1, ProcessDescriptor.class, Errno.EBADF).process().id;
+                            call.descriptionArg(1, ProcessDescriptor.class, Errno.EBADF)
+                                    .process()
+                                    .id;
                     case P_ALL -> -1;
                     default -> throw new ErrnoException(Errno.EINVAL);
                 };
@@ -255,7 +256,7 @@ record ProcessCalls(Kernel kernel) {
                 selector,
                 call.intArg(3),
                 child -> {
-                    call.memory.write(call.arg(2), SignalInfo.ofChild(child).encode());
+                    call.memory.write(call.arg(2), SignalInfo.ofChildExit(child).encode());
                     return 0;
                 });
     }
@@ -279,10 +280,10 @@ record ProcessCalls(Kernel kernel) {
                 return report.applyAsLong(child);
             }
         }
-        int exited = call.process.exitedChildren;
+        int exited = call.process.exitedChildCount;
         return !Flag.WNOHANG.isIn(options)
                 ? call.await(
-                        () -> call.process.exitedChildren != exited,
+                        () -> call.process.exitedChildCount != exited,
                         InterceptedCall.OnSignal.RESTART)
                 : 0;
     }

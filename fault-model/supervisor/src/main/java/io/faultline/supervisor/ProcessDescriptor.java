@@ -8,7 +8,7 @@ final class ProcessDescriptor extends OpenFileDescription {
     private final GuestProcess process;
 
     ProcessDescriptor(GuestProcess process, int flags) {
-        super(flags | OpenFlags.READ_WRITE);
+        super(flags | OpenFlags.O_RDWR);
         this.process = process;
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// `ps` and libraries such as psutil read them (`proc_pid(5)`).
 record ProcessFiles(Kernel kernel) {
 
-    static final String ROOT = "/proc";
+    static final String PROC_DIRECTORY = "/proc";
 
     /// The entries of a process's directory.
     private enum Name {
@@ -56,12 +56,12 @@ record ProcessFiles(Kernel kernel) {
             this.support = support;
         }
 
-        String text() {
+        String fileName() {
             return name().toLowerCase(Locale.ROOT);
         }
 
         static Optional<Name> of(String text) {
-            return Stream.of(values()).filter(it -> it.text().equals(text)).findFirst();
+            return Stream.of(values()).filter(it -> it.fileName().equals(text)).findFirst();
         }
     }
 
@@ -88,7 +88,7 @@ record ProcessFiles(Kernel kernel) {
     /// The fields of `stat` after the start time.
     private static final int TRAILING_STAT_FIELDS = 30;
 
-    private static final List<String> SIGNAL_SETS =
+    private static final List<String> SIGNAL_STATUS_KEYS =
             List.of("SigPnd", "ShdPnd", "SigBlk", "SigIgn", "SigCgt");
     private static final int COMM_LENGTH = 15;
 
@@ -106,26 +106,26 @@ record ProcessFiles(Kernel kernel) {
     }
 
     /// Empty unless the name is in the directory of a process.
-    Optional<Entry> entry(GuestProcess caller, String name) {
-        if (!name.startsWith(ROOT + "/")) {
+    Optional<Entry> findEntry(GuestProcess caller, String name) {
+        if (!name.startsWith(PROC_DIRECTORY + "/")) {
             return Optional.empty();
         }
-        var parts = name.substring(ROOT.length() + 1).split("/", 2);
+        var parts = name.substring(PROC_DIRECTORY.length() + 1).split("/", 2);
         var owner =
                 parts[0].equals("self") || parts[0].equals("thread-self")
                         ? Optional.of(caller)
                         : parseNumber(parts[0])
                                 .flatMap(id ->
-                                        kernel.processes().all().stream()
+                                        kernel.processes().allProcesses().stream()
                                                 .filter(it -> it.id == id)
                                                 .findFirst());
-        return owner.flatMap(it -> withoutThread(it, parts.length > 1 ? parts[1] : ""));
+        return owner.flatMap(it -> findEntryIgnoringThread(it, parts.length > 1 ? parts[1] : ""));
     }
 
     /// The directory of a thread stands for that of its process.
-    private static Optional<Entry> withoutThread(GuestProcess process, String rest) {
+    private static Optional<Entry> findEntryIgnoringThread(GuestProcess process, String rest) {
         var parts = rest.split("/", 3);
-        if (parts.length == 1 || !parts[0].equals(Name.TASK.text())) {
+        if (parts.length == 1 || !parts[0].equals(Name.TASK.fileName())) {
             return Optional.of(new Entry(process, rest));
         }
         return parseNumber(parts[1])
@@ -135,19 +135,19 @@ record ProcessFiles(Kernel kernel) {
 
     static Stream<Feature> features() {
         return Stream.of(Name.values())
-                .map(it -> Feature.of(ROOT + "/PID/" + it.text(), it.support));
+                .map(it -> Feature.of(PROC_DIRECTORY + "/PID/" + it.fileName(), it.support));
     }
 
     /// The name under which a missing file in `/proc` is reported; empty if only its process,
     /// thread or descriptor does not exist.
     static Optional<String> reportedName(String name) {
-        var parts = name.substring(ROOT.length() + 1).split("/");
+        var parts = name.substring(PROC_DIRECTORY.length() + 1).split("/");
         if (parseNumber(parts[0]).isEmpty() && !parts[0].endsWith("self")) {
             return Optional.of(name);
         }
-        int first = parts.length > 1 && parts[1].equals(Name.TASK.text()) ? 3 : 1;
+        int first = parts.length > 1 && parts[1].equals(Name.TASK.fileName()) ? 3 : 1;
         return first < parts.length && Name.of(parts[first]).isEmpty()
-                ? Optional.of(ROOT + "/PID/" + parts[first])
+                ? Optional.of(PROC_DIRECTORY + "/PID/" + parts[first])
                 : Optional.empty();
     }
 
@@ -169,43 +169,45 @@ record ProcessFiles(Kernel kernel) {
     /// The names in `/proc`.
     List<String> processNames() {
         return Stream.concat(
-                        kernel.processes().all().stream().map(it -> "" + it.id), Stream.of("self"))
+                        kernel.processes().allProcesses().stream().map(it -> "" + it.id),
+                        Stream.of("self"))
                 .toList();
     }
 
     Optional<String> linkTarget(Entry entry) {
         return switch (entry.relativePath) {
-            case "exe" -> Optional.of(entry.process.executable);
+            case "exe" -> Optional.of(entry.process.executablePath);
             case "root" -> Optional.of("/");
             case "cwd" -> Optional.of(entry.process.workingDirectory);
             default ->
                     entry.descriptor()
                             .filter(OpenFile.class::isInstance)
-                            .map(it -> ((OpenFile) it).name());
+                            .map(it -> ((OpenFile) it).guestPath());
         };
     }
 
     Optional<OpenFileDescription> open(Entry entry) {
         var process = entry.process;
         if (entry.relativePath.isEmpty()) {
-            return Optional.of(directory(process, "", Stream.of(Name.values()).map(Name::text)));
+            return Optional.of(
+                    openDirectory(process, "", Stream.of(Name.values()).map(Name::fileName)));
         }
         return Name.of(entry.relativePath)
                 .map(name ->
                         switch (name) {
                             case FD ->
-                                    directory(
+                                    openDirectory(
                                             process,
                                             "/fd",
                                             IntStream.of(process.descriptors.openNumbers())
                                                     .boxed());
                             case TASK ->
-                                    directory(
+                                    openDirectory(
                                             process,
                                             "/task",
                                             process.threads.stream().map(it -> it.id));
                             case CMDLINE, ENVIRON ->
-                                    new GeneratedFile(readRealProcFile(process, name.text()));
+                                    new GeneratedFile(readRealProcFile(process, name.fileName()));
                             case COMM -> new GeneratedFile(commandName(process) + "\n");
                             case CGROUP -> new GeneratedFile("0::/\n");
                             case IO ->
@@ -217,54 +219,55 @@ record ProcessFiles(Kernel kernel) {
                                                     + "read_bytes: 0\n"
                                                     + "write_bytes: 0\n"
                                                     + "cancelled_write_bytes: 0\n");
-                            case LIMITS -> new GeneratedFile(limits(process));
-                            case MAPS -> new GeneratedFile(maps(process));
+                            case LIMITS -> new GeneratedFile(limitsText(process));
+                            case MAPS -> new GeneratedFile(mapsText(process));
                             case MOUNTINFO -> new GeneratedFile(SystemTexts.MOUNT_INFO);
                             case MOUNTS -> new GeneratedFile(SystemTexts.MOUNTS);
                             case COREDUMP_FILTER -> new GeneratedFile("00000033\n");
                             case OOM_SCORE_ADJ -> new GeneratedFile("0\n");
                             case SMAPS -> new GeneratedFile("");
-                            case STAT -> new GeneratedFile(stat(process));
+                            case STAT -> new GeneratedFile(statText(process));
                             case STATM -> new GeneratedFile("0 0 0 0 0 0 0\n");
-                            case STATUS -> new GeneratedFile(status(process));
+                            case STATUS -> new GeneratedFile(statusText(process));
                             case CWD, EXE, ROOT, NET -> null; // These lead elsewhere.
                         });
     }
 
-    private static OpenFileDescription directory(
+    private static OpenFileDescription openDirectory(
             GuestProcess process, String rest, Stream<?> entries) {
         return new GeneratedDirectory(
-                ROOT + "/" + process.id + rest, entries.map(Object::toString).toList());
+                PROC_DIRECTORY + "/" + process.id + rest, entries.map(Object::toString).toList());
     }
 
     private static String commandName(GuestProcess process) {
-        return process.name().substring(0, Math.min(process.name().length(), COMM_LENGTH));
+        return process.programName()
+                .substring(0, Math.min(process.programName().length(), COMM_LENGTH));
     }
 
-    private static String state(GuestProcess process) {
+    private static String stateLetter(GuestProcess process) {
         return process.hasExited() ? "Z" : "S";
     }
 
-    private static String stat(GuestProcess process) {
+    private static String statText(GuestProcess process) {
         return "%s (%s) %s %s %s %s%s %s 0 %s%s\n"
                 .formatted(
                         process.id,
                         commandName(process),
-                        state(process),
+                        stateLetter(process),
                         process.parentId(),
                         process.processGroup,
-                        process.session,
+                        process.sessionId,
                         " 0".repeat(13),
                         process.threads.size(),
-                        process.startedAt / TimeCalls.CLOCK_TICK,
+                        process.startedAt / TimeCalls.NANOS_PER_CLOCK_TICK,
                         " 0".repeat(TRAILING_STAT_FIELDS));
     }
 
-    private String status(GuestProcess process) {
+    private String statusText(GuestProcess process) {
         return "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%6$s\nThreads:\t%7$s\n"
                         .formatted(
                                 commandName(process),
-                                state(process),
+                                stateLetter(process),
                                 process.id,
                                 process.parentId(),
                                 formatIds(process.credentials.user()),
@@ -272,7 +275,7 @@ record ProcessFiles(Kernel kernel) {
                                 process.threads.size())
                 + readRealProcFile(process, "status")
                         .lines()
-                        .filter(line -> SIGNAL_SETS.stream().anyMatch(line::startsWith))
+                        .filter(line -> SIGNAL_STATUS_KEYS.stream().anyMatch(line::startsWith))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
     }
@@ -281,7 +284,7 @@ record ProcessFiles(Kernel kernel) {
         return "\t%s\t%s\t%s\t%2$s".formatted(ids.real(), ids.effective(), ids.saved());
     }
 
-    private static String limits(GuestProcess process) {
+    private static String limitsText(GuestProcess process) {
         var row = "%-25s %-20s %-20s %-10s\n";
         var text = new StringBuilder(row.formatted("Limit", "Soft Limit", "Hard Limit", "Units"));
         for (var resource : Resource.values()) {
@@ -289,14 +292,14 @@ record ProcessFiles(Kernel kernel) {
             text.append(
                     row.formatted(
                             "Max " + LIMIT_ROWS.get(resource.number()),
-                            limitText(limit.soft()),
-                            limitText(limit.hard()),
+                            formatLimit(limit.soft()),
+                            formatLimit(limit.hard()),
                             ""));
         }
         return text.toString();
     }
 
-    private static String limitText(long limit) {
+    private static String formatLimit(long limit) {
         return limit == ResourceLimits.UNLIMITED ? "unlimited" : Long.toUnsignedString(limit);
     }
 
@@ -304,12 +307,16 @@ record ProcessFiles(Kernel kernel) {
         return process.hasExited()
                 ? ""
                 : kernel.realSystem()
-                        .readText(
-                                ROOT + "/" + process.threads.getFirst().tracee.tid() + "/" + file);
+                        .readProcFile(
+                                PROC_DIRECTORY
+                                        + "/"
+                                        + process.threads.getFirst().tracee.tid()
+                                        + "/"
+                                        + file);
     }
 
     /// The real list, without devices, inodes and the names of the supervisor's files.
-    private String maps(GuestProcess process) {
+    private String mapsText(GuestProcess process) {
         var text = new StringBuilder();
         readRealProcFile(process, "maps")
                 .lines()

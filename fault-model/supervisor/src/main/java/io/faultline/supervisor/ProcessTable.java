@@ -57,9 +57,9 @@ final class ProcessTable {
     }
 
     void startSideCommand(NativeCommand command, SideCommand side) {
-        side.leader = new GuestProcess(++lastId, () -> ++lastInode);
-        side.leader.sideCommand = side;
-        start(side.leader, command, side::onOutput);
+        side.firstProcess = new GuestProcess(++lastId, () -> ++lastInode);
+        side.firstProcess.sideCommand = side;
+        start(side.firstProcess, command, side::onOutput);
     }
 
     void kill(SideCommand side) {
@@ -71,17 +71,19 @@ final class ProcessTable {
     private void start(
             GuestProcess process, NativeCommand command, BiConsumer<byte[], Boolean> output) {
         var tracee = launcher.spawn(CallTable.NOT_INTERCEPTED);
-        var thread = register(process, tracee);
+        var thread = registerProcess(process, tracee);
         var host = kernel.host();
-        process.descriptors.add(Device.withSource(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
-        process.descriptors.add(Device.output(text -> output.accept(text, false)), 0);
-        process.descriptors.add(Device.output(text -> output.accept(text, true)), 0);
+        process.descriptors.add(Device.withSource(OpenFlags.O_RDONLY, _ -> new byte[0]), 0);
+        process.descriptors.add(Device.outputPipe(text -> output.accept(text, false)), 0);
+        process.descriptors.add(Device.outputPipe(text -> output.accept(text, true)), 0);
         var path = command.arguments().getFirst();
         try {
             process.workingDirectory = command.directory();
             command.container().ifPresent(it -> process.credentials = it.credentials());
-            kernel.mounts().actAs(process.credentials);
-            var file = ExecutableFile.search(kernel, process, command.executableCandidates());
+            kernel.mounts().setCallerCredentials(process.credentials);
+            var file =
+                    ExecutableFile.findFirstExecutable(
+                            kernel, process, command.executableCandidates());
             var arguments =
                     file.interpreterArguments().isEmpty()
                             ? command.arguments()
@@ -89,12 +91,16 @@ final class ProcessTable {
                                             file.interpreterArguments().stream(),
                                             command.arguments().stream().skip(1))
                                     .toList();
-            launcher.load(
-                    tracee, file.binary(kernel, process), arguments, command.environmentEntries());
+            launcher.loadProgram(
+                    tracee,
+                    file.toLauncherBinary(kernel, process),
+                    arguments,
+                    command.environmentEntries());
             onExecutableLoaded(thread, file);
         } catch (ErrnoException e) {
             if (process.sideCommand == null) {
-                host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
+                host.abortRun(
+                        "%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
             } else {
                 process.observer = process.sideCommand;
                 terminate(process, EXIT_COMMAND_NOT_FOUND << Byte.SIZE);
@@ -102,9 +108,9 @@ final class ProcessTable {
         }
     }
 
-    private GuestThread register(GuestProcess process, Tracee leader) {
-        process.leader = leader;
-        process.startedAt = kernel.clock().monotonic();
+    private GuestThread registerProcess(GuestProcess process, Tracee leader) {
+        process.leaderTracee = leader;
+        process.startedAt = kernel.clock().monotonicNanos();
         processes.put(process.id, process);
         return addThread(process.id, process, leader);
     }
@@ -122,7 +128,7 @@ final class ProcessTable {
 
     /// @return the one thread of the new process
     GuestThread addProcess(GuestProcess parent, Tracee tracee, boolean sharesMemory) {
-        return register(new GuestProcess(++lastId, parent, sharesMemory), tracee);
+        return registerProcess(new GuestProcess(++lastId, parent, sharesMemory), tracee);
     }
 
     /// As `execve(2)`.
@@ -131,9 +137,9 @@ final class ProcessTable {
         releaseRobustFutexes(caller.process);
         var thread = endOtherThreads(caller);
         try {
-            launcher.load(
+            launcher.loadProgram(
                     thread.tracee,
-                    file.binary(kernel, caller.process),
+                    file.toLauncherBinary(kernel, caller.process),
                     file.interpreterArguments(),
                     arguments,
                     environment);
@@ -152,34 +158,34 @@ final class ProcessTable {
     /// Leaves a process with only its first real thread, which takes the caller's place.
     private GuestThread endOtherThreads(GuestThread caller) {
         var process = caller.process;
-        if (process.threads.size() == 1 && caller.tracee == process.leader) {
+        if (process.threads.size() == 1 && caller.tracee == process.leaderTracee) {
             return caller;
         }
-        process.leader.setSignalMask(caller.tracee.signalMask());
+        process.leaderTracee.setSignalMask(caller.tracee.signalMask());
         process.threads.forEach(this::retireThread);
         process.threads.stream()
-                .filter(it -> it.tracee != process.leader)
-                .forEach(it -> it.tracee.exit());
+                .filter(it -> it.tracee != process.leaderTracee)
+                .forEach(it -> it.tracee.exitThread());
         process.threads.clear();
-        return addThread(process.id, process, process.leader);
+        return addThread(process.id, process, process.leaderTracee);
     }
 
     private void onExecutableLoaded(GuestThread thread, ExecutableFile file) {
         var process = thread.process;
-        process.executable = file.location().name();
+        process.executablePath = file.location().guestPath();
         process.observer =
                 process.sideCommand == null
                         ? kernel.host()
                                 .onExecute(
-                                        process.name(),
-                                        Path.of(kernel.files().contentPath(file.location())))
+                                        process.programName(),
+                                        Path.of(kernel.fileSystem().contentPath(file.location())))
                         : process.sideCommand;
         process.credentials = process.credentials.afterExecve();
         process.deleteTimers();
-        process.memory.release();
-        process.memory = new AddressSpace();
+        process.addressSpace.release();
+        process.addressSpace = new AddressSpace();
         process.segfaultAction = null;
-        process.waitingLoops.clear();
+        process.knownBusyWaitLoops.clear();
         process.mappedFileDescriptors.clear();
         thread.clearTidAddress = 0;
         for (int number : process.descriptors.openNumbers()) {
@@ -192,26 +198,29 @@ final class ProcessTable {
 
     private void releaseVforkParent(GuestProcess process) {
         if (process.vforkCall != null) {
-            kernel.scheduler().complete(process.vforkCall, process.id);
+            kernel.scheduler().completeBlockedCall(process.vforkCall, process.id);
             process.vforkCall = null;
         }
     }
 
     /// As `exit(2)`. The first thread stays in its stop, because Linux lets it be reaped only last.
-    void exit(GuestThread thread, int status) {
+    void exitThread(GuestThread thread, int status) {
         var process = thread.process;
         if (process.threads.size() == 1) {
             terminate(process, status);
             return;
         }
-        new FutexCalls(kernel).releaseRobust(thread);
+        new FutexCalls(kernel).releaseRobustFutexes(thread);
         thread.tracee.memory().writeInt(thread.clearTidAddress, 0);
         kernel.futexes()
-                .wake(process.memory.wordAt(thread.clearTidAddress), 1, Futexes.BITSET_MATCH_ANY);
+                .wake(
+                        process.addressSpace.wordAt(thread.clearTidAddress),
+                        1,
+                        Futexes.BITSET_MATCH_ANY);
         retireThread(thread);
         process.threads.remove(thread);
-        if (thread.tracee != process.leader) {
-            thread.tracee.exit();
+        if (thread.tracee != process.leaderTracee) {
+            thread.tracee.exitThread();
         }
     }
 
@@ -220,14 +229,14 @@ final class ProcessTable {
         kernel.scheduler().cancelWait(thread);
         kernel.futexes().cancel(thread.call);
         if (thread.call != null) {
-            thread.call.release();
+            thread.call.releaseDescriptions();
         }
     }
 
     /// Only another process can wait for them now, so they must be in shared memory.
     private void releaseRobustFutexes(GuestProcess process) {
-        if (!process.memory.isEmpty()) {
-            process.threads.forEach(new FutexCalls(kernel)::releaseRobust);
+        if (!process.addressSpace.isEmpty()) {
+            process.threads.forEach(new FutexCalls(kernel)::releaseRobustFutexes);
         }
     }
 
@@ -257,7 +266,7 @@ final class ProcessTable {
             if (child.hasExited()) {
                 notifyParent(child);
             }
-            kernel.signals().send(child, SignalInfo.fromKernel(child.parentDeathSignal));
+            kernel.signalDelivery().send(child, SignalInfo.fromKernel(child.parentDeathSignal));
         }
         notifyParent(process);
         kernel.scheduler().recheckBlockedCalls();
@@ -266,27 +275,28 @@ final class ProcessTable {
     /// A parent that ignores `SIGCHLD` gets no zombies.
     private void notifyParent(GuestProcess child) {
         var parent = child.parent;
-        if (parent == null || kernel.signals().ignores(parent, SignalDelivery.SIGCHLD)) {
+        if (parent == null
+                || kernel.signalDelivery().ignoresSignal(parent, SignalDelivery.SIGCHLD)) {
             removeExited(child);
         }
         if (parent != null) {
-            parent.exitedChildren++;
-            kernel.signals().send(parent, SignalInfo.ofChild(child));
+            parent.exitedChildCount++;
+            kernel.signalDelivery().send(parent, SignalInfo.ofChildExit(child));
         }
     }
 
     private void kill(GuestProcess process, int status) {
         process.waitStatus = OptionalInt.of(status);
-        process.leader.kill();
-        process.leader.release();
-        process.threads.forEach(thread -> thread.tracee.release());
+        process.leaderTracee.killProcess();
+        process.leaderTracee.resumeDyingThread();
+        process.threads.forEach(thread -> thread.tracee.resumeDyingThread());
         for (var thread : process.threads) {
             thread.hasExited = true;
-            if (thread.tracee != process.leader) {
+            if (thread.tracee != process.leaderTracee) {
                 thread.tracee.reap();
             }
         }
-        process.leader.reap();
+        process.leaderTracee.reap();
     }
 
     private void closeFiles(GuestProcess process) {
@@ -294,7 +304,7 @@ final class ProcessTable {
         process.threads.clear();
         process.intervalTimers.values().forEach(IntervalTimer::cancel);
         process.deleteTimers();
-        process.memory.release();
+        process.addressSpace.release();
         for (int number : process.descriptors.openNumbers()) {
             process.descriptors.close(number);
         }
@@ -331,7 +341,7 @@ final class ProcessTable {
     }
 
     /// Those of a process; of the first one if it no longer exists.
-    Credentials credentials(int id) {
+    Credentials credentialsOf(int id) {
         return processes.getOrDefault(id, first).credentials;
     }
 
@@ -350,7 +360,7 @@ final class ProcessTable {
         return (status & FATAL_SIGNAL_MASK) == 0 ? status >> Byte.SIZE : SIGNAL_EXIT_BASE + status;
     }
 
-    Collection<GuestProcess> all() {
+    Collection<GuestProcess> allProcesses() {
         return processes.values();
     }
 
@@ -365,7 +375,7 @@ final class ProcessTable {
         return process;
     }
 
-    GuestThread thread(int id) {
+    GuestThread threadById(int id) {
         return processes.values().stream()
                 .flatMap(it -> it.threads.stream())
                 .filter(it -> it.id == id)

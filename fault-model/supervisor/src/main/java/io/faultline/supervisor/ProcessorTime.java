@@ -9,7 +9,7 @@ final class ProcessorTime {
     private final List<Alarm> alarms = new ArrayList<>(0);
     private long nanos;
 
-    private record Alarm(long due, Runnable action) {}
+    private record Alarm(long dueNanos, Runnable action) {}
 
     long nanos() {
         return nanos;
@@ -18,7 +18,7 @@ final class ProcessorTime {
     void add(long used) {
         nanos += used;
         if (!alarms.isEmpty()) {
-            var due = alarms.stream().filter(it -> it.due <= nanos).toList();
+            var due = alarms.stream().filter(it -> it.dueNanos <= nanos).toList();
             alarms.removeAll(due);
             due.forEach(it -> it.action.run());
         }

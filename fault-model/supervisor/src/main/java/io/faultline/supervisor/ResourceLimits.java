@@ -19,8 +19,8 @@ final class ResourceLimits {
 
     private final Map<Resource, Limit> limits = new EnumMap<>(Resource.class);
 
-    /// @param ceiling up to which the hard limit can be raised
-    record Limit(long soft, long hard, long ceiling) {}
+    /// @param maxHardLimit up to which the hard limit can be raised
+    record Limit(long soft, long hard, long maxHardLimit) {}
 
     ResourceLimits copy() {
         var copy = new ResourceLimits();
@@ -52,10 +52,12 @@ final class ResourceLimits {
     void set(Resource resource, long soft, long hard) {
         var old = get(resource);
         ErrnoException.failIf(Long.compareUnsigned(soft, hard) > 0, Errno.EINVAL);
-        ErrnoException.failIf(Long.compareUnsigned(hard, old.ceiling) > 0, Errno.EPERM);
+        ErrnoException.failIf(Long.compareUnsigned(hard, old.maxHardLimit) > 0, Errno.EPERM);
         limits.put(
                 resource,
                 new Limit(
-                        soft, hard, Long.compareUnsigned(hard, old.hard) < 0 ? hard : old.ceiling));
+                        soft,
+                        hard,
+                        Long.compareUnsigned(hard, old.hard) < 0 ? hard : old.maxHardLimit));
     }
 }

@@ -22,28 +22,28 @@ record SchedulingCalls(Kernel kernel) {
     private static final int MAX_NICE = 19;
     private static final int PRIO_PROCESS = 0;
     private static final int PRIO_USER = 2;
-    private static final long ALL_PROCESSORS = (1 << MachineCalls.PROCESSOR_COUNT) - 1;
+    private static final long ALL_PROCESSORS_MASK = (1 << MachineCalls.PROCESSOR_COUNT) - 1;
 
     /// What a process has set.
     record Settings(int policy, int nice, long affinityMask) {
-        static final Settings DEFAULT = new Settings(0, 0, ALL_PROCESSORS);
+        static final Settings DEFAULT = new Settings(0, 0, ALL_PROCESSORS_MASK);
     }
 
     /// @param id of a process or of one of its threads; 0 for the caller, which also stands for
     ///   `init`
-    private GuestProcess target(InterceptedCall call, int id) {
+    private GuestProcess targetProcess(InterceptedCall call, int id) {
         ErrnoException.failIf(id < 0, Errno.EINVAL);
         return id == 0 || id == ProcessTable.INIT_PID
                 ? call.process
-                : kernel.processes().thread(id).process;
+                : kernel.processes().threadById(id).process;
     }
 
     /// As `prlimit(2)`.
     long prlimit(InterceptedCall call, int id, int number, long wanted, long previous) {
         ErrnoException.failIf(id < 0, Errno.ESRCH);
         ErrnoException.failIf(id == ProcessTable.INIT_PID, Errno.EPERM);
-        var process = target(call, id);
-        var resource = kernel.lookUp(Resource.TABLE, number);
+        var process = targetProcess(call, id);
+        var resource = kernel.lookUpFeature(Resource.TABLE, number);
         var old = process.limits.get(resource);
         if (wanted != 0) {
             process.limits.set(
@@ -57,7 +57,7 @@ record SchedulingCalls(Kernel kernel) {
                     || resource == Resource.RLIMIT_DATA
                     || resource == Resource.RLIMIT_STACK) {
                 // Linux places mappings differently if the stack has no limit.
-                process.leader.setLimit(
+                process.leaderTracee.setSoftLimit(
                         resource,
                         resource == Resource.RLIMIT_STACK && soft == Long.MAX_VALUE
                                 ? GuestLauncher.STACK_LIMIT_BYTES
@@ -68,54 +68,57 @@ record SchedulingCalls(Kernel kernel) {
         return 0;
     }
 
-    private GuestProcess priorityTarget(InterceptedCall call) {
+    private GuestProcess priorityTargetProcess(InterceptedCall call) {
         ErrnoException.failIf(
                 call.intArg(0) < PRIO_PROCESS || call.intArg(0) > PRIO_USER, Errno.EINVAL);
-        return target(call, call.intArg(0) == PRIO_PROCESS ? call.intArg(1) : 0);
+        return targetProcess(call, call.intArg(0) == PRIO_PROCESS ? call.intArg(1) : 0);
     }
 
     /// The raw call returns 20 minus the nice value.
     long getpriority(InterceptedCall call) {
-        return -MIN_NICE - priorityTarget(call).scheduling.nice;
+        return -MIN_NICE - priorityTargetProcess(call).schedulingSettings.nice;
     }
 
     long setpriority(InterceptedCall call) {
-        var process = priorityTarget(call);
-        process.scheduling =
+        var process = priorityTargetProcess(call);
+        process.schedulingSettings =
                 new Settings(
-                        process.scheduling.policy,
+                        process.schedulingSettings.policy,
                         Math.clamp(call.intArg(2), MIN_NICE, MAX_NICE),
-                        process.scheduling.affinityMask);
+                        process.schedulingSettings.affinityMask);
         return 0;
     }
 
     long getScheduler(InterceptedCall call) {
-        return target(call, call.intArg(0)).scheduling.policy;
+        return targetProcess(call, call.intArg(0)).schedulingSettings.policy;
     }
 
     long setScheduler(InterceptedCall call) {
-        var process = target(call, call.intArg(0));
+        var process = targetProcess(call, call.intArg(0));
         int policy = call.intArg(1) & ~SCHED_RESET_ON_FORK;
         int priority = call.memory.readInt(call.arg(2));
         ErrnoException.failIf(
-                priority < priorityBound(policy, 1)
-                        || priority > priorityBound(policy, MAX_PRIORITY),
+                priority < priorityBoundOfPolicy(policy, 1)
+                        || priority > priorityBoundOfPolicy(policy, MAX_PRIORITY),
                 Errno.EINVAL);
         ErrnoException.failIf(!UNPRIVILEGED_POLICIES.contains(policy), Errno.EPERM);
-        process.scheduling =
-                new Settings(policy, process.scheduling.nice, process.scheduling.affinityMask);
+        process.schedulingSettings =
+                new Settings(
+                        policy,
+                        process.schedulingSettings.nice,
+                        process.schedulingSettings.affinityMask);
         return 0;
     }
 
     long priorityMin(InterceptedCall call) {
-        return priorityBound(call.intArg(0), 1);
+        return priorityBoundOfPolicy(call.intArg(0), 1);
     }
 
     long priorityMax(InterceptedCall call) {
-        return priorityBound(call.intArg(0), MAX_PRIORITY);
+        return priorityBoundOfPolicy(call.intArg(0), MAX_PRIORITY);
     }
 
-    private static int priorityBound(int policy, int ofRealTime) {
+    private static int priorityBoundOfPolicy(int policy, int ofRealTime) {
         ErrnoException.failIf(
                 policy != SCHED_FIFO
                         && policy != SCHED_RR
@@ -125,18 +128,18 @@ record SchedulingCalls(Kernel kernel) {
     }
 
     long getParam(InterceptedCall call) {
-        target(call, call.intArg(0));
+        targetProcess(call, call.intArg(0));
         call.memory.writeInt(call.arg(1), 0);
         return 0;
     }
 
     long setParam(InterceptedCall call) {
-        target(call, call.intArg(0));
+        targetProcess(call, call.intArg(0));
         return call.memory.readInt(call.arg(1)) == 0 ? 0 : -Errno.EINVAL;
     }
 
     long roundRobinInterval(InterceptedCall call) {
-        target(call, call.intArg(0));
+        targetProcess(call, call.intArg(0));
         call.writeTimespec(call.arg(1), 0);
         return 0;
     }
@@ -144,19 +147,23 @@ record SchedulingCalls(Kernel kernel) {
     long getAffinity(InterceptedCall call) {
         ErrnoException.failIf(call.intArg(1) < Long.BYTES, Errno.EINVAL);
         ErrnoException.failIf(call.intArg(0) < 0, Errno.ESRCH);
-        call.memory.writeLongs(call.arg(2), target(call, call.intArg(0)).scheduling.affinityMask);
+        call.memory.writeLongs(
+                call.arg(2), targetProcess(call, call.intArg(0)).schedulingSettings.affinityMask);
         return Long.BYTES;
     }
 
     long setAffinity(InterceptedCall call) {
         ErrnoException.failIf(call.intArg(0) < 0, Errno.ESRCH);
-        var process = target(call, call.intArg(0));
+        var process = targetProcess(call, call.intArg(0));
         long processors =
-                call.intArg(1) <= 0 ? 0 : call.memory.read(call.arg(2), 1)[0] & ALL_PROCESSORS;
+                call.intArg(1) <= 0 ? 0 : call.memory.read(call.arg(2), 1)[0] & ALL_PROCESSORS_MASK;
         ErrnoException.failIf(processors == 0, Errno.EINVAL);
         if (process.threads.size() == 1) {
-            process.scheduling =
-                    new Settings(process.scheduling.policy, process.scheduling.nice, processors);
+            process.schedulingSettings =
+                    new Settings(
+                            process.schedulingSettings.policy,
+                            process.schedulingSettings.nice,
+                            processors);
         }
         return 0;
     }

@@ -25,8 +25,11 @@ record SegfaultHandlers(Kernel kernel) {
             return false;
         }
         if (registers.argument(1) != 0) {
-            var action = thread.tracee.memory().readMapped(registers.argument(1), SIGACTION_SIZE);
-            thread.process.segfaultAction = Abi.struct(action).getLong() == 0 ? null : action;
+            var action =
+                    thread.tracee
+                            .memory()
+                            .readZeroFillingUnmapped(registers.argument(1), SIGACTION_SIZE);
+            thread.process.segfaultAction = Abi.structBuffer(action).getLong() == 0 ? null : action;
         }
         return true;
     }
@@ -34,7 +37,8 @@ record SegfaultHandlers(Kernel kernel) {
     /// A real `SIGSEGV` is about to be delivered.
     void beforeDelivery(GuestProcess process) {
         if (process.segfaultAction != null
-                && (Abi.struct(process.segfaultAction).getLong(FLAGS_OFFSET) & SA_RESETHAND) != 0) {
+                && (Abi.structBuffer(process.segfaultAction).getLong(FLAGS_OFFSET) & SA_RESETHAND)
+                        != 0) {
             process.segfaultAction = null;
         }
     }
@@ -42,7 +46,8 @@ record SegfaultHandlers(Kernel kernel) {
     /// Undoes the reset, if the trap that has just been handled has caused one.
     void restoreHandler(GuestThread thread) {
         var action = thread.process.segfaultAction;
-        if (action == null || !kernel.signals().hasDefaultAction(thread, SignalDelivery.SIGSEGV)) {
+        if (action == null
+                || !kernel.signalDelivery().hasDefaultAction(thread, SignalDelivery.SIGSEGV)) {
             return;
         }
         var tracee = thread.tracee;
@@ -53,7 +58,7 @@ record SegfaultHandlers(Kernel kernel) {
                 SharedPages.SCRATCH_ADDRESS,
                 0,
                 Long.BYTES);
-        if (Abi.struct(action).getLong() != SIG_IGN) {
+        if (Abi.structBuffer(action).getLong() != SIG_IGN) {
             tracee.setSignalMask(
                     tracee.signalMask() | PendingSignals.maskBit(SignalDelivery.SIGSEGV));
         }

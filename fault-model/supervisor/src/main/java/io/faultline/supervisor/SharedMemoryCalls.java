@@ -27,15 +27,15 @@ final class SharedMemoryCalls {
     private static final int ATTACH_COUNT_OFFSET = 88;
 
     private final Kernel kernel;
-    private final MemoryCalls memory;
+    private final MemoryCalls memoryCalls;
     private final SortedMap<Integer, Segment> segments = new TreeMap<>();
     private int lastId;
 
     private record Segment(int id, int key, OpenFile file) {}
 
-    SharedMemoryCalls(Kernel kernel, MemoryCalls memory) {
+    SharedMemoryCalls(Kernel kernel, MemoryCalls memoryCalls) {
         this.kernel = kernel;
-        this.memory = memory;
+        this.memoryCalls = memoryCalls;
     }
 
     long shmget(InterceptedCall call) {
@@ -48,22 +48,22 @@ final class SharedMemoryCalls {
             }
         }
         ErrnoException.failIf(key != IPC_PRIVATE && !call.hasFlag(2, IPC_CREAT), Errno.ENOENT);
-        var file = kernel.files().openAnonymous();
+        var file = kernel.fileSystem().openAnonymous();
         file.retain();
         file.truncate(call.arg(1));
         segments.put(++lastId, new Segment(lastId, key, file));
         return lastId;
     }
 
-    private Segment segment(InterceptedCall call) {
+    private Segment segmentArgument(InterceptedCall call) {
         var segment = segments.get(call.intArg(0));
         ErrnoException.failIf(segment == null, Errno.EINVAL);
         return segment;
     }
 
     long shmat(InterceptedCall call) {
-        var file = segment(call).file;
-        return memory.map(
+        var file = segmentArgument(call).file;
+        return memoryCalls.mapFile(
                 call,
                 file,
                 new MemoryCalls.Mapping(
@@ -77,30 +77,32 @@ final class SharedMemoryCalls {
     long shmdt(InterceptedCall call) {
         var region =
                 call.process
-                        .memory
+                        .addressSpace
                         .regionAt(call.arg(0))
                         .orElseThrow(() -> new ErrnoException(Errno.EINVAL));
-        call.process.memory.remove(region.start(), region.end());
+        call.process.addressSpace.remove(region.start(), region.end());
         return call.thread.tracee.execute(SystemCall.MUNMAP, region.start(), region.length());
     }
 
     long shmctl(InterceptedCall call) {
-        var segment = segment(call);
+        var segment = segmentArgument(call);
         if (call.intArg(1) == IPC_RMID) {
             segments.remove(segment.id).file.release();
         } else if (call.intArg(1) == IPC_STAT) {
             long attachments =
-                    kernel.processes().all().stream()
-                            .filter(it -> !it.hasExited() && it.memory.maps(segment.file.node()))
+                    kernel.processes().allProcesses().stream()
+                            .filter(it ->
+                                    !it.hasExited()
+                                            && it.addressSpace.hasMappingOf(segment.file.node()))
                             .count();
             call.memory.write(
                     call.arg(2),
-                    Abi.struct(SHMID_DS_SIZE)
+                    Abi.structBuffer(SHMID_DS_SIZE)
                             .putInt(segment.key)
                             .putLong(SEGMENT_SIZE_OFFSET, segment.file.size())
                             .putLong(ATTACH_COUNT_OFFSET, attachments));
         } else {
-            throw kernel.refuse(Facility.OTHER_SHMCTL_COMMANDS);
+            throw kernel.refuseFeature(Facility.OTHER_SHMCTL_COMMANDS);
         }
         return 0;
     }

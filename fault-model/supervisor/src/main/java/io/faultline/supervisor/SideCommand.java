@@ -9,7 +9,7 @@ final class SideCommand implements ProcessObserver {
     private final IntConsumer onExit;
 
     /// Null until it has started.
-    GuestProcess leader;
+    GuestProcess firstProcess;
 
     /// @param onExit receives the exit code of its first process
     SideCommand(IntConsumer onExit) {
@@ -17,7 +17,7 @@ final class SideCommand implements ProcessObserver {
     }
 
     void onProcessEnded(GuestProcess process, int code) {
-        if (process == leader) {
+        if (process == firstProcess) {
             onExit.accept(code);
         }
     }

@@ -26,7 +26,7 @@ final class SignalDelivery {
     private static final int SIGURG = 23;
     private static final int SIGWINCH = 28;
 
-    private static final long IGNORED_BY_DEFAULT =
+    private static final long DEFAULT_IGNORED_MASK =
             PendingSignals.maskBit(SIGCHLD)
                     | PendingSignals.maskBit(SIGCONT)
                     | PendingSignals.maskBit(SIGURG)
@@ -35,7 +35,8 @@ final class SignalDelivery {
     private final Kernel kernel;
 
     /// The signal sets in `/proc/PID/status`.
-    private record RealState(long threadPending, long processPending, long ignored, long caught) {}
+    private record RealState(
+            long threadPendingMask, long processPendingMask, long ignoredMask, long caughtMask) {}
 
     SignalDelivery(Kernel kernel) {
         this.kernel = kernel;
@@ -70,10 +71,10 @@ final class SignalDelivery {
                 candidates.stream()
                         .filter(it -> (it.signalMask() & PendingSignals.maskBit(number)) == 0)
                         .findFirst();
-        if (taker.isPresent() && !hasEffect(taker.get(), number)) {
+        if (taker.isPresent() && !signalHasEffect(taker.get(), number)) {
             return;
         }
-        int pid = process.leader.tid();
+        int pid = process.leaderTracee.tid();
         if (taker.isPresent() || isForThread) {
             var thread = taker.orElse(candidates.getFirst());
             if (thread.pendingSignals.add(signal)) {
@@ -91,32 +92,33 @@ final class SignalDelivery {
         kernel.scheduler().recheckBlockedCalls();
     }
 
-    private boolean hasEffect(GuestThread thread, int number) {
-        var state = realState(thread);
+    private boolean signalHasEffect(GuestThread thread, int number) {
+        var state = readRealSignalState(thread);
         long bit = PendingSignals.maskBit(number);
-        if ((state.caught & bit) != 0) {
+        if ((state.caughtMask & bit) != 0) {
             return true;
         }
-        if (((state.ignored | IGNORED_BY_DEFAULT) & bit) != 0
+        if (((state.ignoredMask | DEFAULT_IGNORED_MASK) & bit) != 0
                 || thread.process.id == ProcessTable.INIT_PID) {
             return false;
         }
         if (number >= Tracee.SIGSTOP && number <= SIGTTOU) {
-            kernel.refuse(Facility.JOB_CONTROL);
+            kernel.refuseFeature(Facility.JOB_CONTROL);
             return false;
         }
         return true;
     }
 
     /// Whether a process has set the action of a signal to `SIG_IGN`.
-    boolean ignores(GuestProcess process, int number) {
-        return (realState(process.threads.getFirst()).ignored & PendingSignals.maskBit(number))
+    boolean ignoresSignal(GuestProcess process, int number) {
+        return (readRealSignalState(process.threads.getFirst()).ignoredMask
+                        & PendingSignals.maskBit(number))
                 != 0;
     }
 
     boolean hasDefaultAction(GuestThread thread, int number) {
-        var state = realState(thread);
-        return ((state.ignored | state.caught) & PendingSignals.maskBit(number)) == 0;
+        var state = readRealSignalState(thread);
+        return ((state.ignoredMask | state.caughtMask) & PendingSignals.maskBit(number)) == 0;
     }
 
     /// Sends a thread the signal that its own call has caused, such as `SIGPIPE`.
@@ -125,18 +127,18 @@ final class SignalDelivery {
     }
 
     /// Whether a signal would be delivered if the thread returned from its call.
-    boolean isDeliverable(GuestThread thread) {
+    boolean hasDeliverableSignal(GuestThread thread) {
         if (pendingMask(thread) == 0 || (pendingMask(thread) & ~thread.signalMask()) == 0) {
             return false;
         }
-        var state = realState(thread); // Ignoring a signal discards it, without a stop.
-        thread.pendingSignals.retain(state.threadPending);
-        thread.process.pendingSignals.retain(state.processPending);
+        var state = readRealSignalState(thread); // Ignoring a signal discards it, without a stop.
+        thread.pendingSignals.retainOnly(state.threadPendingMask);
+        thread.process.pendingSignals.retainOnly(state.processPendingMask);
         return (pendingMask(thread) & ~thread.signalMask()) != 0;
     }
 
     static long pendingMask(GuestThread thread) {
-        return thread.pendingSignals.mask() | thread.process.pendingSignals.mask();
+        return thread.pendingSignals.pendingMask() | thread.process.pendingSignals.pendingMask();
     }
 
     /// Handles a thread's signal-delivery stop.
@@ -149,7 +151,7 @@ final class SignalDelivery {
         if (number == 0 || thread.tracee.signalCode() > 0) {
             return number; // The processor has raised it.
         }
-        var signal = take(thread, number);
+        var signal = takePending(thread, number);
         if (signal == null
                 || thread.process.id == ProcessTable.INIT_PID && hasDefaultAction(thread, number)) {
             return 0;
@@ -159,7 +161,7 @@ final class SignalDelivery {
     }
 
     /// Takes a pending signal without delivering it, for `sigtimedwait` and `signalfd`.
-    Optional<SignalInfo> accept(GuestThread thread, long wanted) {
+    Optional<SignalInfo> takePendingInSet(GuestThread thread, long wanted) {
         long pending = pendingMask(thread) & wanted;
         if (pending == 0) {
             return Optional.empty();
@@ -168,16 +170,16 @@ final class SignalDelivery {
         long set = SharedPages.SCRATCH_ADDRESS;
         thread.tracee.memory().writeLongs(set, PendingSignals.maskBit(number), 0, 0);
         thread.tracee.execute(SystemCall.RT_SIGTIMEDWAIT, set, 0, set + Long.BYTES, Long.BYTES);
-        return Optional.of(take(thread, number));
+        return Optional.of(takePending(thread, number));
     }
 
-    private static SignalInfo take(GuestThread thread, int number) {
+    private static SignalInfo takePending(GuestThread thread, int number) {
         var signal = thread.pendingSignals.take(number);
         return signal == null ? thread.process.pendingSignals.take(number) : signal;
     }
 
-    private RealState realState(GuestThread thread) {
-        var status = kernel.realSystem().readText("/proc/" + thread.tracee.tid() + "/status");
+    private RealState readRealSignalState(GuestThread thread) {
+        var status = kernel.realSystem().readProcFile("/proc/" + thread.tracee.tid() + "/status");
         return new RealState(
                 statusField(status, "SigPnd"),
                 statusField(status, "ShdPnd"),

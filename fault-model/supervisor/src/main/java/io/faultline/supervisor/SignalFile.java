@@ -13,7 +13,7 @@ final class SignalFile extends OpenFileDescription {
     private long mask;
 
     SignalFile(GuestProcess process, int flags, Runnable listener) {
-        super(flags | OpenFlags.READ_WRITE, listener);
+        super(flags | OpenFlags.O_RDWR, listener);
         this.process = process;
         var others = process.signalListener;
         process.signalListener =
@@ -41,7 +41,7 @@ final class SignalFile extends OpenFileDescription {
     /// Reads one signal.
     byte[] read(SignalDelivery signals, GuestThread reader, int limit) {
         ErrnoException.failIf(limit < Tracee.SIGNAL_INFO_SIZE, Errno.EINVAL);
-        return signals.accept(reader, mask)
+        return signals.takePendingInSet(reader, mask)
                 .orElseThrow(() -> new ErrnoException(Errno.EAGAIN))
                 .encodeForSignalfd()
                 .array();

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 /// A signal and its origin: the fields of `siginfo_t` that the simulation sets.
 ///
 /// @param senderPid a process id, 0 for the kernel, or the id of a timer
-/// @param status of a child, its exit code or fatal signal; of a timer, its value
-record SignalInfo(int number, int code, int senderPid, long status) {
+/// @param statusOrTimerValue of a child, its exit code or fatal signal; of a timer, its value
+record SignalInfo(int number, int code, int senderPid, long statusOrTimerValue) {
     static final int SI_USER = 0;
     static final int SI_TIMER = -2;
     static final int SI_TKILL = -6;
@@ -23,7 +23,7 @@ record SignalInfo(int number, int code, int senderPid, long status) {
         return new SignalInfo(number, SI_KERNEL, 0, 0);
     }
 
-    static SignalInfo ofChild(GuestProcess child) {
+    static SignalInfo ofChildExit(GuestProcess child) {
         int status = child.waitStatus.getAsInt();
         int signal = status & ProcessTable.FATAL_SIGNAL_MASK;
         return signal == 0
@@ -37,7 +37,7 @@ record SignalInfo(int number, int code, int senderPid, long status) {
                 .putInt(0)
                 .putInt(senderPid)
                 .putInt(code == SI_TIMER ? 0 : GuestLauncher.GUEST_USER_ID)
-                .putLong(status);
+                .putLong(statusOrTimerValue);
     }
 
     /// As `struct signalfd_siginfo`.
@@ -45,12 +45,12 @@ record SignalInfo(int number, int code, int senderPid, long status) {
         return encodeHeader()
                 .putInt(senderPid)
                 .putInt(GuestLauncher.GUEST_USER_ID)
-                .putInt(40, (int) status)
-                .putInt(44, (int) status)
-                .putLong(48, status);
+                .putInt(40, (int) statusOrTimerValue)
+                .putInt(44, (int) statusOrTimerValue)
+                .putLong(48, statusOrTimerValue);
     }
 
     private ByteBuffer encodeHeader() {
-        return Abi.struct(Tracee.SIGNAL_INFO_SIZE).putInt(number).putInt(0).putInt(code);
+        return Abi.structBuffer(Tracee.SIGNAL_INFO_SIZE).putInt(number).putInt(0).putInt(code);
     }
 }

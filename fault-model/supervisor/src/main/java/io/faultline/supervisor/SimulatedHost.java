@@ -19,14 +19,14 @@ public interface SimulatedHost {
     long epochNanos();
 
     /// 64 random bits for a guest, determined by the run's seed.
-    long random();
+    long guestRandomLong();
 
     /// The same for the scheduler, from another stream. So the bytes that guests get do not depend
     /// on how many system calls they have made.
-    long schedulingRandom();
+    long schedulerRandomLong();
 
     /// Schedules a thread's step after a delay plus a small seeded jitter.
-    void schedule(long nanos, Runnable step);
+    void scheduleStep(long nanos, Runnable step);
 
     /// Schedules an action after a delay on the monotonic clock.
     ///
@@ -46,10 +46,10 @@ public interface SimulatedHost {
     void reportCpuTime(long nanos);
 
     /// Runs a task on the one platform thread that traces the host's guests, until
-    /// [#releaseTracer].
+    /// [#releaseTracerThread].
     void runOnTracer(Runnable task);
 
-    void releaseTracer();
+    void releaseTracerThread();
 
     Sockets sockets();
 
@@ -69,7 +69,7 @@ public interface SimulatedHost {
     ProcessObserver onExecute(String name, Path file);
 
     /// Whether [#onCallReturned] is wanted.
-    boolean tracesCalls();
+    boolean tracesSystemCalls();
 
     void onCallReturned(TracedCall call);
 
@@ -83,7 +83,7 @@ public interface SimulatedHost {
     /// Ends the run, by throwing an exception.
     ///
     /// @param why a whole sentence
-    void abort(String why);
+    void abortRun(String why);
 
     /// Reports that the first process has exited, which has ended all others.
     ///

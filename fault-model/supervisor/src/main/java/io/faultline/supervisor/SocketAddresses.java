@@ -20,10 +20,10 @@ final class SocketAddresses {
     private static final short AF_INET6 = (short) AddressFamily.AF_INET6.number();
     private static final short AF_NETLINK = (short) AddressFamily.AF_NETLINK.number();
 
-    private static final int INET_SIZE = 16;
-    private static final int INET6_SIZE = 28;
-    private static final int UNIX_SIZE = 110;
-    private static final int NETLINK_SIZE = 12;
+    private static final int SOCKADDR_IN_SIZE = 16;
+    private static final int SOCKADDR_IN6_SIZE = 28;
+    private static final int SOCKADDR_UN_SIZE = 110;
+    private static final int SOCKADDR_NL_SIZE = 12;
 
     /// The 32 bits before an IPv4 address in its IPv6 form.
     private static final int IPV4_MAPPED_PREFIX = 0xFFFF;
@@ -47,7 +47,9 @@ final class SocketAddresses {
                 call.memory
                         .readStruct(
                                 address,
-                                family == AF_INET ? INET_SIZE / 2 : INET6_SIZE - Integer.BYTES)
+                                family == AF_INET
+                                        ? SOCKADDR_IN_SIZE / 2
+                                        : SOCKADDR_IN6_SIZE - Integer.BYTES)
                         .order(ByteOrder.BIG_ENDIAN);
         int port = struct.getChar(2);
         if (family == AF_INET) {
@@ -62,7 +64,7 @@ final class SocketAddresses {
     /// An address in the form of a socket's family.
     static byte[] encodeInet(InetSocket socket, Address address) {
         var struct =
-                Abi.struct(socket.isIpv6() ? INET6_SIZE : INET_SIZE)
+                Abi.structBuffer(socket.isIpv6() ? SOCKADDR_IN6_SIZE : SOCKADDR_IN_SIZE)
                         .putShort(socket.isIpv6() ? AF_INET6 : AF_INET)
                         .order(ByteOrder.BIG_ENDIAN)
                         .putShort((short) address.port());
@@ -75,19 +77,21 @@ final class SocketAddresses {
     /// A path, or an abstract name with its leading zero byte.
     static String readUnixName(InterceptedCall call, long address, int length) {
         ErrnoException.failIf(
-                length < Short.BYTES || length > UNIX_SIZE || readFamily(call, address) != AF_UNIX,
+                length < Short.BYTES
+                        || length > SOCKADDR_UN_SIZE
+                        || readFamily(call, address) != AF_UNIX,
                 Errno.EINVAL);
         var name = GuestText.decode(call.memory.read(address + Short.BYTES, length - Short.BYTES));
         return name.indexOf(0) > 0 ? name.substring(0, name.indexOf(0)) : name;
     }
 
     static byte[] encodeNetlink(int port) {
-        return Abi.struct(NETLINK_SIZE).putInt(AF_NETLINK).putInt(port).array();
+        return Abi.structBuffer(SOCKADDR_NL_SIZE).putInt(AF_NETLINK).putInt(port).array();
     }
 
     static byte[] encodeUnix(String name) {
         var bytes = GuestText.encode(name.isEmpty() || name.charAt(0) == 0 ? name : name + '\0');
-        return Abi.struct(Short.BYTES + bytes.length).putShort(AF_UNIX).put(bytes).array();
+        return Abi.structBuffer(Short.BYTES + bytes.length).putShort(AF_UNIX).put(bytes).array();
     }
 
     /// Stores a value that is cut to the guest's buffer, and its whole length.

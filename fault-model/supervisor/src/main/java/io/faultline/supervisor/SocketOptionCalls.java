@@ -29,14 +29,15 @@ record SocketOptionCalls(Kernel kernel) {
     private static final int MIN_RECEIVE_BUFFER = 1152;
     private static final int TCP_INFO_SIZE = 232;
     private static final int CONGESTION_NAME_SIZE = 16;
-    private static final long MICROSECOND = 1000;
+    private static final long NANOS_PER_MICRO = 1000;
 
     /// The offset of the group's IPv4 address in `struct group_req`.
     private static final int GROUP_ADDRESS_OFFSET = 12;
 
-    private SocketOption option(InterceptedCall call, GuestSocket socket, int otherLevel) {
+    private SocketOption lookUpOption(InterceptedCall call, GuestSocket socket, int otherLevel) {
         var option =
-                kernel.lookUp(SocketOption.TABLE, SocketOption.key(call.intArg(1), call.intArg(2)));
+                kernel.lookUpFeature(
+                        SocketOption.TABLE, SocketOption.tableKey(call.intArg(1), call.intArg(2)));
         boolean isInet = socket instanceof InetSocket;
         boolean applies =
                 switch (option.level) {
@@ -60,14 +61,14 @@ record SocketOptionCalls(Kernel kernel) {
 
     long setsockopt(InterceptedCall call) {
         var socket = NetworkCalls.socketArgument(call);
-        var option = option(call, socket, Errno.ENOPROTOOPT);
+        var option = lookUpOption(call, socket, Errno.ENOPROTOOPT);
         switch (option.type()) {
             case READ_ONLY -> throw new ErrnoException(Errno.ENOPROTOOPT);
-            case STRUCTURE -> setStructure(call, socket, option);
+            case STRUCTURE -> setStructOption(call, socket, option);
             case FLAG, INTEGER -> {
                 int value = readIntOption(call, option);
-                if (option.support().fails() && value != option.defaultValue()) {
-                    throw kernel.refuse(option);
+                if (option.support().failsWithErrno() && value != option.defaultValue()) {
+                    throw kernel.refuseFeature(option);
                 }
                 socket.setOption(option, value);
             }
@@ -83,10 +84,10 @@ record SocketOptionCalls(Kernel kernel) {
             return Byte.toUnsignedInt(call.memory.read(call.arg(3), 1)[0]);
         }
         if (option == SocketOption.SO_LINGER) {
-            var linger = argument(call, 2 * Integer.BYTES);
+            var linger = readOptionValue(call, 2 * Integer.BYTES);
             return linger.getInt() == 0 ? -1 : linger.getInt() & Integer.MAX_VALUE;
         }
-        int value = argument(call, Integer.BYTES).getInt();
+        int value = readOptionValue(call, Integer.BYTES).getInt();
         if (option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF) {
             return value < 0
                     ? Integer.MAX_VALUE
@@ -99,50 +100,51 @@ record SocketOptionCalls(Kernel kernel) {
         return value;
     }
 
-    private static ByteBuffer argument(InterceptedCall call, int size) {
+    private static ByteBuffer readOptionValue(InterceptedCall call, int size) {
         ErrnoException.failIf(call.intArg(4) < size, Errno.EINVAL);
         return call.memory.readStruct(call.arg(3), size);
     }
 
-    private void setStructure(InterceptedCall call, GuestSocket socket, SocketOption option) {
+    private void setStructOption(InterceptedCall call, GuestSocket socket, SocketOption option) {
         switch (option) {
             case SO_RCVTIMEO, SO_SNDTIMEO -> {
-                long micros = argument(call, 2 * Long.BYTES).getLong(Long.BYTES);
+                long micros = readOptionValue(call, 2 * Long.BYTES).getLong(Long.BYTES);
                 ErrnoException.failIf(
-                        micros < 0 || micros >= GuestClock.SECOND / MICROSECOND, Errno.EDOM);
+                        micros < 0 || micros >= GuestClock.NANOS_PER_SECOND / NANOS_PER_MICRO,
+                        Errno.EDOM);
                 long timeout = call.readTimeval(call.arg(3));
                 socket.setTimeout(
-                        timeoutEvent(option), timeout == InterceptedCall.FOREVER ? 0 : timeout);
+                        timeoutEvent(option), timeout == InterceptedCall.NO_TIMEOUT ? 0 : timeout);
             }
             case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP ->
                     setGroupMembership(
                             socket,
-                            argument(call, Long.BYTES).getInt(),
+                            readOptionValue(call, Long.BYTES).getInt(),
                             option == SocketOption.IP_ADD_MEMBERSHIP);
             case MCAST_JOIN_GROUP, MCAST_LEAVE_GROUP ->
                     setGroupMembership(
                             socket,
-                            argument(call, 2 * Long.BYTES).getInt(GROUP_ADDRESS_OFFSET),
+                            readOptionValue(call, 2 * Long.BYTES).getInt(GROUP_ADDRESS_OFFSET),
                             option == SocketOption.MCAST_JOIN_GROUP);
-            case TCP_CONGESTION -> argument(call, 1);
+            case TCP_CONGESTION -> readOptionValue(call, 1);
             case IP_OPTIONS -> ErrnoException.failIf(call.intArg(4) != 0, Errno.EINVAL);
-            default -> throw kernel.refuse(option);
+            default -> throw kernel.refuseFeature(option);
         }
     }
 
     /// @param group in network byte order
     private static void setGroupMembership(GuestSocket socket, int group, boolean joins) {
         int address = Integer.reverseBytes(group);
-        if (!(((InetSocket) socket).calls() instanceof UdpCalls udp)
+        if (!(((InetSocket) socket).simulatedSocket() instanceof UdpCalls udp)
                 || !Address.isMulticast(address)) {
             throw new ErrnoException(Errno.EINVAL);
         }
-        ErrnoException.check(udp.setMulticastMembership(address, joins));
+        ErrnoException.throwIfErrno(udp.setMulticastMembership(address, joins));
     }
 
     long get(InterceptedCall call) {
         var socket = NetworkCalls.socketArgument(call);
-        var option = option(call, socket, Errno.EOPNOTSUPP);
+        var option = lookUpOption(call, socket, Errno.EOPNOTSUPP);
         var value =
                 switch (option.type()) {
                     case FLAG, INTEGER -> storedValue(socket, option);
@@ -161,7 +163,7 @@ record SocketOptionCalls(Kernel kernel) {
             return encodeInts(value < 0 ? 0 : 1, Math.max(0, value));
         }
         if (option == SocketOption.TCP_MAXSEG) {
-            return encodeInts(((InetSocket) socket).tcp().info().segmentSize());
+            return encodeInts(((InetSocket) socket).asTcp().info().segmentSize());
         }
         return encodeInts(
                 option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF
@@ -190,10 +192,10 @@ record SocketOptionCalls(Kernel kernel) {
                             ? peerCredentials(unix.peerPid())
                             : encodeInts(0, -1, -1);
             case SO_RCVTIMEO, SO_SNDTIMEO -> {
-                long timeout = socket.timeout(timeoutEvent(option));
-                yield Abi.struct(2 * Long.BYTES)
-                        .putLong(timeout / GuestClock.SECOND)
-                        .putLong(timeout % GuestClock.SECOND / MICROSECOND)
+                long timeout = socket.timeoutNanos(timeoutEvent(option));
+                yield Abi.structBuffer(2 * Long.BYTES)
+                        .putLong(timeout / GuestClock.NANOS_PER_SECOND)
+                        .putLong(timeout % GuestClock.NANOS_PER_SECOND / NANOS_PER_MICRO)
                         .array();
             }
             case IP_MTU -> {
@@ -206,39 +208,39 @@ record SocketOptionCalls(Kernel kernel) {
                                 .mtu());
             }
             case IP_OPTIONS -> new byte[0];
-            case TCP_INFO -> encode(((InetSocket) socket).tcp().info());
+            case TCP_INFO -> encode(((InetSocket) socket).asTcp().info());
             case TCP_CONGESTION -> Arrays.copyOf(GuestText.encode("reno"), CONGESTION_NAME_SIZE);
             case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP, MCAST_JOIN_GROUP, MCAST_LEAVE_GROUP ->
                     throw new ErrnoException(Errno.ENOPROTOOPT);
-            default -> throw kernel.refuse(option);
+            default -> throw kernel.refuseFeature(option);
         };
     }
 
     /// As `struct tcp_info`.
     private static byte[] encode(TcpInfo info) {
-        return Abi.struct(TCP_INFO_SIZE)
+        return Abi.structBuffer(TCP_INFO_SIZE)
                 .put(0, (byte) info.state().number())
                 .put(2, (byte) info.retransmissions()) // tcpi_retransmits
                 .put(4, (byte) info.retransmissions()) // tcpi_backoff
-                .putInt(8, (int) (info.retransmissionTimeoutNanos() / MICROSECOND))
+                .putInt(8, (int) (info.retransmissionTimeoutNanos() / NANOS_PER_MICRO))
                 .putInt(16, info.segmentSize()) // tcpi_snd_mss
                 .putInt(20, info.segmentSize()) // tcpi_rcv_mss
                 .putInt(24, info.segmentsInFlight()) // tcpi_unacked
-                .putInt(68, (int) (info.roundTripNanos() / MICROSECOND))
+                .putInt(68, (int) (info.roundTripNanos() / NANOS_PER_MICRO))
                 .putInt(80, (int) (info.congestionWindow() / info.segmentSize()))
                 .putInt(144, (int) info.unsentBytes())
                 .array();
     }
 
     private static byte[] encodeInts(int... values) {
-        var bytes = Abi.struct(Integer.BYTES * values.length);
+        var bytes = Abi.structBuffer(Integer.BYTES * values.length);
         bytes.asIntBuffer().put(values);
         return bytes.array();
     }
 
     /// Those that the peer has now.
     private byte[] peerCredentials(int process) {
-        var peer = kernel.processes().credentials(process);
+        var peer = kernel.processes().credentialsOf(process);
         return encodeInts(process, peer.user().effective(), peer.group().effective());
     }
 }

@@ -23,16 +23,16 @@ final class SpinDetector {
     /// About ten times the cost of a single step.
     private static final Duration CPU_TIME_PER_STEP = Duration.ofNanos(250_000);
 
-    private final Duration limit;
+    private final Duration cpuTimeLimit;
 
     /// The thread that runs its own code now, or null.
     private GuestThread runningThread;
 
     private long runCount;
     private long lastSeenRun;
-    private long watchedRun;
+    private long watchedRunNumber;
     private Duration cpuTimeBaseline = Duration.ZERO;
-    private Duration nextProbe = FIRST_PROBE_DELAY;
+    private Duration nextProbeCpuTime = FIRST_PROBE_DELAY;
 
     /// How long the thread had computed when its stop was requested.
     private Duration cpuTimeAtStop = Duration.ZERO;
@@ -41,11 +41,11 @@ final class SpinDetector {
     private int longestKnownCycle;
 
     private boolean isStopRequested;
-    private boolean isAtLimit;
-    private boolean hasKilled;
+    private boolean hasReachedCpuLimit;
+    private boolean hasKilledProcess;
 
-    SpinDetector(Duration limit) {
-        this.limit = limit;
+    SpinDetector(Duration cpuTimeLimit) {
+        this.cpuTimeLimit = cpuTimeLimit;
     }
 
     /// Runs a thread until it stops.
@@ -56,7 +56,7 @@ final class SpinDetector {
         var tracee = thread.tracee;
         synchronized (this) {
             runCount++;
-            isAtLimit = false;
+            hasReachedCpuLimit = false;
         }
         boolean probes = thread.consecutiveSpins > 0 && signal == 0;
         for (int pending = signal; ; pending = 0) {
@@ -65,15 +65,15 @@ final class SpinDetector {
                 if (isBusyWaiting(thread, probe)) {
                     return Optional.empty();
                 }
-                if (probe.stop().isPresent()) {
-                    return probe.stop();
+                if (probe.terminatingStop().isPresent()) {
+                    return probe.terminatingStop();
                 }
             }
-            setRunning(thread);
+            setRunningThread(thread);
             var stop = tracee.resume(pending);
-            boolean wasRequested = setRunning(null);
+            boolean wasRequested = setRunningThread(null);
             probes = stop.signal() == Tracee.SIGSTOP;
-            if (wasRequested && stop.isIntercepted()) {
+            if (wasRequested && stop.isSeccompStop()) {
                 tracee.restartCall(); // The pending stop must not disturb the call.
             } else if (!probes) {
                 return Optional.of(stop);
@@ -82,25 +82,26 @@ final class SpinDetector {
     }
 
     private boolean isBusyWaiting(GuestThread thread, SpinProbe probe) {
-        if (!thread.countingLoop.isEmpty()) {
-            return probe.staysIn(thread.countingLoop);
+        if (!thread.countingLoopAddresses.isEmpty()) {
+            return probe.staysIn(thread.countingLoopAddresses);
         }
-        if (probe.findCycle(maxCycleToProbe(thread))) {
+        if (probe.detectBusyWait(maxCycleToProbe(thread))) {
             longestKnownCycle = Math.max(longestKnownCycle, probe.cycleLength());
             return true;
         }
-        thread.countingLoop =
-                thread.process.waitingLoops.stream()
+        thread.countingLoopAddresses =
+                thread.process.knownBusyWaitLoops.stream()
                         .filter(probe::staysIn)
                         .findFirst()
-                        .orElseGet(() -> isAtLimit() ? probe.findLoop() : Set.of());
-        return !thread.countingLoop.isEmpty();
+                        .orElseGet(
+                                () -> hasReachedCpuLimit() ? probe.findLoopAddresses() : Set.of());
+        return !thread.countingLoopAddresses.isEmpty();
     }
 
     /// Single steps are slow, so a probe gets a tenth of the time that the thread has computed for.
     /// A longer cycle is found by a later probe, which makes no difference to the run.
     private synchronized int maxCycleToProbe(GuestThread thread) {
-        return thread.consecutiveSpins > 0 || isAtLimit
+        return thread.consecutiveSpins > 0 || hasReachedCpuLimit
                 ? SpinProbe.MAX_CYCLE_LENGTH
                 : Math.clamp(
                         cpuTimeAtStop.dividedBy(CPU_TIME_PER_STEP),
@@ -111,19 +112,19 @@ final class SpinDetector {
     /// A thread makes a system call. If it had given way in a loop with a counter, that loop has
     /// proved to wait, and will give way at its first probe from now on.
     static void onSystemCall(GuestThread thread) {
-        if (!thread.countingLoop.isEmpty()
-                && !thread.process.waitingLoops.contains(thread.countingLoop)) {
-            thread.process.waitingLoops.add(thread.countingLoop);
+        if (!thread.countingLoopAddresses.isEmpty()
+                && !thread.process.knownBusyWaitLoops.contains(thread.countingLoopAddresses)) {
+            thread.process.knownBusyWaitLoops.add(thread.countingLoopAddresses);
         }
-        thread.countingLoop = Set.of();
+        thread.countingLoopAddresses = Set.of();
     }
 
-    private synchronized boolean isAtLimit() {
-        return isAtLimit;
+    private synchronized boolean hasReachedCpuLimit() {
+        return hasReachedCpuLimit;
     }
 
     /// @return whether a stop was requested since the last call
-    private synchronized boolean setRunning(GuestThread thread) {
+    private synchronized boolean setRunningThread(GuestThread thread) {
         boolean wasRequested = isStopRequested;
         isStopRequested = false;
         runningThread = thread;
@@ -132,40 +133,41 @@ final class SpinDetector {
 
     /// Called periodically by the watchdog. Most runs are over before the next call, so only the
     /// second call in a run reads its processor time.
-    synchronized void check() {
+    synchronized void checkCpuTime() {
         if (runCount != lastSeenRun) {
             lastSeenRun = runCount;
         } else if (runningThread != null) {
-            ProcessHandle.of(runningThread.process.leader.tid()).ifPresent(this::check);
+            ProcessHandle.of(runningThread.process.leaderTracee.tid())
+                    .ifPresent(this::checkCpuTime);
         }
     }
 
-    private void check(ProcessHandle process) {
+    private void checkCpuTime(ProcessHandle process) {
         var total = process.info().totalCpuDuration().orElse(Duration.ZERO);
-        if (runCount != watchedRun) {
-            watchedRun = runCount;
+        if (runCount != watchedRunNumber) {
+            watchedRunNumber = runCount;
             cpuTimeBaseline = total;
-            nextProbe = FIRST_PROBE_DELAY;
+            nextProbeCpuTime = FIRST_PROBE_DELAY;
         }
         var used = total.minus(cpuTimeBaseline);
-        boolean isOver = used.compareTo(limit) > 0;
-        if (isAtLimit && used.compareTo(nextProbe) >= 0) {
-            hasKilled = true;
+        boolean isOver = used.compareTo(cpuTimeLimit) > 0;
+        if (hasReachedCpuLimit && used.compareTo(nextProbeCpuTime) >= 0) {
+            hasKilledProcess = true;
             process.destroyForcibly();
-        } else if (!isAtLimit && (isOver || used.compareTo(nextProbe) >= 0)) {
-            isAtLimit = isOver;
-            nextProbe = isOver ? used.plus(FIRST_PROBE_DELAY) : used.multipliedBy(2);
+        } else if (!hasReachedCpuLimit && (isOver || used.compareTo(nextProbeCpuTime) >= 0)) {
+            hasReachedCpuLimit = isOver;
+            nextProbeCpuTime = isOver ? used.plus(FIRST_PROBE_DELAY) : used.multipliedBy(2);
             cpuTimeAtStop = used;
             isStopRequested = true;
             runningThread.tracee.requestStop();
         }
     }
 
-    synchronized boolean hasKilled() {
-        return hasKilled;
+    synchronized boolean hasKilledProcess() {
+        return hasKilledProcess;
     }
 
-    Duration limit() {
-        return limit;
+    Duration cpuTimeLimit() {
+        return cpuTimeLimit;
     }
 }

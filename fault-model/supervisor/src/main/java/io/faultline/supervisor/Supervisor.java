@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// when that thread ends. So all kernel code runs [on the tracer][SimulatedHost#runOnTracer].
 public final class Supervisor {
     private final SimulatedHost host;
-    private final Runnable stopWatching;
+    private final Runnable watchdogCanceller;
     private final NativeCommand command;
     private ProcessorAffinity affinity;
     private Kernel kernel;
@@ -41,7 +41,7 @@ public final class Supervisor {
         this.command = command;
         var spins = new SpinDetector(command.spinLimit());
         this.host = host;
-        stopWatching = Watchdog.watch(spins::check);
+        watchdogCanceller = Watchdog.addCheck(spins::checkCpuTime);
         try {
             runOnTracer(() -> {
                 affinity = ProcessorAffinity.acquire();
@@ -55,14 +55,14 @@ public final class Supervisor {
                 kernel.processes().startFirstProcess(command);
             });
         } catch (RuntimeException e) {
-            kill();
+            killAllProcesses();
             throw e;
         }
     }
 
     /// Why this machine cannot run native programs, and the remedy; empty if it can.
     public static Optional<String> unsupportedReason() {
-        if (!Abi.isNative()) {
+        if (!Abi.isSupportedPlatform()) {
             return Optional.of(
                     "native programs need Linux on %s, but this is %s on %s"
                             .formatted(
@@ -85,7 +85,7 @@ public final class Supervisor {
     private Runnable asKernelTask(Runnable action) {
         Runnable task =
                 () -> {
-                    kernel.clock().synchronize();
+                    kernel.clock().catchUpWithHost();
                     action.run();
                 };
         return () -> runKernelTask(task);
@@ -97,7 +97,7 @@ public final class Supervisor {
             runOnTracer(task);
             var code = kernel.processes().exitCode();
             if (code.isPresent() && !isClosed) {
-                kill();
+                killAllProcesses();
                 host.onExit(code.getAsInt());
             }
         }
@@ -107,17 +107,17 @@ public final class Supervisor {
         try {
             host.runOnTracer(task);
         } catch (RealSystem.ExhaustedException e) {
-            host.abort(e.getMessage());
+            host.abortRun(e.getMessage());
         }
     }
 
     /// Sends a signal to the first process, in an event of the host.
-    public void signal(int signal) {
+    public void signalFirstProcess(int signal) {
         kernel.scheduler()
                 .after(
                         0,
                         () ->
-                                kernel.signals()
+                                kernel.signalDelivery()
                                         .send(
                                                 kernel.processes().first(),
                                                 SignalInfo.fromKernel(signal)));
@@ -156,19 +156,19 @@ public final class Supervisor {
     }
 
     /// Ends all processes, and closes their files and sockets.
-    public void kill() {
+    public void killAllProcesses() {
         close(true);
     }
 
     /// Ends all processes after the run, without notifying the simulation.
-    public void discard() {
+    public void killWithoutNotifying() {
         close(false);
     }
 
     private void close(boolean isSimulated) {
         if (!isClosed) {
             isClosed = true;
-            stopWatching.run();
+            watchdogCanceller.run();
             try {
                 host.runOnTracer(() -> {
                     if (affinity != null) {
@@ -179,7 +179,7 @@ public final class Supervisor {
                     }
                 });
             } finally {
-                host.releaseTracer();
+                host.releaseTracerThread();
             }
         }
     }

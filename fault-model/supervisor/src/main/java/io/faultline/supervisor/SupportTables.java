@@ -21,16 +21,16 @@ public final class SupportTables {
     private SupportTables() {}
 
     /// The tables by title, in the order of the reference page.
-    public static SequencedMap<String, List<Feature>> all() {
+    public static SequencedMap<String, List<Feature>> tablesByTitle() {
         var tables = new LinkedHashMap<String, List<Feature>>();
         tables.put("System calls", CallSupport.features());
         tables.put("Flags", List.of(Flag.values()));
-        tables.put("Address families", AddressFamily.TABLE.rows());
-        tables.put("Socket options", SocketOption.TABLE.rows());
-        tables.put("ioctl requests", Ioctl.TABLE.rows());
-        tables.put("fcntl commands", FcntlCommand.TABLE.rows());
-        tables.put("prctl options", PrctlOption.TABLE.rows());
-        tables.put("futex operations", FutexOperation.TABLE.rows());
+        tables.put("Address families", AddressFamily.TABLE.featuresAndUnlistedEntry());
+        tables.put("Socket options", SocketOption.TABLE.featuresAndUnlistedEntry());
+        tables.put("ioctl requests", Ioctl.TABLE.featuresAndUnlistedEntry());
+        tables.put("fcntl commands", FcntlCommand.TABLE.featuresAndUnlistedEntry());
+        tables.put("prctl options", PrctlOption.TABLE.featuresAndUnlistedEntry());
+        tables.put("futex operations", FutexOperation.TABLE.featuresAndUnlistedEntry());
         tables.put("Resource limits", List.of(Resource.values()));
         tables.put("Generated files", SystemFiles.features());
         tables.put("Other facilities", List.of(Facility.values()));
@@ -40,12 +40,12 @@ public final class SupportTables {
     /// Whether a name is that of a feature, or has the form of an unlisted one such as
     /// `ioctl:0x8916`. A feature that works counts too, so that a scenario stays valid once
     /// Faultline supports it.
-    public static boolean isKnown(String name) {
+    public static boolean isFeatureName(String name) {
         var general =
                 name.startsWith("/proc/")
                         ? "/proc/FILE"
                         : name.replaceFirst(":0x\\p{XDigit}+$", ":NUMBER");
-        return all().values().stream()
+        return tablesByTitle().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(it -> it.name().equals(general));
     }

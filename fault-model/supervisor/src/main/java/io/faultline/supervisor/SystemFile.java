@@ -55,7 +55,7 @@ enum SystemFile {
     UPTIME(
             "/proc/uptime",
             SUPPORTED,
-            kernel -> kernel.clock().monotonic() / GuestClock.SECOND + ".00 0.00\n"),
+            kernel -> kernel.clock().monotonicNanos() / GuestClock.NANOS_PER_SECOND + ".00 0.00\n"),
     LOADAVG(
             "/proc/loadavg",
             partial("no load or usage is counted"),
@@ -84,7 +84,10 @@ enum SystemFile {
     NET_UDP("/proc/net/udp", SUPPORTED, kernel -> SystemTexts.socketTable(kernel, false, false)),
     NET_UDP6("/proc/net/udp6", SUPPORTED, kernel -> SystemTexts.socketTable(kernel, false, true)),
     NET_ROUTE("/proc/net/route", SUPPORTED, _ -> SystemTexts.ROUTES),
-    NET_DEV("/proc/net/dev", partial("no load or usage is counted"), _ -> SystemTexts.DEVICES),
+    NET_DEV(
+            "/proc/net/dev",
+            partial("no load or usage is counted"),
+            _ -> SystemTexts.NETWORK_DEVICE_STATISTICS),
     NET_IF_INET6("/proc/net/if_inet6", SUPPORTED, _ -> ""),
     BOOT_ID("/proc/sys/kernel/random/boot_id", SUPPORTED, kernel -> kernel.systemFiles().bootId()),
     RANDOM_UUID("/proc/sys/kernel/random/uuid", SUPPORTED, SystemTexts::randomUuid),
@@ -130,11 +133,11 @@ enum SystemFile {
     CPUS_PRESENT("/sys/devices/system/cpu/present", "0-" + (MachineCalls.PROCESSOR_COUNT - 1));
 
     final Feature feature;
-    final Function<Kernel, String> text;
+    final Function<Kernel, String> textGenerator;
 
-    SystemFile(String path, Support support, Function<Kernel, String> text) {
+    SystemFile(String path, Support support, Function<Kernel, String> textGenerator) {
         feature = Feature.of(path, support);
-        this.text = text;
+        this.textGenerator = textGenerator;
     }
 
     /// A file with one fixed line.

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class SystemFiles {
     private static final String PROC_SELF = "/proc/self/";
     private static final String PROC_SELF_FD = PROC_SELF + "fd/";
-    private static final Map<String, String> ALIASES =
+    private static final Map<String, String> STANDARD_STREAM_LINKS =
             Map.of(
                     "/dev/stdin",
                     PROC_SELF_FD + 0,
@@ -35,18 +35,20 @@ final class SystemFiles {
                     "/dev/stderr",
                     PROC_SELF_FD + 2);
 
-    private static final List<String> DEVICES =
+    private static final List<String> DEVICE_PATHS =
             List.of("/dev/full", "/dev/null", "/dev/random", "/dev/urandom", "/dev/zero");
 
-    private static final Feature OTHER_SYS =
+    private static final Feature UNLISTED_SYS_FILE =
             Feature.of(
                     "/sys/FILE",
-                    Support.fallback(
+                    Support.unsupportedWithFallback(
                             Errno.ENOENT,
                             "their defaults instead of any other file, as in a sandbox without"
                                     + " sysfs"));
-    private static final Feature OTHER_PROC =
-            Feature.of("/proc/FILE", Support.optional(Errno.ENOENT).withReason("any other file"));
+    private static final Feature UNLISTED_PROC_FILE =
+            Feature.of(
+                    "/proc/FILE",
+                    Support.unsupportedOptional(Errno.ENOENT).withReason("any other file"));
 
     /// The names that programs probe, and that an ordinary Linux may lack too.
     private static final List<String> OPTIONAL_PATHS =
@@ -63,7 +65,7 @@ final class SystemFiles {
                     "/proc/version_signature",
                     "/proc/net/psched");
 
-    private static final NavigableMap<String, SystemFile> FILES =
+    private static final NavigableMap<String, SystemFile> FILES_BY_PATH =
             new TreeMap<>(
                     Stream.of(SystemFile.values())
                             .collect(Collectors.toMap(it -> it.feature.name(), it -> it)));
@@ -83,9 +85,9 @@ final class SystemFiles {
     /// All files, for the reference page.
     static List<Feature> features() {
         return Stream.of(
-                        FILES.values().stream().map(it -> it.feature),
+                        FILES_BY_PATH.values().stream().map(it -> it.feature),
                         ProcessFiles.features(),
-                        Stream.of(OTHER_PROC, OTHER_SYS))
+                        Stream.of(UNLISTED_PROC_FILE, UNLISTED_SYS_FILE))
                 .<Feature>flatMap(it -> it)
                 .toList();
     }
@@ -93,8 +95,8 @@ final class SystemFiles {
     /// The devices and generated files in a directory of the host's disk.
     List<String> namesIn(String directory) {
         return Stream.of(
-                        DEVICES,
-                        FILES.keySet().stream().filter(this::isSystemFile).toList(),
+                        DEVICE_PATHS,
+                        FILES_BY_PATH.keySet().stream().filter(this::isSystemFile).toList(),
                         extraFileTexts.keySet())
                 .flatMap(Collection::stream)
                 .filter(it ->
@@ -105,10 +107,10 @@ final class SystemFiles {
 
     /// A container has only the files in `/etc` that its image and the engine provide.
     private boolean isSystemFile(String name) {
-        return FILES.containsKey(name)
+        return FILES_BY_PATH.containsKey(name)
                 && (!kernel.mounts().isContainer()
-                        || isVirtual(name)
-                        || FILES.get(name) == SystemFile.ETC_HOSTNAME);
+                        || isInProcOrSys(name)
+                        || FILES_BY_PATH.get(name) == SystemFile.ETC_HOSTNAME);
     }
 
     String bootId() {
@@ -118,17 +120,17 @@ final class SystemFiles {
         return bootId;
     }
 
-    private Optional<ProcessFiles.Entry> entry(GuestProcess process, String name) {
-        return processFiles.entry(
+    private Optional<ProcessFiles.Entry> findProcessEntry(GuestProcess process, String name) {
+        return processFiles.findEntry(
                 process,
                 name.startsWith("/dev/fd")
                         ? PROC_SELF + name.substring("/dev/".length())
-                        : ALIASES.getOrDefault(name, name));
+                        : STANDARD_STREAM_LINKS.getOrDefault(name, name));
     }
 
     /// The description that a name such as `/proc/self/fd/3` stands for.
-    Optional<OpenFileDescription> descriptor(GuestProcess process, String name) {
-        return entry(process, name).flatMap(ProcessFiles.Entry::descriptor);
+    Optional<OpenFileDescription> descriptionNamedBy(GuestProcess process, String name) {
+        return findProcessEntry(process, name).flatMap(ProcessFiles.Entry::descriptor);
     }
 
     /// What `readlink` returns for a link in `/proc`.
@@ -136,34 +138,35 @@ final class SystemFiles {
         if (name.equals("/proc/self")) {
             return Optional.of(Integer.toString(process.id));
         }
-        return entry(process, name)
+        return findProcessEntry(process, name)
                 .flatMap(it ->
                         processFiles
                                 .linkTarget(it)
-                                .or(() -> it.descriptor().map(OpenFileDescription::linkText)));
+                                .or(() ->
+                                        it.descriptor().map(OpenFileDescription::procLinkTarget)));
     }
 
     /// The file to which a link in `/proc` points; any other path unchanged.
     String followLink(GuestProcess process, String path) {
-        return entry(process, path).flatMap(processFiles::linkTarget).orElse(path);
+        return findProcessEntry(process, path).flatMap(processFiles::linkTarget).orElse(path);
     }
 
     /// Empty if the name is not that of a device or generated file.
     Optional<OpenFileDescription> open(GuestProcess process, String name, int flags) {
         return switch (name) {
             case "/dev/null" -> Optional.of(Device.withSource(flags, _ -> new byte[0]));
-            case NativeCommand.SDK_OUTPUT ->
-                    Optional.of(Device.log(flags, kernel.host().openSdkOutput()));
-            case "/dev/zero" -> Optional.of(Device.zero(flags));
-            case "/dev/full" -> Optional.of(Device.full(flags));
+            case NativeCommand.SDK_OUTPUT_FILE ->
+                    Optional.of(Device.logFile(flags, kernel.host().openSdkOutput()));
+            case "/dev/zero" -> Optional.of(Device.devZero(flags));
+            case "/dev/full" -> Optional.of(Device.devFull(flags));
             case "/dev/random", "/dev/urandom" ->
                     Optional.of(Device.withSource(flags, kernel::randomBytes));
             default ->
-                    descriptor(process, name)
+                    descriptionNamedBy(process, name)
                             .or(() ->
-                                    (flags & OpenFlags.ACCESS_MODE) == OpenFlags.READ_ONLY
+                                    (flags & OpenFlags.O_ACCMODE) == OpenFlags.O_RDONLY
                                             ? openGenerated(process, name)
-                                            : entry(process, name)
+                                            : findProcessEntry(process, name)
                                                     .filter(ProcessFiles::isWritable)
                                                     .map(_ ->
                                                             Device.withSource(
@@ -177,24 +180,27 @@ final class SystemFiles {
                     new GeneratedFile(
                             extraFileTexts.containsKey(name)
                                     ? extraFileTexts.get(name)
-                                    : FILES.get(name).text.apply(kernel)));
+                                    : FILES_BY_PATH.get(name).textGenerator.apply(kernel)));
         }
-        if (!isVirtual(name)) {
-            return entry(process, name).flatMap(processFiles::open);
+        if (!isInProcOrSys(name)) {
+            return findProcessEntry(process, name).flatMap(processFiles::open);
         }
-        var entry = entry(process, name);
+        var entry = findProcessEntry(process, name);
         if (entry.isPresent()) {
             var rest = entry.get().relativePath();
             return (rest + "/").startsWith("net/")
-                    ? openGenerated(process, ProcessFiles.ROOT + "/" + rest)
+                    ? openGenerated(process, ProcessFiles.PROC_DIRECTORY + "/" + rest)
                     : processFiles.open(entry.get());
         }
         var children =
                 Stream.concat(
-                                name.equals(ProcessFiles.ROOT)
+                                name.equals(ProcessFiles.PROC_DIRECTORY)
                                         ? processFiles.processNames().stream()
                                         : Stream.empty(),
-                                FILES.subMap(name + '/', name + (char) ('/' + 1)).keySet().stream()
+                                FILES_BY_PATH
+                                        .subMap(name + '/', name + (char) ('/' + 1))
+                                        .keySet()
+                                        .stream()
                                         .map(it -> it.substring(name.length() + 1).split("/")[0])
                                         .distinct())
                         .toList();
@@ -204,34 +210,34 @@ final class SystemFiles {
                 : Optional.of(new GeneratedDirectory(name, children));
     }
 
-    private static boolean isVirtual(String name) {
+    private static boolean isInProcOrSys(String name) {
         return (name + "/").startsWith("/proc/") || (name + "/").startsWith("/sys/");
     }
 
     /// Fails the opening of a device or a file in `/proc` or `/sys` that [#open] has not found, and
     /// reports it if Linux would have it.
     void refuseIfUnlisted(GuestProcess process, Location location) {
-        var name = location.name();
+        var name = location.guestPath();
         if (name.equals("/dev/ptmx")) {
-            throw kernel.refuse(Facility.PSEUDO_TERMINALS);
+            throw kernel.refuseFeature(Facility.PSEUDO_TERMINALS);
         }
         ErrnoException.failIf(name.equals("/dev/tty"), Errno.ENXIO);
         var parent = name.substring(0, name.lastIndexOf('/'));
         ErrnoException.failIf(
-                (isSystemFile(parent) || DEVICES.contains(parent))
-                        && !kernel.files().exists(location),
+                (isSystemFile(parent) || DEVICE_PATHS.contains(parent))
+                        && !kernel.fileSystem().exists(location),
                 Errno.ENOTDIR);
-        if (!isVirtual(name) || kernel.files().exists(location)) {
+        if (!isInProcOrSys(name) || kernel.fileSystem().exists(location)) {
             return;
         }
         ErrnoException.failIf(openGenerated(process, name).isPresent(), Errno.EACCES);
         if (name.startsWith("/sys")) {
-            throw kernel.refuse(OTHER_SYS);
+            throw kernel.refuseFeature(UNLISTED_SYS_FILE);
         }
         var general =
                 ProcessFiles.reportedName(name)
                         .filter(it -> OPTIONAL_PATHS.stream().noneMatch(it::startsWith));
-        throw general.map(it -> kernel.refuse(Feature.of(it, OTHER_PROC.support())))
+        throw general.map(it -> kernel.refuseFeature(Feature.of(it, UNLISTED_PROC_FILE.support())))
                 .orElseGet(() -> new ErrnoException(Errno.ENOENT));
     }
 }

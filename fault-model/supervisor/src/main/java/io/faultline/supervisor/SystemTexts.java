@@ -67,7 +67,7 @@ eth0\t00000000\t00000000\t0001\t0\t0\t0\t00000000\t0\t0\t0
 eth0\t0000000A\t00000000\t0001\t0\t0\t0\t000000FF\t0\t0\t0
 """;
 
-    static final String DEVICES =
+    static final String NETWORK_DEVICE_STATISTICS =
 """
 Inter-|   Receive                                                |  Transmit
  face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
@@ -115,7 +115,8 @@ Inter-|   Receive                                                |  Transmit
                         .collect(Collectors.joining())
                 + "btime "
                 + Math.floorDiv(
-                        kernel.clock().realtime() - kernel.clock().monotonic(), GuestClock.SECOND)
+                        kernel.clock().realtimeNanos() - kernel.clock().monotonicNanos(),
+                        GuestClock.NANOS_PER_SECOND)
                 + "\n";
     }
 
@@ -133,7 +134,7 @@ Inter-|   Receive                                                |  Transmit
     /// The table of the bound TCP or UDP sockets of one address family.
     static String socketTable(Kernel kernel, boolean isStream, boolean isIpv6) {
         var sockets =
-                kernel.processes().all().stream()
+                kernel.processes().allProcesses().stream()
                         .flatMap(process ->
                                 IntStream.of(process.descriptors.openNumbers())
                                         .mapToObj(process.descriptors::get))
@@ -155,7 +156,7 @@ Inter-|   Receive                                                |  Transmit
                     socket.isListening()
                             ? TcpInfo.State.LISTEN
                             : isStream
-                                    ? socket.tcp().info().state()
+                                    ? socket.asTcp().info().state()
                                     : socket.peerAddress().isPresent()
                                             ? TcpInfo.State.ESTABLISHED
                                             : TcpInfo.State.CLOSE;
@@ -165,8 +166,8 @@ Inter-|   Receive                                                |  Transmit
                             "%4d: %s %s %02X %08X:%08X 00:00000000 00000000 %5d        0 %d 1"
                                     + " 0000000000000000 100 0 0 10 0\n",
                             slot,
-                            hexadecimal(socket.localAddress(), isIpv6),
-                            hexadecimal(
+                            formatHexAddress(socket.localAddress(), isIpv6),
+                            formatHexAddress(
                                     socket.peerAddress().orElse(new Address(Address.ANY, 0)),
                                     isIpv6),
                             state.number(),
@@ -178,7 +179,7 @@ Inter-|   Receive                                                |  Transmit
         return text.toString();
     }
 
-    private static String hexadecimal(Address address, boolean isIpv6) {
+    private static String formatHexAddress(Address address, boolean isIpv6) {
         var prefix =
                 isIpv6
                         ? "0".repeat(16) + (address.host() == Address.ANY ? "00000000" : "FFFF0000")

@@ -21,7 +21,7 @@ record TimeCalls(Kernel kernel) {
     private static final int TIMEX_SIZE = 208;
     private static final int TIMEX_TIME_OFFSET = 72;
     static final int RUSAGE_SIZE = 144;
-    static final long CLOCK_TICK = 10_000_000;
+    static final long NANOS_PER_CLOCK_TICK = 10_000_000;
 
     /// How long a thread sleeps in `sched_yield`, and when it polls the clock.
     private static final long YIELD_SLEEP_NANOS = 10_000;
@@ -36,19 +36,19 @@ record TimeCalls(Kernel kernel) {
         if (clock == CLOCK_THREAD_CPUTIME_ID || clock < 0 && (clock & PER_THREAD_CLOCK_BIT) != 0) {
             return Optional.of(
                     id == 0
-                            ? call.thread.cpu
+                            ? call.thread.cpuTime
                             : call.process.threads.stream()
                                     .filter(it -> it.id == id)
                                     .findFirst()
                                     .orElseThrow(() -> new ErrnoException(Errno.EINVAL))
-                                    .cpu);
+                                    .cpuTime);
         }
         return clock == CLOCK_PROCESS_CPUTIME_ID || clock < 0
-                ? Optional.of(kernel.processes().get(call.process, id).cpu)
+                ? Optional.of(kernel.processes().get(call.process, id).cpuTime)
                 : Optional.empty();
     }
 
-    static boolean isRealtime(int clock) {
+    static boolean isRealtimeClock(int clock) {
         return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
     }
 
@@ -58,9 +58,9 @@ record TimeCalls(Kernel kernel) {
                 processorTime(call, clock)
                         .map(ProcessorTime::nanos)
                         .orElse(
-                                isRealtime(clock)
-                                        ? kernel.clock().realtime()
-                                        : kernel.clock().monotonic());
+                                isRealtimeClock(clock)
+                                        ? kernel.clock().realtimeNanos()
+                                        : kernel.clock().monotonicNanos());
         call.writeTimespec(call.arg(1), time);
         return 0;
     }
@@ -72,27 +72,28 @@ record TimeCalls(Kernel kernel) {
     }
 
     long gettimeofday(InterceptedCall call) {
-        call.writeTimeval(call.arg(0), kernel.clock().realtime());
+        call.writeTimeval(call.arg(0), kernel.clock().realtimeNanos());
         call.memory.writeLongs(call.arg(1), 0);
         return 0;
     }
 
     long time(InterceptedCall call) {
-        long seconds = kernel.clock().realtime() / GuestClock.SECOND;
+        long seconds = kernel.clock().realtimeNanos() / GuestClock.NANOS_PER_SECOND;
         call.memory.writeLongs(call.arg(0), seconds);
         return seconds;
     }
 
     long times(InterceptedCall call) {
-        call.memory.writeLongs(call.arg(0), call.process.cpu.nanos() / CLOCK_TICK, 0, 0, 0);
-        return kernel.clock().monotonic() / CLOCK_TICK;
+        call.memory.writeLongs(
+                call.arg(0), call.process.cpuTime.nanos() / NANOS_PER_CLOCK_TICK, 0, 0, 0);
+        return kernel.clock().monotonicNanos() / NANOS_PER_CLOCK_TICK;
     }
 
     long getrusage(InterceptedCall call) {
         ErrnoException.failIf(
                 call.intArg(0) < RUSAGE_CHILDREN || call.intArg(0) > RUSAGE_THREAD, Errno.EINVAL);
         call.memory.write(call.arg(1), new byte[RUSAGE_SIZE]);
-        call.writeTimeval(call.arg(1), call.intArg(0) < 0 ? 0 : call.process.cpu.nanos());
+        call.writeTimeval(call.arg(1), call.intArg(0) < 0 ? 0 : call.process.cpuTime.nanos());
         return 0;
     }
 
@@ -106,14 +107,14 @@ record TimeCalls(Kernel kernel) {
         ErrnoException.failIf(processorTime(call, call.intArg(0)).isPresent(), Errno.EINVAL);
         long time = call.readTimespec(call.arg(2));
         return Flag.TIMER_ABSTIME.isIn(call.arg(1))
-                ? sleep(call.withDeadline(new Deadline(isRealtime(call.intArg(0)), time)), 0)
+                ? sleep(call.withDeadline(new Deadline(isRealtimeClock(call.intArg(0)), time)), 0)
                 : sleep(call.withTimeout(time), call.arg(3));
     }
 
     private long sleep(InterceptedCall call, long remaining) {
         if (remaining != 0) {
             call.onInterrupt =
-                    () -> call.writeTimespec(remaining, kernel.clock().remaining(call.deadline));
+                    () -> call.writeTimespec(remaining, kernel.clock().nanosUntil(call.deadline));
         }
         return call.await(null, InterceptedCall.OnSignal.FAIL);
     }
@@ -122,7 +123,7 @@ record TimeCalls(Kernel kernel) {
         return call.withTimeout(YIELD_SLEEP_NANOS).await(null, InterceptedCall.OnSignal.WAIT);
     }
 
-    long clockSpin(InterceptedCall call) {
+    long sleepAfterClockPolling(InterceptedCall call) {
         if (!call.isRetry()) {
             call.thread.chargeCpuTime(SPIN_SLEEP_NANOS);
         }
@@ -133,7 +134,7 @@ record TimeCalls(Kernel kernel) {
     long adjtimex(InterceptedCall call, long timex) {
         ErrnoException.failIf(call.memory.readInt(timex) != 0, Errno.EPERM);
         call.memory.write(timex, new byte[TIMEX_SIZE]);
-        call.writeTimeval(timex + TIMEX_TIME_OFFSET, kernel.clock().realtime());
+        call.writeTimeval(timex + TIMEX_TIME_OFFSET, kernel.clock().realtimeNanos());
         return 0;
     }
 }

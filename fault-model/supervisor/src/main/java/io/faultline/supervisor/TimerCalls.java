@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// The simulated kernel's handlers for timers: `alarm`, `setitimer`, `timerfd` and POSIX timers.
-record TimerCalls(Kernel kernel, TimeCalls clocks) {
+record TimerCalls(Kernel kernel, TimeCalls timeCalls) {
     private static final int SIGEV_NONE = 1;
     private static final int SIGEV_THREAD_ID = 4;
     private static final int SIGEVENT_SIZE = 20;
-    private static final int TIME_SIZE = 16;
+    private static final int TIME_STRUCT_SIZE = 16;
     private static final int ITIMER_REAL = 0;
 
     /// The signals of `ITIMER_REAL`, `ITIMER_VIRTUAL` and `ITIMER_PROF`.
@@ -29,9 +29,9 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
                 _ ->
                         new IntervalTimer(
                                 kernel,
-                                Optional.of(process.cpu).filter(_ -> which != ITIMER_REAL),
+                                Optional.of(process.cpuTime).filter(_ -> which != ITIMER_REAL),
                                 _ ->
-                                        kernel.signals()
+                                        kernel.signalDelivery()
                                                 .send(
                                                         process,
                                                         SignalInfo.fromKernel(
@@ -40,48 +40,49 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
 
     long alarm(InterceptedCall call) {
         var timer = intervalTimer(call.process, ITIMER_REAL);
-        long remaining = Math.ceilDiv(timer.remaining(), GuestClock.SECOND);
-        timer.set(Integer.toUnsignedLong(call.intArg(0)) * GuestClock.SECOND, 0);
+        long remaining = Math.ceilDiv(timer.remainingNanos(), GuestClock.NANOS_PER_SECOND);
+        timer.startAfter(Integer.toUnsignedLong(call.intArg(0)) * GuestClock.NANOS_PER_SECOND, 0);
         return remaining;
     }
 
     long setitimer(InterceptedCall call) {
-        long delay = call.arg(1) == 0 ? 0 : call.readTimeval(call.arg(1) + TIME_SIZE);
+        long delay = call.arg(1) == 0 ? 0 : call.readTimeval(call.arg(1) + TIME_STRUCT_SIZE);
         long period = delay == 0 ? 0 : call.readTimeval(call.arg(1));
         getitimer(call, call.arg(2));
-        intervalTimer(call.process, call.intArg(0)).set(delay, period);
+        intervalTimer(call.process, call.intArg(0)).startAfter(delay, period);
         return 0;
     }
 
     long getitimer(InterceptedCall call, long result) {
         var timer = intervalTimer(call.process, call.intArg(0));
         if (result != 0) {
-            call.writeTimeval(result, timer.interval());
-            call.writeTimeval(result + TIME_SIZE, timer.remaining());
+            call.writeTimeval(result, timer.intervalNanos());
+            call.writeTimeval(result + TIME_STRUCT_SIZE, timer.remainingNanos());
         }
         return 0;
     }
 
     long timerfdCreate(InterceptedCall call) {
-        ErrnoException.failIf(clocks.processorTime(call, call.intArg(0)).isPresent(), Errno.EINVAL);
+        ErrnoException.failIf(
+                timeCalls.processorTime(call, call.intArg(0)).isPresent(), Errno.EINVAL);
         return call.process.descriptors.add(
                 new TimerFile(
                         kernel,
-                        TimeCalls.isRealtime(call.intArg(0)),
-                        DescriptorCalls.creationFlags(call.intArg(1))),
+                        TimeCalls.isRealtimeClock(call.intArg(0)),
+                        DescriptorCalls.validateCreationFlags(call.intArg(1))),
                 call.arg(1));
     }
 
     long timerfdSettime(InterceptedCall call) {
-        var file = call.description(0, TimerFile.class, Errno.EINVAL);
+        var file = call.descriptionArg(0, TimerFile.class, Errno.EINVAL);
         setTimer(call, file.timer, file.isRealtime);
-        file.restart(Flag.TFD_TIMER_CANCEL_ON_SET.isIn(call.arg(1)));
+        file.resetExpirations(Flag.TFD_TIMER_CANCEL_ON_SET.isIn(call.arg(1)));
         return 0;
     }
 
     long timerfdGettime(InterceptedCall call) {
         return writeTimerValue(
-                call, call.description(0, TimerFile.class, Errno.EINVAL).timer, call.arg(1));
+                call, call.descriptionArg(0, TimerFile.class, Errno.EINVAL).timer, call.arg(1));
     }
 
     long timerCreate(InterceptedCall call) {
@@ -89,7 +90,7 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
         int id = process.posixTimers.isEmpty() ? 0 : process.posixTimers.lastKey() + 1;
         var event =
                 call.arg(1) == 0
-                        ? Abi.struct(SIGEVENT_SIZE).putLong(id).putInt(SignalDelivery.SIGALRM)
+                        ? Abi.structBuffer(SIGEVENT_SIZE).putLong(id).putInt(SignalDelivery.SIGALRM)
                         : call.memory.readStruct(call.arg(1), SIGEVENT_SIZE);
         int notification = event.getInt(12);
         var signal =
@@ -101,25 +102,26 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
         var thread =
                 Optional.of(event.getInt(16))
                         .filter(_ -> notification == SIGEV_THREAD_ID)
-                        .map(kernel.processes()::thread);
+                        .map(kernel.processes()::threadById);
         var timer =
                 new IntervalTimer(
                         kernel,
-                        clocks.processorTime(call, call.intArg(0)),
+                        timeCalls.processorTime(call, call.intArg(0)),
                         _ -> {
                             if (thread.isEmpty()) {
-                                kernel.signals().send(process, signal);
+                                kernel.signalDelivery().send(process, signal);
                             } else if (!thread.get().hasExited) {
-                                kernel.signals().send(thread.get(), signal);
+                                kernel.signalDelivery().send(thread.get(), signal);
                             }
                         });
-        process.posixTimers.put(id, new PosixTimer(TimeCalls.isRealtime(call.intArg(0)), timer));
+        process.posixTimers.put(
+                id, new PosixTimer(TimeCalls.isRealtimeClock(call.intArg(0)), timer));
         call.memory.writeInt(call.arg(2), id);
         return 0;
     }
 
     long setTimer(InterceptedCall call) {
-        var timer = posixTimer(call);
+        var timer = posixTimerArgument(call);
         setTimer(call, timer.timer, timer.isRealtime);
         return 0;
     }
@@ -127,40 +129,40 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
     /// `timer_settime` and `timerfd_settime` have the same arguments.
     private void setTimer(InterceptedCall call, IntervalTimer timer, boolean isRealtime) {
         int flags = kernel.requireSupportedFlags(Flag.Group.TIMER, call.intArg(1));
-        long time = call.readTimespec(call.arg(2) + TIME_SIZE);
+        long time = call.readTimespec(call.arg(2) + TIME_STRUCT_SIZE);
         long period = call.readTimespec(call.arg(2));
         writeTimerValue(call, timer, call.arg(3));
         if (time != 0 && Flag.TIMER_ABSTIME.isIn(flags)) {
-            timer.setAt(new Deadline(isRealtime, time), period);
+            timer.startAt(new Deadline(isRealtime, time), period);
         } else {
-            timer.set(time, period);
+            timer.startAfter(time, period);
         }
     }
 
     long get(InterceptedCall call) {
-        return writeTimerValue(call, posixTimer(call).timer, call.arg(1));
+        return writeTimerValue(call, posixTimerArgument(call).timer, call.arg(1));
     }
 
     private static long writeTimerValue(InterceptedCall call, IntervalTimer timer, long result) {
         if (result != 0) {
-            call.writeTimespec(result, timer.interval());
-            call.writeTimespec(result + TIME_SIZE, timer.remaining());
+            call.writeTimespec(result, timer.intervalNanos());
+            call.writeTimespec(result + TIME_STRUCT_SIZE, timer.remainingNanos());
         }
         return 0;
     }
 
     long timerGetoverrun(InterceptedCall call) {
-        posixTimer(call);
+        posixTimerArgument(call);
         return 0;
     }
 
     long timerDelete(InterceptedCall call) {
-        posixTimer(call).timer.cancel();
+        posixTimerArgument(call).timer.cancel();
         call.process.posixTimers.remove(call.intArg(0));
         return 0;
     }
 
-    private static PosixTimer posixTimer(InterceptedCall call) {
+    private static PosixTimer posixTimerArgument(InterceptedCall call) {
         var timer = call.process.posixTimers.get(call.intArg(0));
         ErrnoException.failIf(timer == null, Errno.EINVAL);
         return timer;

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class TimerFile extends EventCounter {
     final IntervalTimer timer;
     final boolean isRealtime;
-    private boolean isCancelled;
+    private boolean isCancelledByClockSet;
 
     TimerFile(Kernel kernel, boolean isRealtime, int flags) {
         super(0, false, flags, kernel.scheduler()::recheckBlockedCalls);
@@ -21,24 +21,24 @@ final class TimerFile extends EventCounter {
     /// Discards the expirations before the timer is set again.
     ///
     /// @param cancelsOnSet whether the next read fails if the real-time clock is set
-    void restart(boolean cancelsOnSet) {
+    void resetExpirations(boolean cancelsOnSet) {
         reset();
-        isCancelled = false;
+        isCancelledByClockSet = false;
         timer.onClockSet(() -> {
-            isCancelled |= cancelsOnSet;
+            isCancelledByClockSet |= cancelsOnSet;
             recordModification(POLLIN);
         });
     }
 
     @Override
     public int readyEvents() {
-        return isCancelled ? POLLIN : super.readyEvents() & POLLIN;
+        return isCancelledByClockSet ? POLLIN : super.readyEvents() & POLLIN;
     }
 
     @Override
     public byte[] read(int limit) {
-        if (isCancelled) {
-            isCancelled = false;
+        if (isCancelledByClockSet) {
+            isCancelledByClockSet = false;
             reset();
             throw new ErrnoException(Errno.ECANCELED);
         }

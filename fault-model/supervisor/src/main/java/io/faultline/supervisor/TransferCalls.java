@@ -43,15 +43,15 @@ record TransferCalls(Kernel kernel) {
     /// @param flags of `recv(2)`
     long read(InterceptedCall call, GuestBuffers buffers, int flags) {
         long result = receive(call, buffers, flags);
-        if (call.description(0) instanceof UnixSocket socket) {
-            socket.takeRights().forEach(OpenFileDescription::release);
+        if (call.descriptionArg(0) instanceof UnixSocket socket) {
+            socket.takePassedDescriptions().forEach(OpenFileDescription::release);
         }
         return result;
     }
 
     /// @param flags of `recv(2)`
     long receive(InterceptedCall call, GuestBuffers buffers, int flags) {
-        var source = call.description(0);
+        var source = call.descriptionArg(0);
         ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
         if (source instanceof InetSocket socket && socket.isDrained()) {
             return failOrBlock(
@@ -64,7 +64,7 @@ record TransferCalls(Kernel kernel) {
         if (source instanceof OpenFile file) {
             requireAligned(file, buffers, file.position());
         }
-        if (endsEarly(call, source) && source.available() == 0) {
+        if (hasErrorAfterPartialTransfer(call, source) && source.available() == 0) {
             return call.bytesTransferred;
         }
         boolean isStream =
@@ -73,14 +73,14 @@ record TransferCalls(Kernel kernel) {
         try {
             byte[] bytes;
             do {
-                bytes = take(call, source, buffers.length() - call.bytesTransferred, flags);
+                bytes = readOrPeek(call, source, buffers.length() - call.bytesTransferred, flags);
                 if (!isStream || !Flag.MSG_TRUNC.isIn(flags) || source instanceof UnixSocket) {
                     buffers.scatter(call.bytesTransferred, bytes);
                 }
                 call.bytesTransferred += bytes.length;
             } while (wantsAll && bytes.length > 0 && call.bytesTransferred < buffers.length());
             return !isStream && Flag.MSG_TRUNC.isIn(flags)
-                    ? ((GuestSocket) source).messageLength()
+                    ? ((GuestSocket) source).lastMessageLength()
                     : call.bytesTransferred;
         } catch (ErrnoException e) {
             return failOrBlock(call, source, OpenFileDescription.POLLIN, flags, e.errno());
@@ -88,15 +88,17 @@ record TransferCalls(Kernel kernel) {
     }
 
     /// A socket that fails during a transfer keeps its error for the next call.
-    private static boolean endsEarly(InterceptedCall call, OpenFileDescription description) {
+    private static boolean hasErrorAfterPartialTransfer(
+            InterceptedCall call, OpenFileDescription description) {
         return call.bytesTransferred > 0
                 && description instanceof GuestSocket
                 && OpenFlags.has(description.readyEvents(), OpenFileDescription.POLLERR);
     }
 
-    private byte[] take(InterceptedCall call, OpenFileDescription source, int limit, int flags) {
+    private byte[] readOrPeek(
+            InterceptedCall call, OpenFileDescription source, int limit, int flags) {
         if (source instanceof SignalFile signals) {
-            return signals.read(kernel.signals(), call.thread, limit);
+            return signals.read(kernel.signalDelivery(), call.thread, limit);
         }
         return Flag.MSG_PEEK.isIn(flags) ? source.peek(limit) : source.read(limit);
     }
@@ -111,7 +113,7 @@ record TransferCalls(Kernel kernel) {
         if (errno == Errno.EPIPE
                 && event == OpenFileDescription.POLLOUT
                 && !Flag.MSG_NOSIGNAL.isIn(flags)) {
-            kernel.signals().raise(call.thread, SignalDelivery.SIGPIPE);
+            kernel.signalDelivery().raise(call.thread, SignalDelivery.SIGPIPE);
         }
         long result = call.bytesTransferred > 0 ? call.bytesTransferred : -errno;
         if (errno != Errno.EAGAIN || !description.isBlocking() || Flag.MSG_DONTWAIT.isIn(flags)) {
@@ -133,8 +135,8 @@ record TransferCalls(Kernel kernel) {
             int event,
             BooleanSupplier wakes,
             long onTimeout) {
-        long timeout = description instanceof GuestSocket socket ? socket.timeout(event) : 0;
-        return call.withTimeout(timeout == 0 ? InterceptedCall.FOREVER : timeout)
+        long timeout = description instanceof GuestSocket socket ? socket.timeoutNanos(event) : 0;
+        return call.withTimeout(timeout == 0 ? InterceptedCall.NO_TIMEOUT : timeout)
                 .await(
                         wakes,
                         timeout == 0
@@ -148,18 +150,18 @@ record TransferCalls(Kernel kernel) {
                 OpenFlags.has(file.flags(), Abi.O_DIRECT)
                         && file.mount() != Mount.MEMORY
                         && (offset % DIRECT_IO_ALIGNMENT != 0
-                                || LongStream.of(buffers.ranges())
+                                || LongStream.of(buffers.addressLengthPairs())
                                         .anyMatch(it -> it % DIRECT_IO_ALIGNMENT != 0)),
                 Errno.EINVAL);
     }
 
     long readAt(InterceptedCall call, GuestBuffers buffers) {
         ErrnoException.failIf(call.arg(3) < 0, Errno.EINVAL);
-        if (call.description(0) instanceof Device device) {
+        if (call.descriptionArg(0) instanceof Device device) {
             device.seek(0, 0);
             return read(call, buffers, 0);
         }
-        var source = call.description(0, SeekableFile.class, Errno.ESPIPE);
+        var source = call.descriptionArg(0, SeekableFile.class, Errno.ESPIPE);
         ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
         if (source instanceof OpenFile file) {
             requireAligned(file, buffers, call.arg(3));
@@ -172,22 +174,22 @@ record TransferCalls(Kernel kernel) {
     long preadv2(InterceptedCall call) {
         int flags = kernel.requireSupportedFlags(Flag.Group.TRANSFER, call.intArg(5));
         return call.arg(3) == CURRENT_OFFSET
-                ? read(call, GuestBuffers.vector(call), messageFlags(flags))
-                : readAt(call, GuestBuffers.vector(call));
+                ? read(call, GuestBuffers.fromIovecs(call), toMessageFlags(flags))
+                : readAt(call, GuestBuffers.fromIovecs(call));
     }
 
-    private static int messageFlags(int flags) {
+    private static int toMessageFlags(int flags) {
         return Flag.RWF_NOWAIT.isIn(flags) ? Flag.MSG_DONTWAIT.bit() : 0;
     }
 
     /// @param flags of `send(2)`
     long write(InterceptedCall call, GuestBuffers buffers, int flags) {
-        var sink = call.description(0);
+        var sink = call.descriptionArg(0);
         ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
         if (sink instanceof OpenFile file) {
             return writeFile(call, file, buffers, CURRENT_OFFSET, 0);
         }
-        if (endsEarly(call, sink)) {
+        if (hasErrorAfterPartialTransfer(call, sink)) {
             return call.bytesTransferred;
         }
         try {
@@ -217,13 +219,13 @@ record TransferCalls(Kernel kernel) {
     /// @param flags of `pwritev2(2)`
     long writeAt(InterceptedCall call, GuestBuffers buffers, int flags) {
         ErrnoException.failIf(call.arg(3) < 0, Errno.EINVAL);
-        if (call.description(0) instanceof Device device) {
+        if (call.descriptionArg(0) instanceof Device device) {
             device.seek(0, 0);
             return write(call, buffers, 0);
         }
         return writeFile(
                 call,
-                call.description(0, OpenFile.class, Errno.ESPIPE),
+                call.descriptionArg(0, OpenFile.class, Errno.ESPIPE),
                 buffers,
                 call.arg(3),
                 flags);
@@ -231,13 +233,13 @@ record TransferCalls(Kernel kernel) {
 
     long pwritev2(InterceptedCall call) {
         int flags = kernel.requireSupportedFlags(Flag.Group.TRANSFER, call.intArg(5));
-        var buffers = GuestBuffers.vector(call);
+        var buffers = GuestBuffers.fromIovecs(call);
         if (call.arg(3) != CURRENT_OFFSET) {
             return writeAt(call, buffers, flags);
         }
-        return call.description(0) instanceof OpenFile file
+        return call.descriptionArg(0) instanceof OpenFile file
                 ? writeFile(call, file, buffers, CURRENT_OFFSET, flags)
-                : write(call, buffers, messageFlags(flags));
+                : write(call, buffers, toMessageFlags(flags));
     }
 
     private long writeFile(
@@ -264,7 +266,7 @@ record TransferCalls(Kernel kernel) {
             return InterceptedCall.BLOCKED;
         }
         boolean appends =
-                OpenFlags.has(file.flags(), OpenFlags.APPEND) || Flag.RWF_APPEND.isIn(flags);
+                OpenFlags.has(file.flags(), OpenFlags.O_APPEND) || Flag.RWF_APPEND.isIn(flags);
         long from = appends ? file.size() : offset == CURRENT_OFFSET ? file.position() : offset;
         if (data.length > 0) {
             OpenFileCalls.requireWithinSizeLimit(kernel, call, from + 1);
@@ -281,15 +283,15 @@ record TransferCalls(Kernel kernel) {
                                                 ? Arrays.copyOf(data, (int) room)
                                                 : data));
         if (offset == CURRENT_OFFSET) {
-            file.moveTo(from + count);
+            file.setPosition(from + count);
         }
         written.accept(count);
         var mode =
                 OpenFlags.syncAfterWrite(
                         file.flags()
-                                | (Flag.RWF_DSYNC.isIn(flags) ? OpenFlags.DATA_SYNC : 0)
+                                | (Flag.RWF_DSYNC.isIn(flags) ? OpenFlags.O_DSYNC : 0)
                                 | (Flag.RWF_SYNC.isIn(flags)
-                                        ? OpenFlags.DATA_SYNC | OpenFlags.FULL_SYNC
+                                        ? OpenFlags.O_DSYNC | OpenFlags.O_SYNC_BIT
                                         : 0));
         if (file.mount() != Mount.DISK || mode == null) {
             return count;
@@ -298,7 +300,9 @@ record TransferCalls(Kernel kernel) {
                 .awaitDisk(
                         call,
                         done -> file.sync(mode, from, count, done),
-                        result -> kernel.scheduler().complete(call, result < 0 ? result : count));
+                        result ->
+                                kernel.scheduler()
+                                        .completeBlockedCall(call, result < 0 ? result : count));
     }
 
     static byte[] traceChecksum(InterceptedCall call, byte[] data) {

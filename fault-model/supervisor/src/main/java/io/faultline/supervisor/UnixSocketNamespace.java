@@ -12,7 +12,7 @@ import java.util.Map;
 /// sockets bound to them, for `bind` and `connect`.
 final class UnixSocketNamespace {
 
-    private static final int PERMISSIONS = 0x1FF;
+    private static final int SOCKET_FILE_PERMISSIONS = 0x1FF;
 
     private final Kernel kernel;
 
@@ -29,23 +29,24 @@ final class UnixSocketNamespace {
         var name = wanted.isEmpty() ? "\0%05x".formatted(socket.inode()) : wanted;
         if (isPath(name)) {
             var location = kernel.mounts().resolve(process.workingDirectory, name, false);
-            ErrnoException.failIf(kernel.files().exists(location), Errno.EADDRINUSE);
-            kernel.files().makeNode(location, FileType.SOCKET, PERMISSIONS & ~process.umask);
+            ErrnoException.failIf(kernel.fileSystem().exists(location), Errno.EADDRINUSE);
+            kernel.fileSystem()
+                    .makeNode(location, FileType.SOCKET, SOCKET_FILE_PERMISSIONS & ~process.umask);
         }
-        var key = key(process, name);
+        var key = inodeOrAbstractName(process, name);
         ErrnoException.failIf(boundSockets.putIfAbsent(key, socket) != null, Errno.EADDRINUSE);
         socket.bind(name, () -> boundSockets.remove(key));
     }
 
     UnixSocket find(GuestProcess process, String name) {
-        var socket = boundSockets.get(key(process, name));
+        var socket = boundSockets.get(inodeOrAbstractName(process, name));
         ErrnoException.failIf(socket == null, Errno.ECONNREFUSED);
         return socket;
     }
 
-    private Object key(GuestProcess process, String name) {
+    private Object inodeOrAbstractName(GuestProcess process, String name) {
         return isPath(name)
-                ? kernel.files()
+                ? kernel.fileSystem()
                         .stat(kernel.mounts().resolve(process.workingDirectory, name, true))
                         .inode()
                 : name;

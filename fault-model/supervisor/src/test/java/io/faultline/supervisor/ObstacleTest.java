@@ -18,7 +18,7 @@ import java.util.concurrent.FutureTask;
 class ObstacleTest {
     private static final int PR_SET_NO_NEW_PRIVS = 38;
     private static final int SECCOMP_SET_MODE_FILTER = 1;
-    private static final long LOAD_NUMBER = 0x20;
+    private static final long LOAD_SYSCALL_NUMBER = 0x20;
     private static final long SKIP_UNLESS_EQUAL = 0x0100_0015;
     private static final long RETURN_ERRNO = 0x0005_0000_0000_0006L;
     private static final long RETURN_ALLOW = 0x7FFF_0000_0000_0006L;
@@ -33,13 +33,14 @@ class ObstacleTest {
         "PERSONALITY, 1, address randomisation cannot be switched off, --security-opt"
                 + " seccomp=unconfined"
     })
-    void aDeniedCallIsNamedWithItsRemedy(SystemCall denied, long errno, String cause, String remedy)
+    void aDeniedSystemCallIsReportedWithItsCauseAndRemedy(
+            SystemCall denied, long errno, String cause, String remedy)
             throws InterruptedException, ExecutionException {
         assumeTrue(
                 Supervisor.unsupportedReason().isEmpty(), "the supervisor cannot run here anyway");
         var obstacle =
                 new FutureTask<>(() -> {
-                    deny(denied, errno);
+                    denyOnThisThread(denied, errno);
                     return Supervisor.unsupportedReason();
                 });
         new Thread(obstacle).start();
@@ -47,14 +48,14 @@ class ObstacleTest {
         assertThat(obstacle.get()).get().asString().contains(cause, remedy);
     }
 
-    private static void deny(SystemCall call, long errno) {
+    private static void denyOnThisThread(SystemCall call, long errno) {
         try (var real = new RealSystem()) {
             real.checkedCall(SystemCall.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
             long program =
                     real.words(
                             4,
                             real.words() + 2 * Long.BYTES,
-                            LOAD_NUMBER,
+                            LOAD_SYSCALL_NUMBER,
                             (long) call.number() << Integer.SIZE | SKIP_UNLESS_EQUAL,
                             RETURN_ERRNO | errno << Integer.SIZE,
                             RETURN_ALLOW);

@@ -107,7 +107,7 @@ final class Bars {
         }
         for (var kind : kinds.values()) {
             kind.sort(Comparator.comparing(it -> it.finding.from()));
-            Overlaps.of(kind, it -> it.finding.from(), it -> it.finding.to()).stream()
+            Overlaps.group(kind, it -> it.finding.from(), it -> it.finding.to()).stream()
                     .map(Bars::bar)
                     .forEach(bars::add);
         }

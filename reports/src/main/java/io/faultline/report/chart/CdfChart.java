@@ -14,15 +14,15 @@ import java.util.stream.DoubleStream;
 
 /// An SVG chart that compares the empirical cumulative distributions (CDFs) of two samples of
 /// durations, such as measured and predicted ones.
-public record CdfChart(String title, Sample solid, Sample dashed) {
+public record CdfChart(String title, Sample solidLineSample, Sample dashedLineSample) {
 
     private static final int WIDTH = 760;
     private static final int HEIGHT = 260;
     private static final int AXIS_LABELS = 8;
     private static final double MARGIN = 0.04;
 
-    /// @param times in nanoseconds, in any order; not empty
-    public record Sample(String name, double[] times) {}
+    /// @param durationsNanos in nanoseconds, in any order; not empty
+    public record Sample(String name, double[] durationsNanos) {}
 
     public CdfChart(String title, double[] measured, double[] predicted) {
         this(title, new Sample("measured", measured), new Sample("predicted", predicted));
@@ -30,13 +30,15 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
 
     /// The chart as a standalone SVG image, including its legend.
     public String standaloneSvg() {
-        return FigureGraphics.alone(svg());
+        return FigureGraphics.alone(toSvg());
     }
 
     /// The figure as an `svg` element.
-    public String svg() {
+    public String toSvg() {
         var all =
-                DoubleStream.concat(Arrays.stream(solid.times), Arrays.stream(dashed.times))
+                DoubleStream.concat(
+                                Arrays.stream(solidLineSample.durationsNanos),
+                                Arrays.stream(dashedLineSample.durationsNanos))
                         .summaryStatistics();
         double least = all.getMin();
         double most = all.getMax();
@@ -44,8 +46,8 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
         double from = least - margin;
         double to = most + margin;
         var data = new XYSeriesCollection();
-        data.addSeries(cdfSeries(solid.name, solid.times, from, to));
-        data.addSeries(cdfSeries(dashed.name, dashed.times, from, to));
+        data.addSeries(cdfSeries(solidLineSample.name, solidLineSample.durationsNanos, from, to));
+        data.addSeries(cdfSeries(dashedLineSample.name, dashedLineSample.durationsNanos, from, to));
         var domain =
                 Axes.labelled(
                         from, to, Axes.steps(from, to, AXIS_LABELS, ValueUnit.TIME), Ink.MUTED);
@@ -69,16 +71,20 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
         renderer.setSeriesStroke(0, new BasicStroke(2.5f));
         renderer.setSeriesPaint(1, Ink.CURVE_4.paint());
         renderer.setSeriesStroke(
-                1, new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, DASH, 0));
+                1,
+                new BasicStroke(
+                        2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, DASH_PATTERN, 0));
         plot.setRenderer(renderer);
         double low = from + (to - from) * 0.72;
-        plot.addAnnotation(Mark.text(low, 0.28, solid.name + ": solid line", Ink.CURVE_2, 0));
-        plot.addAnnotation(Mark.text(low, 0.16, dashed.name + ": dashed line", Ink.CURVE_4, 0));
+        plot.addAnnotation(
+                Mark.text(low, 0.28, solidLineSample.name + ": solid line", Ink.CURVE_2, 0));
+        plot.addAnnotation(
+                Mark.text(low, 0.16, dashedLineSample.name + ": dashed line", Ink.CURVE_4, 0));
         plot.setInsets(new RectangleInsets(10, 0, 0, 24));
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 
-    private static final float[] DASH = {7, 4};
+    private static final float[] DASH_PATTERN = {7, 4};
 
     private static XYSeries cdfSeries(String name, double[] times, double from, double to) {
         var series = new XYSeries(name);

@@ -32,8 +32,8 @@ record ClientTimeSeries(
     private static final int MIN_CAPACITY = 16;
     private static final int MAX_STEPS = 400;
     private static final int LONG_RUN_SECONDS = 20;
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1000 * MILLI;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1000 * NANOS_PER_MILLI;
 
     static ClientTimeSeries of(Trace trace, SimTime end) {
         long window = window(end);
@@ -68,11 +68,11 @@ record ClientTimeSeries(
 
     /// A step of 1, 2 or 5 times a power of ten; at least a second, except in short runs.
     private static long window(SimTime end) {
-        long least = Math.max(MILLI, end.nanos() / MAX_STEPS);
-        if (end.nanos() >= LONG_RUN_SECONDS * SECOND) {
-            least = Math.max(SECOND, least);
+        long least = Math.max(NANOS_PER_MILLI, end.nanos() / MAX_STEPS);
+        if (end.nanos() >= LONG_RUN_SECONDS * NANOS_PER_SECOND) {
+            least = Math.max(NANOS_PER_SECOND, least);
         }
-        for (long unit = MILLI; ; unit *= 10) {
+        for (long unit = NANOS_PER_MILLI; ; unit *= 10) {
             for (int times : new int[] {1, 2, 5}) {
                 if (unit * times >= least) {
                     return unit * times;

@@ -25,51 +25,53 @@ public final class ClusterCard {
     }
 
     public void write(Html html) {
-        html.raw("<div class=\"card cluster\" id=\"cluster\"><h3>Cluster</h3>\n");
-        html.raw(
+        html.appendRaw("<div class=\"card cluster\" id=\"cluster\"><h3>Cluster</h3>\n");
+        html.appendRaw(
                 "<p class=\"look\"><b>What to look for.</b> Each box is a node or a group of"
                         + " nodes,");
-        html.raw(" arranged by location. It shows their actual state and the controller's view of");
-        html.raw(" their shards. Letters mark the sides of a network split.</p>\n");
+        html.appendRaw(
+                " arranged by location. It shows their actual state and the controller's view of");
+        html.appendRaw(" their shards. Letters mark the sides of a network split.</p>\n");
         writeSnapshot("At the start", SimTime.ZERO, html);
         map.worstMoment()
                 .ifPresent(at ->
                         writeSnapshot("Worst moment, at " + timestampFormat.format(at), at, html));
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeSnapshot(String title, SimTime at, Html html) {
-        var cut = ClusterMap.valueAt(at, map.cuts());
+        var cut = ClusterMap.valueAt(at, map.connectivityChanges());
         html.write("<section class=\"frame\"><h4>%s</h4>\n", title);
         html.write(
                 "<p class=\"state\">Controller: <b class=\"charge\">%s</b>. Network: <b"
                         + " class=\"cut\">%s</b>.</p>\n"
                         + "<div class=\"regions\">",
-                ClusterMap.valueAt(at, map.controllers()), cut.sentence());
+                ClusterMap.valueAt(at, map.controllerChanges()), cut.sentence());
         var ring = new ClusterRing(map);
-        if (ring.isDrawn()) {
+        if (ring.hasDrawableNodeCount()) {
             ring.write(at, html);
         }
         map.spotsByLocation()
                 .forEach((region, places) -> {
                     // The coordinator's box has no place.
-                    html.raw("<div class=\"region" + (region.isEmpty() ? " alone" : "") + "\">");
+                    html.appendRaw(
+                            "<div class=\"region" + (region.isEmpty() ? " alone" : "") + "\">");
                     writeHeading("h5", region, html);
                     places.forEach((place, spots) -> {
-                        html.raw("<div class=\"zone\">");
+                        html.appendRaw("<div class=\"zone\">");
                         writeHeading("h6", places.size() > 1 ? place : "", html);
-                        html.raw("<ul>");
-                        spots.forEach(i -> writeSpot(i, at, cut.sides().get(i), html));
-                        html.raw("</ul></div>");
+                        html.appendRaw("<ul>");
+                        spots.forEach(i -> writeSpot(i, at, cut.sideLabels().get(i), html));
+                        html.appendRaw("</ul></div>");
                     });
-                    html.raw("</div>\n");
+                    html.appendRaw("</div>\n");
                 });
-        html.raw("</div></section>\n");
+        html.appendRaw("</div></section>\n");
     }
 
     private static void writeHeading(String element, String name, Html html) {
         if (!name.isEmpty() && !name.equals("default")) {
-            html.element(element, name);
+            html.appendElement(element, name);
         }
     }
 
@@ -78,7 +80,7 @@ public final class ClusterCard {
         Look look = ClusterMap.valueAt(at, spot.stateChanges());
         html.write(
                 "<li class=\"%s\" data-spot=\"%s\"><b>%s</b> <i>%s</i>",
-                ClusterMap.cssName(look.tone()), number, spot.name(), side);
+                ClusterMap.cssClass(look.tone()), number, spot.name(), side);
         if (!spot.shards().isEmpty()) {
             html.write(" <small>%s</small>", describeShards(spot.shards()));
         }

@@ -61,24 +61,24 @@ final class ClusterHistory {
 
     private final Trace trace;
     private final ClusterLayout layout;
-    private final boolean membersLead;
+    private final boolean membersElectLeader;
     private final long step;
     private final Course course;
     private final Belief belief;
     private final Buckets addBucketLine;
     private final Leaders leaders;
-    private final Map<NodeId, Integer> spotOf = new HashMap<>(); // looked up, never iterated
+    private final Map<NodeId, Integer> spotByNode = new HashMap<>(); // looked up, never iterated
     private final Map<PartitionId, Integer> spotOfShard =
             new HashMap<>(); // looked up, never iterated
     private final Map<PartitionId, DownCause> downCauses = new TreeMap<>();
     private final Map<PartitionId, SortedSet<Integer>> replicaBucketsByShard =
             new HashMap<>(); // never iterated
     private final Map<Integer, List<PartitionId>> replicas = new HashMap<>(); // never iterated
-    private final SortedSet<PartitionId> unhealthy = new TreeSet<>();
+    private final SortedSet<PartitionId> unhealthyShards = new TreeSet<>();
     private final Map<NodeId, String> handlers = new HashMap<>(); // looked up, never iterated
     private final Map<NodeId, String> leaderLabels = new LinkedHashMap<>();
     private final List<List<Change<Look>>> statesBySpot = new ArrayList<>();
-    private final List<Change<String>> controllers = new ArrayList<>();
+    private final List<Change<String>> controllerChanges = new ArrayList<>();
     private final SortedSet<Integer> dirtySpots = new TreeSet<>();
     private Optional<DownCause> coordinatorDownCause = Optional.empty();
     private String activeController;
@@ -87,20 +87,20 @@ final class ClusterHistory {
     private int worstProblemCount;
     private Optional<SimTime> worstMoment = Optional.empty();
 
-    ClusterHistory(Trace trace, ClusterLayout layout, SimTime end, boolean membersLead) {
+    ClusterHistory(Trace trace, ClusterLayout layout, SimTime end, boolean membersElectLeader) {
         this.trace = trace;
         this.layout = layout;
-        this.membersLead = membersLead;
+        this.membersElectLeader = membersElectLeader;
         this.step =
                 layout.shardsByNode().size() > ClusterLayout.MAX_SPOTS
                         ? end.nanos() / MAX_UPDATES
                         : 0;
-        this.activeController = membersLead ? "none" : Topology.COORDINATOR.name();
+        this.activeController = membersElectLeader ? "none" : Topology.COORDINATOR.name();
         for (int i = 0; i < layout.spots().size(); i++) {
             statesBySpot.add(new ArrayList<>());
             dirtySpots.add(i);
             for (var node : layout.spots().get(i).nodes()) {
-                spotOf.put(node, i);
+                spotByNode.put(node, i);
                 for (var partition : layout.shardsByNode().getOrDefault(node, List.of())) {
                     spotOfShard.put(partition, i);
                 }
@@ -131,9 +131,9 @@ final class ClusterHistory {
                 StatusChanged.class,
                 it -> {
                     if (it.to() == PartitionStatus.HEALTHY) {
-                        unhealthy.remove(it.partition());
+                        unhealthyShards.remove(it.partition());
                     } else {
-                        unhealthy.add(it.partition());
+                        unhealthyShards.add(it.partition());
                     }
                     return spotOfShard.get(it.partition());
                 });
@@ -147,7 +147,7 @@ final class ClusterHistory {
                 HandlerPlaced.class,
                 it -> {
                     handlers.merge(it.node(), it.handler(), (one, other) -> one + " " + other);
-                    return spotOf.get(it.node());
+                    return spotByNode.get(it.node());
                 });
         on(
                 MandateTaken.class,
@@ -174,7 +174,7 @@ final class ClusterHistory {
         if (node.equals(Topology.COORDINATOR)) {
             coordinatorDownCause = cause;
         }
-        return spotOf.get(node);
+        return spotByNode.get(node);
     }
 
     private Integer updateBucket(BucketObserved what) {
@@ -214,7 +214,7 @@ final class ClusterHistory {
     private void applyUpdate(SimTime now) {
         isUpdateScheduled = false;
         updateLeadership(now);
-        int wrong = downCauses.size() + unhealthy.size();
+        int wrong = downCauses.size() + unhealthyShards.size();
         if (wrong > worstProblemCount) {
             worstProblemCount = wrong;
             worstMoment = Optional.of(now);
@@ -231,9 +231,9 @@ final class ClusterHistory {
                 coordinatorDownCause.isPresent()
                         && activeController.equals(Topology.COORDINATOR.name());
         var text = isGone ? "none (the coordinator is down)" : activeController;
-        if (membersLead) {
+        if (membersElectLeader) {
             var those = new LinkedHashMap<NodeId, String>();
-            var leader = leaders.leader();
+            var leader = leaders.majorityLeader();
             leader.ifPresent(it -> those.put(it.node(), "★ leader in term " + it.term()));
             for (Lead lead : leaders.claimedLeaderships()) {
                 if (!leaders.isPaused(lead.node())) {
@@ -242,15 +242,15 @@ final class ClusterHistory {
             }
             if (!those.equals(leaderLabels)) {
                 Stream.concat(those.keySet().stream(), leaderLabels.keySet().stream())
-                        .filter(spotOf::containsKey)
-                        .forEach(node -> dirtySpots.add(spotOf.get(node)));
+                        .filter(spotByNode::containsKey)
+                        .forEach(node -> dirtySpots.add(spotByNode.get(node)));
                 leaderLabels.clear();
                 leaderLabels.putAll(those);
             }
             text = leader.map(Lead::toString).orElse("none");
         }
-        if (controllers.isEmpty() || !controllers.getLast().value().equals(text)) {
-            controllers.add(new Change<>(now, text));
+        if (controllerChanges.isEmpty() || !controllerChanges.getLast().value().equals(text)) {
+            controllerChanges.add(new Change<>(now, text));
         }
     }
 
@@ -308,7 +308,7 @@ final class ClusterHistory {
                 all.stream()
                         .map(it -> replicaBucketsByShard.getOrDefault(it, new TreeSet<>()))
                         .toList());
-        boolean isDoubted = all.stream().anyMatch(unhealthy::contains);
+        boolean isDoubted = all.stream().anyMatch(unhealthyShards::contains);
         var tone =
                 up.isEmpty()
                         ? Tone.DOWN
@@ -350,8 +350,9 @@ final class ClusterHistory {
         cuts.add(
                 new Change<>(
                         SimTime.ZERO,
-                        cut(new NetworkPartitionState(SimTime.ZERO, List.of(), List.of()))));
-        splits.forEach(split -> cuts.add(new Change<>(split.since(), cut(split))));
+                        labelPartitionSides(
+                                new NetworkPartitionState(SimTime.ZERO, List.of(), List.of()))));
+        splits.forEach(split -> cuts.add(new Change<>(split.since(), labelPartitionSides(split))));
         var all = new ArrayList<ClusterMap.Spot>();
         for (int i = 0; i < statesBySpot.size(); i++) {
             var spot = layout.spots().get(i);
@@ -362,38 +363,39 @@ final class ClusterHistory {
                             layout.shardsByNode(spot),
                             statesBySpot.get(i)));
         }
-        return new ClusterMap(all, controllers, cuts, worstMoment);
+        return new ClusterMap(all, controllerChanges, cuts, worstMoment);
     }
 
     /// Labels the sides of a network partition with letters, except fully connected sides.
-    private Cut cut(NetworkPartitionState split) {
+    private Cut labelPartitionSides(NetworkPartitionState split) {
         var letters = new TreeMap<Integer, String>();
         split.closed().forEach(way -> letters.put(way.from(), ""));
         split.closed().forEach(way -> letters.put(way.to(), ""));
-        letters.replaceAll((side, _) -> letter(letters.headMap(side).size()));
+        letters.replaceAll((side, _) -> sideLetter(letters.headMap(side).size()));
         var ofSpots = new ArrayList<SortedSet<String>>();
         layout.spots().forEach(_ -> ofSpots.add(new TreeSet<>()));
         letters.forEach((side, letter) ->
                 split.sides()
                         .get(side)
                         .forEach(node -> {
-                            if (spotOf.containsKey(node)) {
-                                ofSpots.get(spotOf.get(node)).add(letter);
+                            if (spotByNode.containsKey(node)) {
+                                ofSpots.get(spotByNode.get(node)).add(letter);
                             }
                         }));
         return new Cut(
-                sentence(split, letters),
+                describePartition(split, letters),
                 ofSpots.stream().map(some -> String.join(" ", some)).toList(),
                 split.closed().stream()
                         .map(way -> letters.get(way.from()) + ">" + letters.get(way.to()))
                         .toList());
     }
 
-    private static String letter(int number) {
+    private static String sideLetter(int number) {
         return number < 26 ? String.valueOf((char) ('A' + number)) : "A" + number;
     }
 
-    private static String sentence(NetworkPartitionState split, Map<Integer, String> letters) {
+    private static String describePartition(
+            NetworkPartitionState split, Map<Integer, String> letters) {
         if (split.isFullyConnected()) {
             return "connected";
         }

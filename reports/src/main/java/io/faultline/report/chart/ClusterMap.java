@@ -21,13 +21,13 @@ import java.util.Optional;
 /// nodes of a rack, zone or region.
 ///
 /// @param spots the boxes; those of one location are adjacent
-/// @param controllers the controller in charge, over time
-/// @param cuts the network partitions, over time
+/// @param controllerChanges the controller in charge, over time
+/// @param connectivityChanges the network partitions, over time
 /// @param worstMoment the moment with the most unhealthy shards; empty if there never are any
 public record ClusterMap(
         List<Spot> spots,
-        List<Change<String>> controllers,
-        List<Change<Cut>> cuts,
+        List<Change<String>> controllerChanges,
+        List<Change<Cut>> connectivityChanges,
         Optional<SimTime> worstMoment) {
 
     /// One box of the diagram: a node, or several nodes in one location.
@@ -67,9 +67,9 @@ public record ClusterMap(
     /// The state of network connectivity.
     ///
     /// @param sentence a human-readable description
-    /// @param sides the side of each spot, in order; empty for a fully connected spot
+    /// @param sideLabels the side of each spot, in order; empty for a fully connected spot
     /// @param blockedDirections the blocked directions between sides, as in `A>B`
-    public record Cut(String sentence, List<String> sides, List<String> blockedDirections) {}
+    public record Cut(String sentence, List<String> sideLabels, List<String> blockedDirections) {}
 
     /// The map of a finished run; empty if it had no shards.
     public static Optional<ClusterMap> of(Result result) {
@@ -131,22 +131,22 @@ public record ClusterMap(
         json.writeEndArray();
         json.writeArrayPropertyStart("looks");
         for (var look : looks.keySet()) {
-            json.writeString(cssName(look.tone()));
+            json.writeString(cssClass(look.tone()));
             json.writeString(look.text());
         }
         json.writeEndArray();
         json.writeArrayPropertyStart("charge");
-        for (var change : controllers) {
+        for (var change : controllerChanges) {
             json.writeNumber(change.since().nanos());
             json.writeString(change.value());
         }
         json.writeEndArray();
         json.writeNumberProperty("telling", worstMoment.map(SimTime::nanos).orElse(-1L));
         json.writeArrayPropertyStart("cuts");
-        for (var change : cuts) {
+        for (var change : connectivityChanges) {
             json.writeNumber(change.since().nanos());
             json.writeString(change.value().sentence());
-            json.writeString(String.join(",", change.value().sides()));
+            json.writeString(String.join(",", change.value().sideLabels()));
             json.writeString(String.join(" ", change.value().blockedDirections()));
         }
         json.writeEndArray();
@@ -154,7 +154,7 @@ public record ClusterMap(
     }
 
     /// The CSS class of a tone.
-    public static String cssName(Tone tone) {
+    public static String cssClass(Tone tone) {
         return "is-" + tone.name().toLowerCase(Locale.ROOT);
     }
 

@@ -13,9 +13,10 @@ import java.util.TreeMap;
 
 /// An SVG chart of a coverage-guided search's progress: features covered against runs executed.
 ///
-/// @param features the coverage after each run that increased it, keyed by the number of runs
-/// @param runs the total number of runs
-public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
+/// @param featuresByRunCount the coverage after each run that increased it, keyed by the number of
+///   runs
+/// @param totalRuns the total number of runs
+public record CoverageCurve(SortedMap<Long, Long> featuresByRunCount, long totalRuns) {
 
     private static final int WIDTH = 1040;
     private static final int HEIGHT = 300;
@@ -23,20 +24,20 @@ public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
     private static final double MARGIN = 1.06;
 
     public CoverageCurve {
-        features = Collections.unmodifiableSortedMap(new TreeMap<>(features));
+        featuresByRunCount = Collections.unmodifiableSortedMap(new TreeMap<>(featuresByRunCount));
     }
 
     /// The figure as an `svg` element.
-    public String svg() {
+    public String toSvg() {
         var line = new XYSeries("coverage");
         line.add(0, 0);
-        features.forEach(line::add);
+        featuresByRunCount.forEach(line::add);
         double most = line.getMaxY();
-        line.add(runs, most);
+        line.add(totalRuns, most);
         var renderer = new XYStepRenderer();
         renderer.setSeriesStroke(0, new BasicStroke(2));
         renderer.setSeriesPaint(0, ParetoChart.Role.FRONT.ink().paint());
-        var plot = Axes.plot(axis(runs), axis(most));
+        var plot = Axes.plot(createAxis(totalRuns), createAxis(most));
         plot.setRangeGridlinesVisible(true);
         plot.setInsets(new RectangleInsets(8, 0, 0, 8));
         plot.setDataset(new XYSeriesCollection(line));
@@ -44,7 +45,7 @@ public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
         return FigureGraphics.svg("Features covered, by number of runs", plot, WIDTH, HEIGHT);
     }
 
-    private static ValueAxis axis(double most) {
+    private static ValueAxis createAxis(double most) {
         double top = Math.max(GRID_LINES, most) * MARGIN;
         var axis =
                 Axes.labelled(0, top, Axes.steps(0, top, GRID_LINES, ValueUnit.NUMBER), Ink.MUTED);

@@ -58,7 +58,7 @@ final class EventListEncoder {
         Map<String, Integer> numbers = new HashMap<>(); // looked up, never iterated
         var ignored = new StringBuilder();
         Arrays.fill(templateByEntry, -1);
-        for (var entry : Narration.candidates(trace)) {
+        for (var entry : Narration.narratableEntries(trace)) {
             templateByEntry[entry.index()] =
                     Narration.of(entry.what())
                             .map(said -> {
@@ -132,7 +132,7 @@ final class EventListEncoder {
     /// the last are in base 36.
     private final class Log {
         private final StringBuilder lines = new StringBuilder();
-        private final Map<String, Integer> actors = new LinkedHashMap<>();
+        private final Map<String, Integer> actorIndexByName = new LinkedHashMap<>();
         // For each entry, its own event or the event that caused it, from 1; 0 if none.
         private final int[] eventByEntry = new int[trace.size()];
         // For each shard that is down, the event that reports it; looked up, never iterated.
@@ -172,7 +172,8 @@ final class EventListEncoder {
                 downEventByShard.remove(id);
             }
             long time = entry.time().nanos();
-            int actor = actors.computeIfAbsent(entry.actor(), _ -> actors.size());
+            int actor =
+                    actorIndexByName.computeIfAbsent(entry.actor(), _ -> actorIndexByName.size());
             lines.append(Integer.toString(index - lastIndex, RADIX)).append(' ');
             lines.append(Long.toString(time - lastTime, RADIX)).append(' ');
             lines.append(Integer.toString(number, RADIX)).append(' ');
@@ -204,7 +205,7 @@ final class EventListEncoder {
         json.writeEndArray();
         json.writeName("actors");
         json.writeStartArray();
-        log.actors.keySet().forEach(json::writeString);
+        log.actorIndexByName.keySet().forEach(json::writeString);
         json.writeEndArray();
         json.writeStringProperty("log", log.lines.toString());
         json.writeName("leftOut");

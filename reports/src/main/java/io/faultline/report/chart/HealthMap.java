@@ -63,7 +63,7 @@ public record HealthMap() implements Figure {
         var legend = legend(health, bars);
         legend.addAll(reigns.legend());
         return new Drawing(
-                LOOK_FOR, svg(health, bars, reigns, result), legend, health.csv() + reigns.csv());
+                LOOK_FOR, svg(health, bars, reigns, result), legend, health.csv() + reigns.toCsv());
     }
 
     private static List<Legend> legend(Health health, List<Bar> bars) {

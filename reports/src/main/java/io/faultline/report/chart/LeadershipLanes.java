@@ -25,25 +25,29 @@ import java.util.Set;
 /// and membership views. They are drawn above the shards in the [HealthMap] and exported as CSV.
 /// Empty if members elect no leader and have no views.
 ///
-/// @param leaders the periods of each leader that a majority followed, and the gaps between them
+/// @param leaderPeriods the periods of each leader that a majority followed, and the gaps between
+///   them
 /// @param staleLeaders the periods in which a member considered itself leader without a majority
 /// @param elections the won and lost elections
 /// @param views the installed membership views
 record LeadershipLanes(
-        List<Reign> leaders, List<Reign> staleLeaders, List<Election> elections, ViewRow views) {
+        List<Reign> leaderPeriods,
+        List<Reign> staleLeaders,
+        List<Election> elections,
+        ViewRow views) {
 
     private static final double WIDTH_PIXELS = 900;
     private static final double MARKER_PIXELS = 9;
 
     /// A period with one leader, or with none.
     record Reign(Optional<Lead> leadership, SimTime from, SimTime to) {
-        String title(String does) {
+        String tooltip(String does) {
             return leadership
                     .map(who -> who.node() + does + " in term " + who.term())
                     .orElse("no leader");
         }
 
-        private void write(String fact, StringBuilder csv) {
+        private void appendCsvLine(String fact, StringBuilder csv) {
             var who = leadership.map(it -> it.node().name()).orElse("leader");
             var what = leadership.map(it -> "term " + it.term()).orElse("gone");
             Health.line(csv, who, "", fact, what, from, to);
@@ -66,13 +70,13 @@ record LeadershipLanes(
     }
 
     boolean isEmpty() {
-        return leaders.isEmpty();
+        return leaderPeriods.isEmpty();
     }
 
     /// The row labels, from top to bottom.
     List<String> rowLabels() {
         var names = new ArrayList<String>();
-        if (!leaders.isEmpty()) {
+        if (!leaderPeriods.isEmpty()) {
             names.add("leader");
         }
         if (!staleLeaders.isEmpty()) {
@@ -93,8 +97,8 @@ record LeadershipLanes(
     /// @param end the right end of the axis, in seconds
     void draw(XYPlot plot, double top, double end) {
         double y = top;
-        if (!leaders.isEmpty()) {
-            for (var reign : leaders) {
+        if (!leaderPeriods.isEmpty()) {
+            for (var reign : leaderPeriods) {
                 var ink = reign.leadership.isPresent() ? Ink.HEALTHY : Ink.GONE;
                 drawReign(plot, y, reign, ink, Ink.TEXT, " was leader");
             }
@@ -126,7 +130,7 @@ record LeadershipLanes(
             XYPlot plot, double y, Reign reign, Ink ink, Ink inLetter, String does) {
         double x1 = HealthMap.seconds(reign.from);
         double x2 = HealthMap.seconds(reign.to);
-        var title = reign.title(does) + HealthMap.span(reign.from, reign.to);
+        var title = reign.tooltip(does) + HealthMap.span(reign.from, reign.to);
         plot.addAnnotation(Mark.box(x1, x2, y + 0.14, y + 0.86, ink, 1.4, title));
         // A separator, because one leader may follow another without a gap.
         plot.addAnnotation(Mark.line(x1, y + 0.14, x1, y + 0.86, Ink.TEXT, 1));
@@ -141,7 +145,7 @@ record LeadershipLanes(
 
     List<Legend> legend() {
         var legend = new ArrayList<Legend>();
-        if (leaders.stream().anyMatch(reign -> reign.leadership.isEmpty())) {
+        if (leaderPeriods.stream().anyMatch(reign -> reign.leadership.isEmpty())) {
             legend.add(Legend.box(Ink.GONE, "", "no leader"));
         }
         if (elections.stream().anyMatch(Election::isWon)) {
@@ -154,10 +158,11 @@ record LeadershipLanes(
     }
 
     /// CSV lines in the format of [Health#csv].
-    String csv() {
+    String toCsv() {
         var csv = new StringBuilder();
-        leaders.forEach(reign -> reign.write(reign.leadership.isEmpty() ? "truth" : "leads", csv));
-        staleLeaders.forEach(reign -> reign.write("believes to lead", csv));
+        leaderPeriods.forEach(
+                reign -> reign.appendCsvLine(reign.leadership.isEmpty() ? "truth" : "leads", csv));
+        staleLeaders.forEach(reign -> reign.appendCsvLine("believes to lead", csv));
         for (var it : elections) {
             var what = (it.isWon ? "won" : "failed") + " in term " + it.term;
             Health.line(csv, it.candidate.name(), "", "election", what, it.at, it.at);
@@ -171,11 +176,11 @@ record LeadershipLanes(
 
     private static final class Fold {
         private final Leaders leaderTracker;
-        private final List<Reign> leaders = new ArrayList<>();
+        private final List<Reign> leaderPeriods = new ArrayList<>();
         private final Map<Lead, SimTime> staleSince = new LinkedHashMap<>();
         private final List<Reign> staleLeaders = new ArrayList<>();
         private final List<Election> elections = new ArrayList<>();
-        private Optional<Lead> leader = Optional.empty();
+        private Optional<Lead> currentLeader = Optional.empty();
         private SimTime since = SimTime.ZERO;
 
         Fold(Course course) {
@@ -187,31 +192,32 @@ record LeadershipLanes(
                     .then((entry, it) ->
                             elections.add(new Election(it.node(), it.term(), false, entry.time())));
             leaderTracker.onChange(entry -> {
-                changeLeader(leaderTracker.leader(), entry.time());
+                changeLeader(leaderTracker.majorityLeader(), entry.time());
                 updateStaleLeaders(entry.time());
             });
         }
 
         private void changeLeader(Optional<Lead> next, SimTime now) {
-            if (!next.equals(leader)) {
+            if (!next.equals(currentLeader)) {
                 endReign(now);
-                leader = next;
+                currentLeader = next;
                 since = now;
             }
         }
 
         private void endReign(SimTime now) {
             if (now.isAfter(since)) {
-                leaders.add(new Reign(leader, since, now));
+                leaderPeriods.add(new Reign(currentLeader, since, now));
             }
         }
 
         /// Updates the stale leaders. A new leader that is still gaining followers is not one.
         private void updateStaleLeaders(SimTime now) {
-            leader.ifPresent(staleSince::remove);
+            currentLeader.ifPresent(staleSince::remove);
             Set<Lead> those = new HashSet<>(); // asked for members, never iterated
             for (var lead : leaderTracker.claimedLeaderships()) {
-                if (!leader.equals(Optional.of(lead)) && !leaderTracker.isPaused(lead.node())) {
+                if (!currentLeader.equals(Optional.of(lead))
+                        && !leaderTracker.isPaused(lead.node())) {
                     those.add(lead);
                     staleSince.putIfAbsent(lead, now);
                 }
@@ -233,7 +239,7 @@ record LeadershipLanes(
         LeadershipLanes build(SimTime end, ViewRow views) {
             endReign(end);
             List.copyOf(staleSince.keySet()).forEach(lead -> endStalePeriod(lead, end));
-            return new LeadershipLanes(leaders, staleLeaders, elections, views);
+            return new LeadershipLanes(leaderPeriods, staleLeaders, elections, views);
         }
     }
 }

@@ -17,10 +17,10 @@ import java.util.TreeSet;
 /// A period of a run in which at least one client circuit breaker was open or half-open, shown as a
 /// bar in the report's timeline.
 ///
-/// @param partitions the shards whose breakers were not closed
-record OpenBreakers(SimTime from, SimTime to, List<PartitionId> partitions) {
+/// @param shards the shards whose breakers were not closed
+record OpenBreakers(SimTime from, SimTime to, List<PartitionId> shards) {
 
-    private record Breaker(PartitionId partition, NodeId clients) {}
+    private record Breaker(PartitionId partition, NodeId clientNode) {}
 
     /// The non-overlapping periods of a run.
     static List<OpenBreakers> of(Trace trace, SimTime end) {
@@ -51,7 +51,7 @@ record OpenBreakers(SimTime from, SimTime to, List<PartitionId> partitions) {
         return spans;
     }
 
-    String title() {
-        return "circuit breakers were open to " + Ranks.inWords(partitions);
+    String tooltip() {
+        return "circuit breakers were open to " + Ranks.inWords(shards);
     }
 }

@@ -23,8 +23,8 @@ import java.util.Map;
 final class OwnershipDisputes {
 
     private static final int MIN_LENGTH_DIVISOR = 100;
-    private static final String IN_DOUBT = "in doubt";
-    private static final String TWO_OWNERS = "two owners";
+    private static final String IN_DOUBT_LANE = "in doubt";
+    private static final String TWO_OWNERS_LANE = "two owners";
 
     private record Doubt(PartitionId partition, int bucket) {}
 
@@ -62,20 +62,20 @@ final class OwnershipDisputes {
                     }
                 });
         course.read();
-        close(doubts, inDoubt, end);
-        close(twice, twoOwners, end);
+        closeOpenSpans(doubts, inDoubt, end);
+        closeOpenSpans(twice, twoOwners, end);
         var bars = new ArrayList<Bar>();
-        merge(IN_DOUBT, inDoubt, end, bars);
-        merge(TWO_OWNERS, twoOwners, end, bars);
+        mergeIntoBars(IN_DOUBT_LANE, inDoubt, end, bars);
+        mergeIntoBars(TWO_OWNERS_LANE, twoOwners, end, bars);
         return bars;
     }
 
-    private static void close(Map<?, SimTime> open, List<Span> spans, SimTime end) {
+    private static void closeOpenSpans(Map<?, SimTime> open, List<Span> spans, SimTime end) {
         open.values().forEach(from -> spans.add(new Span(from, end)));
     }
 
     /// Merges overlapping spans into one bar.
-    private static void merge(String lane, List<Span> spans, SimTime end, List<Bar> bars) {
+    private static void mergeIntoBars(String lane, List<Span> spans, SimTime end, List<Bar> bars) {
         var lasting =
                 spans.stream()
                         .filter(span ->
@@ -83,7 +83,7 @@ final class OwnershipDisputes {
                                         >= end.nanos() / MIN_LENGTH_DIVISOR)
                         .sorted(Comparator.comparing(Span::from))
                         .toList();
-        for (var together : Overlaps.of(lasting, Span::from, Span::to)) {
+        for (var together : Overlaps.group(lasting, Span::from, Span::to)) {
             var from = together.getFirst().from;
             var to = together.stream().map(Span::to).max(SimTime::compareTo).orElseThrow();
             var what = Quantity.count(together.size(), "bucket");

@@ -24,8 +24,8 @@ import java.util.function.ToDoubleFunction;
 /// @param xAxis the x axis
 /// @param yAxis the y axis
 /// @param points the candidates
-/// @param bound the goal on the x axis, if there is one
-public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDouble bound) {
+/// @param xAxisGoal the goal on the x axis, if there is one
+public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDouble xAxisGoal) {
 
     private static final int WIDTH = 1040;
     private static final int HEIGHT = 380;
@@ -49,27 +49,27 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
         BEST(Ink.CURVE_3, 13, "best");
 
         private final Ink ink;
-        private final double size;
-        private final String meaning;
+        private final double markerSize;
+        private final String legendText;
 
-        Role(Ink ink, double size, String meaning) {
+        Role(Ink ink, double markerSize, String legendText) {
             this.ink = ink;
-            this.size = size;
-            this.meaning = meaning;
+            this.markerSize = markerSize;
+            this.legendText = legendText;
         }
 
         Ink ink() {
             return ink;
         }
 
-        String meaning() {
-            return meaning;
+        String legendText() {
+            return legendText;
         }
 
-        Shape shape() {
-            double r = size / 2;
+        Shape markerShape() {
+            double r = markerSize / 2;
             return switch (this) {
-                case TRIED, FRONT -> new Ellipse2D.Double(-r, -r, size, size);
+                case TRIED, FRONT -> new Ellipse2D.Double(-r, -r, markerSize, markerSize);
                 case TODAY -> Mark.polygon(0, -r, r, 0, 0, r, -r, 0);
                 case BEST -> Mark.polygon(0, -r, r, r, -r, r);
             };
@@ -87,7 +87,7 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
                     ("<svg class=\"sign\" width=\"16\" height=\"16\" aria-hidden=\"true\">%s"
                                     + " class=\"f-%s\"/></svg>")
                             .formatted(sign, ink.cssName()),
-                    meaning);
+                    legendText);
         }
     }
 
@@ -111,9 +111,9 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
     }
 
     /// The figure as an `svg` element.
-    public String svg() {
-        double[] width = range(Point::x, bound);
-        double[] height = range(Point::y, OptionalDouble.empty());
+    public String toSvg() {
+        double[] width = axisRange(Point::x, xAxisGoal);
+        double[] height = axisRange(Point::y, OptionalDouble.empty());
         var data = new XYSeriesCollection();
         var renderer = new XYLineAndShapeRenderer(false, true);
         renderer.setDrawOutlines(false);
@@ -126,17 +126,18 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
                     .forEach(point -> series.add(point.x(), point.y()));
             data.addSeries(series);
             renderer.setSeriesPaint(role.ordinal(), role.ink.paint());
-            renderer.setSeriesShape(role.ordinal(), role.shape());
+            renderer.setSeriesShape(role.ordinal(), role.markerShape());
             renderer.setSeriesLinesVisible(role.ordinal(), role == Role.FRONT);
             renderer.setSeriesStroke(role.ordinal(), new BasicStroke(1.5f));
         }
-        var domain = Axes.labelled(width[0], width[1], labels(width, xAxis.unit()), Ink.MUTED);
+        var domain = Axes.labelled(width[0], width[1], axisLabels(width, xAxis.unit()), Ink.MUTED);
         domain.setInverted(false);
-        var range = Axes.labelled(height[0], height[1], labels(height, yAxis.unit()), Ink.MUTED);
+        var range =
+                Axes.labelled(height[0], height[1], axisLabels(height, yAxis.unit()), Ink.MUTED);
         range.setInverted(false);
         var plot = Axes.plot(domain, range);
         plot.setRangeGridlinesVisible(true);
-        bound.ifPresent(at -> {
+        xAxisGoal.ifPresent(at -> {
             double top = height[1] - (height[1] - height[0]) * MARGIN / 2;
             plot.addAnnotation(Mark.line(at, height[0], at, height[1], Ink.TEXT, 1.5f, 6, 4));
             plot.addAnnotation(Mark.text(at, top, "goal", Ink.TEXT, 6));
@@ -186,7 +187,7 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
     }
 
     /// An axis range that includes 0, so that distances are proportional to values.
-    private double[] range(ToDoubleFunction<Point> side, OptionalDouble also) {
+    private double[] axisRange(ToDoubleFunction<Point> side, OptionalDouble also) {
         double low = points.stream().mapToDouble(side).min().orElse(0);
         double high = points.stream().mapToDouble(side).max().orElse(1);
         low = Math.min(low, also.orElse(low));
@@ -196,12 +197,12 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
         return new double[] {from - margin, high + margin};
     }
 
-    private static List<Label> labels(double[] range, ValueUnit scale) {
+    private static List<Label> axisLabels(double[] range, ValueUnit scale) {
         return Axes.steps(range[0], range[1], GRID_LINES, scale);
     }
 
     /// Whether all candidates coincide, so that there is nothing to plot.
-    public boolean isEmpty() {
+    public boolean hasNothingToPlot() {
         return points.stream()
                         .map(point -> List.of(point.x(), point.y()))
                         .distinct()

@@ -15,8 +15,9 @@ import java.util.OptionalDouble;
 /// Plots a metric against the values of a tuned setting, and marks the current and the best value.
 ///
 /// @param points in the order of the values, which are drawn at equal distances
-/// @param bound the goal for the metric, if it has one
-public record SettingCurve(String title, ValueUnit unit, List<Point> points, OptionalDouble bound) {
+/// @param metricGoal the goal for the metric, if it has one
+public record SettingCurve(
+        String title, ValueUnit unit, List<Point> points, OptionalDouble metricGoal) {
 
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
@@ -32,10 +33,10 @@ public record SettingCurve(String title, ValueUnit unit, List<Point> points, Opt
     }
 
     /// The figure as an `svg` element.
-    public String svg() {
+    public String toSvg() {
         double last = Math.max(1, points.size() - 1);
         double high = points.stream().mapToDouble(Point::value).max().orElse(0);
-        high = Math.max(high, bound.orElse(0));
+        high = Math.max(high, metricGoal.orElse(0));
         high = high > 0 ? high : 1;
         var domain =
                 Axes.labelled(-last * MARGIN / 2, last * (1 + 2 * MARGIN), labels(), Ink.MUTED);
@@ -48,7 +49,7 @@ public record SettingCurve(String title, ValueUnit unit, List<Point> points, Opt
         plot.setRangeGridlinesVisible(true);
         plot.setInsets(new RectangleInsets(8, 0, 0, 8));
         double above = high * MARGIN;
-        bound.ifPresent(at -> {
+        metricGoal.ifPresent(at -> {
             double left = domain.getLowerBound();
             plot.addAnnotation(
                     Mark.line(left, at, domain.getUpperBound(), at, Ink.TEXT, 1.5f, 6, 4));
@@ -62,17 +63,18 @@ public record SettingCurve(String title, ValueUnit unit, List<Point> points, Opt
         data.addSeries(line);
         renderer.setSeriesLinesVisible(0, true);
         renderer.setSeriesStroke(0, new BasicStroke(2));
-        style(renderer, 0, ParetoChart.Role.FRONT);
+        styleSeries(renderer, 0, ParetoChart.Role.FRONT);
         for (int i = 0; i < points.size(); i++) {
             var point = points.get(i);
             line.add(i, point.value());
             if (point.role() == ParetoChart.Role.TODAY || point.role() == ParetoChart.Role.BEST) {
                 var marked = new XYSeries(point.role());
                 marked.add(i, point.value());
-                style(renderer, data.getSeriesCount(), point.role());
+                styleSeries(renderer, data.getSeriesCount(), point.role());
                 data.addSeries(marked);
                 plot.addAnnotation(
-                        Mark.text(i, point.value() + above, point.role().meaning(), Ink.TEXT, 2));
+                        Mark.text(
+                                i, point.value() + above, point.role().legendText(), Ink.TEXT, 2));
             }
         }
         plot.setDataset(data);
@@ -80,9 +82,10 @@ public record SettingCurve(String title, ValueUnit unit, List<Point> points, Opt
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 
-    private static void style(XYLineAndShapeRenderer renderer, int series, ParetoChart.Role role) {
+    private static void styleSeries(
+            XYLineAndShapeRenderer renderer, int series, ParetoChart.Role role) {
         renderer.setSeriesPaint(series, role.ink().paint());
-        renderer.setSeriesShape(series, role.shape());
+        renderer.setSeriesShape(series, role.markerShape());
     }
 
     private List<Label> labels() {

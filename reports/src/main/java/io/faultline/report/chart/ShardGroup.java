@@ -163,7 +163,7 @@ record ShardGroup(String name, Location location, String summary, List<Health.Ro
         for (int at = 0; at <= SAMPLE_STEPS; at++) {
             if (changes[at] != 0) {
                 if (count > 0) {
-                    shares.add(new Span<>(count, time(since, step), time(at, step)));
+                    shares.add(new Span<>(count, timeOfStep(since, step), timeOfStep(at, step)));
                 }
                 count += changes[at];
                 since = at;
@@ -172,7 +172,7 @@ record ShardGroup(String name, Location location, String summary, List<Health.Ro
         return shares;
     }
 
-    private static SimTime time(int at, double step) {
+    private static SimTime timeOfStep(int at, double step) {
         return new SimTime(Math.round(at * step));
     }
 }

@@ -29,28 +29,28 @@ public record SweepChart(String title, ValueUnit unit, List<Point> points) {
     ///
     /// @param label the value of the setting
     /// @param mean the value of the metric
-    /// @param low the lower end of its interval; the mean if there is no interval
-    /// @param high the upper end
-    public record Point(String label, double mean, double low, double high) {}
+    /// @param errorBarLow the lower end of its interval; the mean if there is no interval
+    /// @param errorBarHigh the upper end
+    public record Point(String label, double mean, double errorBarLow, double errorBarHigh) {}
 
     public SweepChart {
         points = List.copyOf(points);
     }
 
     /// The figure as an `svg` element.
-    public String svg() {
+    public String toSvg() {
         var series = new XYIntervalSeries(title);
         for (int i = 0; i < points.size(); i++) {
             var point = points.get(i);
-            series.add(i, i, i, point.mean(), point.low(), point.high());
+            series.add(i, i, i, point.mean(), point.errorBarLow(), point.errorBarHigh());
         }
         var data = new XYIntervalSeriesCollection();
         data.addSeries(series);
         double last = Math.max(1, points.size() - 1);
         var domain = Axes.labelled(-last * MARGIN, last * (1 + MARGIN), axisLabels(), Ink.MUTED);
         domain.setInverted(false);
-        double low = points.stream().mapToDouble(Point::low).min().orElse(0);
-        double high = points.stream().mapToDouble(Point::high).max().orElse(1);
+        double low = points.stream().mapToDouble(Point::errorBarLow).min().orElse(0);
+        double high = points.stream().mapToDouble(Point::errorBarHigh).max().orElse(1);
         // Start the axis at 0, unless all points would then crowd at the top.
         double from = low > 0 && low < high / 2 ? 0 : low;
         double margin = high > from ? (high - from) * MARGIN : 1;
@@ -65,7 +65,7 @@ public record SweepChart(String title, ValueUnit unit, List<Point> points) {
         plot.setRangeGridlinesVisible(true);
         plot.setDomainGridlinesVisible(false);
         plot.setDataset(data);
-        plot.setRenderer(renderer());
+        plot.setRenderer(errorBarRenderer());
         plot.setInsets(new RectangleInsets(6, 0, 0, 14));
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
@@ -82,7 +82,7 @@ public record SweepChart(String title, ValueUnit unit, List<Point> points) {
         return labels;
     }
 
-    private static XYErrorRenderer renderer() {
+    private static XYErrorRenderer errorBarRenderer() {
         var renderer = new XYErrorRenderer();
         renderer.setDrawXError(false);
         renderer.setDefaultLinesVisible(true);

@@ -42,7 +42,7 @@ public final class TimelineData {
     private static final int MAX_TEXT_LENGTH = 200;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private static final Collector<Bar, ?, Map<String, List<Bar>>> BY_LANE =
+    private static final Collector<Bar, ?, Map<String, List<Bar>>> GROUP_BY_LANE =
             Collectors.groupingBy(Bar::lane, LinkedHashMap::new, Collectors.toList());
 
     private final Result result;
@@ -103,12 +103,12 @@ public final class TimelineData {
                             "belief",
                             "circuit breakers",
                             OpenBreakers.of(trace, end),
-                            it -> new Piece(Ink.FAILED, it.from(), it.to(), "open", it.title()));
+                            it -> new Piece(Ink.FAILED, it.from(), it.to(), "open", it.tooltip()));
                 });
         var groups = ShardGroup.of(health.rows(), end);
         int troubled =
                 groups.stream()
-                        .filter(TimelineData::isTroubledGroup)
+                        .filter(TimelineData::isGroupWithIncidents)
                         .mapToInt(group -> group.members().size())
                         .sum();
         writeArray(
@@ -119,7 +119,7 @@ public final class TimelineData {
                         writeRow(
                                 group,
                                 kinds,
-                                troubled <= MAX_EXPANDABLE_SHARDS && isTroubledGroup(group));
+                                troubled <= MAX_EXPANDABLE_SHARDS && isGroupWithIncidents(group));
                     }
                 });
         writeFindings();
@@ -133,7 +133,7 @@ public final class TimelineData {
         json.writeEndObject();
     }
 
-    private static boolean isTroubledGroup(ShardGroup group) {
+    private static boolean isGroupWithIncidents(ShardGroup group) {
         var first = group.members().getFirst();
         return !group.isSingleton() && !(first.beliefs().isEmpty() && first.downs().isEmpty());
     }
@@ -146,7 +146,7 @@ public final class TimelineData {
     }
 
     /// A bar with a label and a tooltip.
-    private record Piece(Ink ink, SimTime from, SimTime to, String text, String title) {}
+    private record Piece(Ink ink, SimTime from, SimTime to, String label, String tooltip) {}
 
     private void writeLane(String kind, String name, List<Piece> pieces) {
         json.writeStartObject();
@@ -157,8 +157,8 @@ public final class TimelineData {
                 () -> {
                     for (var piece : pieces) {
                         writeBar(piece.ink, piece.from, piece.to);
-                        json.writeString(piece.text);
-                        json.writeString(piece.title);
+                        json.writeString(piece.label);
+                        json.writeString(piece.tooltip);
                     }
                 });
         json.writeEndObject();
@@ -201,14 +201,14 @@ public final class TimelineData {
                 "leadership",
                 "view",
                 reigns.views().views(),
-                it -> new Piece(Ink.PHASE, it.from(), it.to(), it.label(), it.title()));
+                it -> new Piece(Ink.PHASE, it.from(), it.to(), it.label(), it.tooltip()));
         if (reigns.isEmpty()) {
             return;
         }
         writeLaneIfNotEmpty(
                 "leadership",
                 "leader",
-                reigns.leaders(),
+                reigns.leaderPeriods(),
                 it ->
                         reignPiece(
                                 it,
@@ -238,14 +238,14 @@ public final class TimelineData {
 
     private static Piece reignPiece(LeadershipLanes.Reign reign, Ink ink, String does) {
         var text = reign.leadership().map(Object::toString).orElse("");
-        return new Piece(ink, reign.from(), reign.to(), text, reign.title(does));
+        return new Piece(ink, reign.from(), reign.to(), text, reign.tooltip(does));
     }
 
     private void writeFaults(Health health) {
         var faults =
                 Bars.of(health, result).stream()
                         .filter(bar -> bar.look() == Bar.Look.FAULT)
-                        .collect(BY_LANE);
+                        .collect(GROUP_BY_LANE);
         faults.forEach((name, bars) ->
                 writeLane(
                         "faults",
@@ -259,8 +259,8 @@ public final class TimelineData {
                                         .map(span ->
                                                 new Piece(
                                                         Ink.FAULT,
-                                                        time(span.from()),
-                                                        time(span.to()),
+                                                        fromSeconds(span.from()),
+                                                        fromSeconds(span.to()),
                                                         "",
                                                         span.title()))
                                         .toList()));
@@ -268,16 +268,17 @@ public final class TimelineData {
 
     private void writeDisputes() {
         OwnershipDisputes.of(result).stream()
-                .collect(BY_LANE)
+                .collect(GROUP_BY_LANE)
                 .forEach((name, bars) ->
                         writeLaneIfNotEmpty("truth", name, bars, bar -> piece(Ink.SUSPECTED, bar)));
     }
 
     private static Piece piece(Ink ink, Bar bar) {
-        return new Piece(ink, time(bar.from()), time(bar.to()), bar.label(), bar.title());
+        return new Piece(
+                ink, fromSeconds(bar.from()), fromSeconds(bar.to()), bar.label(), bar.title());
     }
 
-    private static SimTime time(double seconds) {
+    private static SimTime fromSeconds(double seconds) {
         return new SimTime(Math.round(seconds * NANOS_PER_SECOND));
     }
 

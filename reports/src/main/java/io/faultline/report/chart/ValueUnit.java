@@ -14,7 +14,7 @@ public enum ValueUnit {
     /// A count, or a mean of counts.
     NUMBER;
 
-    private static final MathContext DIGITS = new MathContext(3);
+    private static final MathContext SIGNIFICANT_DIGITS = new MathContext(3);
     private static final double NO_DECIMALS_THRESHOLD = 1000;
 
     /// Formats a value in this unit.
@@ -26,7 +26,7 @@ public enum ValueUnit {
                     Math.abs(value) >= NO_DECIMALS_THRESHOLD || value == Math.rint(value)
                             ? Quantity.count(Math.round(value))
                             : BigDecimal.valueOf(value)
-                                    .round(DIGITS)
+                                    .round(SIGNIFICANT_DIGITS)
                                     .stripTrailingZeros()
                                     .toPlainString();
         };

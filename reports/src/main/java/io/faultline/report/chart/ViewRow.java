@@ -20,17 +20,17 @@ record ViewRow(List<Span> views) {
     /// The period from the first installation of a view to the first installation of the next.
     record Span(ViewInstalled first, SimTime from, SimTime to) {
 
-        String title() {
+        String tooltip() {
             return "view "
                     + first.view()
                     + ": "
                     + Quantity.count(first.members(), "member")
-                    + names("; left: ", first.left())
-                    + names("; joined: ", first.joined())
+                    + joinNamesWithPrefix("; left: ", first.left())
+                    + joinNamesWithPrefix("; joined: ", first.joined())
                     + HealthMap.span(from, to);
         }
 
-        private static String names(String how, List<NodeId> nodes) {
+        private static String joinNamesWithPrefix(String how, List<NodeId> nodes) {
             return nodes.isEmpty()
                     ? ""
                     : how + nodes.stream().map(NodeId::name).collect(Collectors.joining(" "));
@@ -48,16 +48,16 @@ record ViewRow(List<Span> views) {
         course.on(ViewInstalled.class)
                 .then((at, installed) -> {
                     if (last.isEmpty() || installed.view() > last.getFirst().first.view()) {
-                        close(last, spans, at.time());
+                        closeOpenSpans(last, spans, at.time());
                         last.add(new Span(installed, at.time(), end));
                     }
                 });
         course.read();
-        close(last, spans, end);
+        closeOpenSpans(last, spans, end);
         return new ViewRow(spans);
     }
 
-    private static void close(List<Span> last, List<Span> spans, SimTime end) {
+    private static void closeOpenSpans(List<Span> last, List<Span> spans, SimTime end) {
         for (var span : last) {
             spans.add(new Span(span.first, span.from, end));
         }
@@ -72,7 +72,8 @@ record ViewRow(List<Span> views) {
         for (var span : views) {
             double x1 = HealthMap.seconds(span.from);
             double x2 = HealthMap.seconds(span.to);
-            plot.addAnnotation(Mark.box(x1, x2, y + 0.14, y + 0.86, Ink.PHASE, 1.4, span.title()));
+            plot.addAnnotation(
+                    Mark.box(x1, x2, y + 0.14, y + 0.86, Ink.PHASE, 1.4, span.tooltip()));
             plot.addAnnotation(Mark.line(x1, y + 0.14, x1, y + 0.86, Ink.TEXT, 1));
             plot.addAnnotation(Mark.caption(x1, x2, y + 0.14, y + 0.86, Ink.TEXT, span.label()));
         }

@@ -24,15 +24,15 @@ import java.util.stream.Collectors;
 /// earlier term succeed a later one, so that controller is ignored, even if it has the same name.
 public final class Authority {
 
-    private final Optional<String> name;
+    private final Optional<String> controllerName;
     private final Set<String> handlers = new HashSet<>();
     private String activeController;
     private long term;
-    private boolean holderIsStale;
+    private boolean isControllerStale;
 
-    private Authority(Optional<String> name) {
-        this.name = name;
-        this.activeController = name.orElse(null);
+    private Authority(Optional<String> controllerName) {
+        this.controllerName = controllerName;
+        this.activeController = controllerName.orElse(null);
     }
 
     /// Follows whichever controller is in charge at the time.
@@ -74,7 +74,7 @@ public final class Authority {
     /// The next entry's observation, wrapped in [Aside] if it is another controller's. Entries must
     /// be passed in order, from the first.
     public Observation hear(Trace.Entry entry) {
-        return name.isPresent()
+        return controllerName.isPresent()
                 ? filterForNamedController(entry)
                 : filterForActiveController(entry);
     }
@@ -105,9 +105,9 @@ public final class Authority {
                 term = what instanceof MandateTaken taken ? taken.term() : term;
             }
             if (what instanceof MandateTaken && who.equals(activeController)) {
-                holderIsStale = !takesOver;
+                isControllerStale = !takesOver;
             }
-            return who.equals(activeController) && !holderIsStale ? what : new Aside(what);
+            return who.equals(activeController) && !isControllerStale ? what : new Aside(what);
         }
         return what;
     }

@@ -45,7 +45,7 @@ public final class Buckets {
 
     private final SortedMap<Integer, Bucket> buckets = new TreeMap<>();
     private final Map<NodeId, SortedSet<PartitionId>> hostedShards = new HashMap<>();
-    private final Map<PartitionId, SortedSet<Integer>> served = new HashMap<>();
+    private final Map<PartitionId, SortedSet<Integer>> bucketsByShard = new HashMap<>();
     private final Set<PartitionId> unavailableShards = new HashSet<>();
     private final Map<PartitionId, SimTime> pausedSince = new HashMap<>();
     private final Map<PartitionId, Fence> fences = new HashMap<>();
@@ -54,19 +54,19 @@ public final class Buckets {
 
     private static final class Bucket {
         final SortedMap<PartitionId, Long> epochByServingShard = new TreeMap<>();
-        final int replicas;
+        final int replicaCount;
         int missingReplicas;
         long newestEpoch = 1;
-        SimTime lastServed = SimTime.ZERO;
+        SimTime lastServedAt = SimTime.ZERO;
 
-        Bucket(PartitionId owner, int replicas) {
-            this.replicas = replicas;
+        Bucket(PartitionId owner, int replicaCount) {
+            this.replicaCount = replicaCount;
             epochByServingShard.put(owner, newestEpoch);
         }
     }
 
-    /// @param since when the shard accepted its last write
-    private record Fence(Refusal refusal, SimTime since) {}
+    /// @param lastWriteAt when the shard accepted its last write
+    private record Fence(Refusal refusal, SimTime lastWriteAt) {}
 
     /// A listener for changes to buckets.
     @FunctionalInterface
@@ -91,26 +91,26 @@ public final class Buckets {
                 .then((entry, it) -> {
                     hostedShards(it.node())
                             .forEach(partition -> pausedSince.put(partition, entry.time()));
-                    notifyListeners(entry, servedAt(it.node()));
+                    notifyListeners(entry, servedByNode(it.node()));
                 });
         course.on(NodeResumed.class)
                 .then((entry, it) -> {
                     hostedShards(it.node()).forEach(pausedSince::remove);
-                    notifyListeners(entry, servedAt(it.node()));
+                    notifyListeners(entry, servedByNode(it.node()));
                 });
         course.on(SelfStopped.class)
                 .then((entry, it) -> {
                     boolean isStricter =
                             hostedShards(it.node()).stream()
-                                    .map(this::refusal)
+                                    .map(this::refusalOf)
                                     .anyMatch(now -> it.reaction().refusal().compareTo(now) > 0);
                     if (isStricter && it.reaction() != Reaction.EXIT) {
-                        fence(entry, it.node(), it.reaction().refusal());
+                        setFence(entry, it.node(), it.reaction().refusal());
                     }
                 });
-        course.on(RefusalEased.class).then((entry, it) -> fence(entry, it.node(), it.refusal()));
+        course.on(RefusalEased.class).then((entry, it) -> setFence(entry, it.node(), it.refusal()));
         course.on(MemberReturned.class)
-                .then((entry, it) -> fence(entry, it.node(), Refusal.NOTHING));
+                .then((entry, it) -> setFence(entry, it.node(), Refusal.NOTHING));
         course.on(PartitionDown.class)
                 .then((entry, it) -> {
                     unavailableShards.add(it.partition());
@@ -123,26 +123,26 @@ public final class Buckets {
                 });
     }
 
-    private void fence(Trace.Entry entry, NodeId node, Refusal refusal) {
+    private void setFence(Trace.Entry entry, NodeId node, Refusal refusal) {
         for (var partition : hostedShards(node)) {
             if (refusal == Refusal.NOTHING) {
                 fences.remove(partition);
             } else {
-                fences.put(partition, new Fence(refusal, lastWrite(partition, entry.time())));
+                fences.put(partition, new Fence(refusal, lastWriteTime(partition, entry.time())));
             }
         }
-        notifyListeners(entry, servedAt(node));
+        notifyListeners(entry, servedByNode(node));
     }
 
-    private Refusal refusal(PartitionId partition) {
+    private Refusal refusalOf(PartitionId partition) {
         var fence = fences.get(partition);
         return fence == null ? Refusal.NOTHING : fence.refusal;
     }
 
     /// When a shard last accepted a write, assuming that clients write continuously.
-    private SimTime lastWrite(PartitionId partition, SimTime now) {
+    private SimTime lastWriteTime(PartitionId partition, SimTime now) {
         var fence = fences.get(partition);
-        return fence == null ? pausedSince.getOrDefault(partition, now) : fence.since;
+        return fence == null ? pausedSince.getOrDefault(partition, now) : fence.lastWriteAt;
     }
 
     /// Registers a listener for every bucket whose state may have changed.
@@ -166,7 +166,7 @@ public final class Buckets {
             }
             case BucketAssigned(var bucket, _, _, var replicas) -> {
                 var known = buckets.get(bucket);
-                known.missingReplicas = known.replicas - replicas.size();
+                known.missingReplicas = known.replicaCount - replicas.size();
                 notifyListeners(entry, List.of(bucket));
             }
             case BucketTaken taken -> {
@@ -192,17 +192,17 @@ public final class Buckets {
     }
 
     private SortedSet<Integer> servedBy(PartitionId partition) {
-        return served.computeIfAbsent(partition, _ -> new TreeSet<>());
+        return bucketsByShard.computeIfAbsent(partition, _ -> new TreeSet<>());
     }
 
-    private SortedSet<Integer> servedAt(NodeId node) {
+    private SortedSet<Integer> servedByNode(NodeId node) {
         var all = new TreeSet<Integer>();
         hostedShards(node).forEach(partition -> all.addAll(servedBy(partition)));
         return all;
     }
 
     private void onNodeDown(Trace.Entry entry, NodeId node) {
-        var concerned = servedAt(node);
+        var concerned = servedByNode(node);
         for (var partition : hostedShards(node)) {
             servedBy(partition).forEach(bucket -> stopServing(bucket, partition, entry.time()));
             servedBy(partition).clear();
@@ -215,7 +215,7 @@ public final class Buckets {
         var known = buckets.get(bucket);
         Long epoch = known.epochByServingShard.remove(partition);
         if (epoch != null && epoch == known.newestEpoch) {
-            known.lastServed = lastWrite(partition, now);
+            known.lastServedAt = lastWriteTime(partition, now);
         }
     }
 
@@ -225,7 +225,7 @@ public final class Buckets {
     }
 
     /// Every bucket, in order of number.
-    public Set<Integer> all() {
+    public Set<Integer> allBuckets() {
         return buckets.keySet();
     }
 
@@ -246,12 +246,12 @@ public final class Buckets {
                 .filter(server -> server.getValue() < known.newestEpoch)
                 .map(Map.Entry::getKey)
                 .filter(partition -> !pausedSince.containsKey(partition))
-                .filter(partition -> refusal(partition) != Refusal.ALL)
+                .filter(partition -> refusalOf(partition) != Refusal.ALL)
                 .toList();
     }
 
     /// The shards that accept writes to a bucket, oldest epoch first.
-    public List<PartitionId> writers(int bucket) {
+    public List<PartitionId> shardsAcceptingWrites(int bucket) {
         return buckets.get(bucket).epochByServingShard.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -274,9 +274,9 @@ public final class Buckets {
         long last =
                 known.epochByServingShard.entrySet().stream()
                         .filter(server -> server.getValue() == known.newestEpoch)
-                        .map(server -> lastWrite(server.getKey(), now))
+                        .map(server -> lastWriteTime(server.getKey(), now))
                         .findFirst()
-                        .orElse(known.lastServed)
+                        .orElse(known.lastServedAt)
                         .nanos();
         return Duration.ofNanos(Math.max(0, last - now.nanos() + taken.behind().toNanos()));
     }

@@ -37,10 +37,10 @@ final class FaultBlameTracker {
     private final Course course;
     private final SequencedMap<InjectionId, Trace.Entry> activeInjections = new LinkedHashMap<>();
     private final Map<PartitionId, Trace.Entry> downSince = new HashMap<>();
-    private final Map<PartitionId, Trace.Entry> takeovers = new HashMap<>();
+    private final Map<PartitionId, Trace.Entry> blameTransfers = new HashMap<>();
     private final Map<PartitionId, FaultInjected> responsibleFaults = new HashMap<>();
     private final Map<PartitionId, Optional<String>> faultKindAtFailure = new HashMap<>();
-    private final Set<PartitionId> failed = new HashSet<>();
+    private final Set<PartitionId> failedShards = new HashSet<>();
 
     FaultBlameTracker(Course course, Function<NodeId, List<PartitionId>> hosted) {
         this.course = course;
@@ -51,7 +51,7 @@ final class FaultBlameTracker {
         course.on(PartitionUp.class)
                 .then((_, it) -> {
                     downSince.remove(it.partition());
-                    takeovers.remove(it.partition());
+                    blameTransfers.remove(it.partition());
                 });
         course.on(NodeCrashed.class)
                 .then((entry, it) -> onNodeCrashed(entry, hosted.apply(it.node())));
@@ -66,8 +66,8 @@ final class FaultBlameTracker {
         return faultKindAtFailure.getOrDefault(partition, currentFaultKind(partition));
     }
 
-    Optional<Trace.Entry> takeover(PartitionId partition) {
-        return Optional.ofNullable(takeovers.get(partition));
+    Optional<Trace.Entry> blameTransferEntry(PartitionId partition) {
+        return Optional.ofNullable(blameTransfers.get(partition));
     }
 
     private Optional<String> currentFaultKind(PartitionId partition) {
@@ -76,16 +76,16 @@ final class FaultBlameTracker {
 
     private void onStatusChanged(PartitionId partition, PartitionStatus to) {
         if (to == PartitionStatus.FAILED) {
-            failed.add(partition);
+            failedShards.add(partition);
             faultKindAtFailure.put(partition, currentFaultKind(partition));
-        } else if (!failed.remove(partition) || to == PartitionStatus.SUSPECTED) {
+        } else if (!failedShards.remove(partition) || to == PartitionStatus.SUSPECTED) {
             faultKindAtFailure.remove(partition);
         }
     }
 
     private void onShardDown(Trace.Entry entry, PartitionId partition) {
         downSince.put(partition, entry);
-        if (!failed.contains(partition)) {
+        if (!failedShards.contains(partition)) {
             faultKindAtFailure.remove(partition);
         }
         causingFault(entry).ifPresent(fault -> responsibleFaults.put(partition, fault));
@@ -137,7 +137,7 @@ final class FaultBlameTracker {
 
     private void transferBlame(PartitionId partition, FaultInjected fault, Trace.Entry entry) {
         if (!fault.equals(responsibleFaults.put(partition, fault))) {
-            takeovers.put(partition, entry);
+            blameTransfers.put(partition, entry);
         }
     }
 

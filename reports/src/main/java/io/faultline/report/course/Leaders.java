@@ -41,7 +41,7 @@ public final class Leaders {
 
     private final List<Consumer<Trace.Entry>> listeners = new ArrayList<>();
     private final Set<NodeId> members = new HashSet<>(); // counted, never iterated
-    private final Set<NodeId> paused = new HashSet<>(); // asked for members, never iterated
+    private final Set<NodeId> pausedNodes = new HashSet<>(); // asked for members, never iterated
     private final Set<NodeId> downNodes = new HashSet<>(); // asked for members, never iterated
     private final Set<NodeId> unreachableNodes =
             new HashSet<>(); // asked for members, never iterated
@@ -68,22 +68,28 @@ public final class Leaders {
                     members.add(placed.node());
                     nodeByShard.put(placed.partition(), placed.node());
                 });
-        on(course, PartitionDown.class, lost -> downNodes.add(nodeByShard.get(lost.partition())));
-        on(course, PartitionUp.class, back -> downNodes.remove(nodeByShard.get(back.partition())));
-        on(course, LeadOutOfReach.class, far -> unreachableNodes.add(far.node()));
-        on(course, LeadInReach.class, near -> unreachableNodes.remove(near.node()));
-        on(course, NodeCrashed.class, crashed -> onNodeStopped(crashed.node()));
-        on(course, NodeStopped.class, stopped -> onNodeStopped(stopped.node()));
-        on(course, NodePaused.class, stalled -> paused.add(stalled.node()));
-        on(course, NodeResumed.class, resumed -> paused.remove(resumed.node()));
-        on(course, VoteAsked.class, this::onElectionEvent);
-        on(course, VoteGiven.class, this::onElectionEvent);
-        on(course, LeaderElected.class, this::onElectionEvent);
-        on(course, LeaderFollowed.class, this::onElectionEvent);
-        on(course, LeaderSteppedDown.class, this::onElectionEvent);
+        subscribe(
+                course,
+                PartitionDown.class,
+                lost -> downNodes.add(nodeByShard.get(lost.partition())));
+        subscribe(
+                course,
+                PartitionUp.class,
+                back -> downNodes.remove(nodeByShard.get(back.partition())));
+        subscribe(course, LeadOutOfReach.class, far -> unreachableNodes.add(far.node()));
+        subscribe(course, LeadInReach.class, near -> unreachableNodes.remove(near.node()));
+        subscribe(course, NodeCrashed.class, crashed -> onNodeStopped(crashed.node()));
+        subscribe(course, NodeStopped.class, stopped -> onNodeStopped(stopped.node()));
+        subscribe(course, NodePaused.class, stalled -> pausedNodes.add(stalled.node()));
+        subscribe(course, NodeResumed.class, resumed -> pausedNodes.remove(resumed.node()));
+        subscribe(course, VoteAsked.class, this::onElectionEvent);
+        subscribe(course, VoteGiven.class, this::onElectionEvent);
+        subscribe(course, LeaderElected.class, this::onElectionEvent);
+        subscribe(course, LeaderFollowed.class, this::onElectionEvent);
+        subscribe(course, LeaderSteppedDown.class, this::onElectionEvent);
     }
 
-    private <O> void on(Course course, Class<O> kind, Consumer<O> learn) {
+    private <O> void subscribe(Course course, Class<O> kind, Consumer<O> learn) {
         course.on(kind)
                 .then((entry, what) -> {
                     learn.accept(what);
@@ -104,12 +110,12 @@ public final class Leaders {
             case LeaderElected(var node, var term) -> {
                 var lead = new Lead(node, term);
                 claimedLeaderships.put(node, lead);
-                follow(node, lead);
+                setFollowedLeader(node, lead);
             }
             case LeaderFollowed(var node, var leader, var term) ->
-                    follow(node, new Lead(leader, term));
+                    setFollowedLeader(node, new Lead(leader, term));
             case LeaderSteppedDown(var node, _, _) ->
-                    follow(node, claimedLeaderships.remove(node), null);
+                    setFollowedLeader(node, claimedLeaderships.remove(node), null);
             default -> {}
         }
     }
@@ -117,25 +123,25 @@ public final class Leaders {
     /// A member forgets its leader when its node stops.
     private void onNodeStopped(NodeId node) {
         claimedLeaderships.remove(node);
-        paused.remove(node);
-        follow(node, null);
+        pausedNodes.remove(node);
+        setFollowedLeader(node, null);
     }
 
     private void unfollowOlderTerm(NodeId node, long term) {
         var lead = leaderByFollower.get(node);
         if (lead != null && lead.term < term) {
-            follow(node, lead, null);
+            setFollowedLeader(node, lead, null);
         }
     }
 
     /// Switches a member to another leader, or to none, if it still follows `from`.
-    private void follow(NodeId node, Lead from, Lead to) {
+    private void setFollowedLeader(NodeId node, Lead from, Lead to) {
         if (from != null && from.equals(leaderByFollower.get(node))) {
-            follow(node, to);
+            setFollowedLeader(node, to);
         }
     }
 
-    private void follow(NodeId node, Lead lead) {
+    private void setFollowedLeader(NodeId node, Lead lead) {
         adjustFollowerCount(node, -1);
         leaderByFollower.put(node, lead);
         adjustFollowerCount(node, 1);
@@ -155,21 +161,21 @@ public final class Leaders {
 
     /// The leader that a majority of the members follows, if there is one. A leader whose node is
     /// paused does not lead, nor does one that cannot reach a majority.
-    public Optional<Lead> leader() {
+    public Optional<Lead> majorityLeader() {
         return claimedLeaderships.values().stream()
                 .filter(lead -> 2 * followerCounts.getOrDefault(lead, 0) > members.size())
-                .filter(lead -> !paused.contains(lead.node) && !downNodes.contains(lead.node))
+                .filter(lead -> !pausedNodes.contains(lead.node) && !downNodes.contains(lead.node))
                 .filter(lead -> !unreachableNodes.contains(lead.node))
                 .findFirst();
     }
 
     /// Whether a leader has followers other than itself.
-    public boolean isFollowed(Lead lead) {
+    public boolean hasOtherFollowers(Lead lead) {
         return followerCounts.getOrDefault(lead, 0) > 1;
     }
 
     /// Whether a member's node is paused.
     public boolean isPaused(NodeId node) {
-        return paused.contains(node);
+        return pausedNodes.contains(node);
     }
 }

@@ -30,7 +30,7 @@ public final class PeerExclusionTracker {
         if (!course.has(PeersExcluded.class)) {
             return;
         }
-        on(
+        subscribe(
                 course,
                 PeersExcluded.class,
                 PeersExcluded::peer,
@@ -41,7 +41,7 @@ public final class PeerExclusionTracker {
                                 .addAll(it.nodes());
                     }
                 });
-        on(
+        subscribe(
                 course,
                 PeersReadmitted.class,
                 PeersReadmitted::peer,
@@ -50,11 +50,20 @@ public final class PeerExclusionTracker {
                                 .forEach(
                                         excludedPeers.getOrDefault(it.peer(), new HashSet<>())
                                                 ::remove));
-        on(course, NodeCrashed.class, NodeCrashed::node, it -> excludedPeers.remove(it.node()));
-        on(course, NodeStopped.class, NodeStopped::node, it -> excludedPeers.remove(it.node()));
+        subscribe(
+                course,
+                NodeCrashed.class,
+                NodeCrashed::node,
+                it -> excludedPeers.remove(it.node()));
+        subscribe(
+                course,
+                NodeStopped.class,
+                NodeStopped::node,
+                it -> excludedPeers.remove(it.node()));
     }
 
-    private <O> void on(Course course, Class<O> kind, Function<O, NodeId> peer, Consumer<O> learn) {
+    private <O> void subscribe(
+            Course course, Class<O> kind, Function<O, NodeId> peer, Consumer<O> learn) {
         course.on(kind)
                 .then((entry, what) -> {
                     learn.accept(what);

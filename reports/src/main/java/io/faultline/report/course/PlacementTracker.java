@@ -31,7 +31,7 @@ public final class PlacementTracker {
     }
 
     /// The placement of a shard; empty if the trace covers only a part of the system.
-    public Optional<PartitionPlaced> of(PartitionId partition) {
+    public Optional<PartitionPlaced> placementOf(PartitionId partition) {
         return Optional.ofNullable(placements.get(partition));
     }
 
@@ -43,7 +43,7 @@ public final class PlacementTracker {
 
     /// The entry at which a later fault took over from the fault that took a shard down; empty if
     /// the shard is up or no fault has taken over.
-    public Optional<Trace.Entry> takeover(PartitionId partition) {
-        return blame.takeover(partition);
+    public Optional<Trace.Entry> blameTransferEntry(PartitionId partition) {
+        return blame.blameTransferEntry(partition);
     }
 }

@@ -20,8 +20,8 @@ public final class ShardHealthTracker {
 
     private final Predicate<PartitionId> shardFilter;
     private final BiConsumer<SimTime, Boolean> listener;
-    private final Set<PartitionId> unhealthy = new HashSet<>();
-    private final Set<PartitionId> down = new HashSet<>();
+    private final Set<PartitionId> unhealthyShards = new HashSet<>();
+    private final Set<PartitionId> downShards = new HashSet<>();
     private Optional<SimTime> healthySince = Optional.of(SimTime.ZERO);
 
     private ShardHealthTracker(
@@ -48,11 +48,14 @@ public final class ShardHealthTracker {
         course.on(StatusChanged.class)
                 .then((at, it) ->
                         setMembership(
-                                unhealthy, it.partition(), it.to() != PartitionStatus.HEALTHY, at));
+                                unhealthyShards,
+                                it.partition(),
+                                it.to() != PartitionStatus.HEALTHY,
+                                at));
         course.on(PartitionDown.class)
-                .then((at, it) -> setMembership(down, it.partition(), true, at));
+                .then((at, it) -> setMembership(downShards, it.partition(), true, at));
         course.on(PartitionUp.class)
-                .then((at, it) -> setMembership(down, it.partition(), false, at));
+                .then((at, it) -> setMembership(downShards, it.partition(), false, at));
         course.read();
     }
 
@@ -63,7 +66,7 @@ public final class ShardHealthTracker {
         } else {
             those.remove(partition);
         }
-        boolean isHealthy = unhealthy.isEmpty() && down.isEmpty();
+        boolean isHealthy = unhealthyShards.isEmpty() && downShards.isEmpty();
         if (!isHealthy) {
             healthySince = Optional.empty();
         } else if (healthySince.isEmpty()) {

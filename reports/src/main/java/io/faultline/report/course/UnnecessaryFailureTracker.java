@@ -63,7 +63,7 @@ public final class UnnecessaryFailureTracker {
 
     /// Registers a listener for unnecessary failures. It receives the entry at which the shard came
     /// back, and the entry at which it had been declared failed.
-    public void onUnnecessary(BiConsumer<Trace.Entry, Trace.Entry> reader) {
+    public void onUnnecessaryFailure(BiConsumer<Trace.Entry, Trace.Entry> reader) {
         listeners.add(reader);
     }
 

@@ -54,59 +54,59 @@ import java.util.stream.Stream;
 /// random. Transient suspicion may be random too, and is omitted.
 final class AbstractState {
 
-    private static final long PAUSED = 0x9e3779b97f4a7c15L;
-    private static final long NO_QUORUM = 0x2545f4914f6cdd1dL;
+    private static final long PAUSED_HASH = 0x9e3779b97f4a7c15L;
+    private static final long NO_QUORUM_HASH = 0x2545f4914f6cdd1dL;
 
     private final Trace trace;
     private final Course course;
     private final Set<PartitionId> unrecoverableShards;
     private final BiConsumer<AbstractState, Trace.Entry> stateListener;
-    private final Map<PartitionId, State> partitions = new TreeMap<>();
+    private final Map<PartitionId, State> stateByShard = new TreeMap<>();
     private long hashSum;
     private int openShardCount;
     private int suspectedCount;
     private int stuck;
-    private int attempts;
-    private int activities;
+    private int attemptCount;
+    private int activityCount;
     private boolean hasQuorumInView = true;
     private boolean hasActualQuorum = true;
-    private boolean coordinatorUp = true;
-    private boolean paused;
+    private boolean isCoordinatorUp = true;
+    private boolean isPaused;
     private Trace.Entry lastChange; // last, at an instant that may not be over
 
     /// The state of one shard.
     private static final class State {
         PartitionStatus status = PartitionStatus.HEALTHY;
-        boolean down;
-        boolean queued;
+        boolean isDown;
+        boolean isQueued;
         EscalationCause escalated;
         RecoveryPhase phase;
-        int attempt;
+        int attemptNumber;
         boolean isInProgress;
         boolean isRetryPending;
-        int stuckSince;
+        int stuckSinceEntry;
         Counted counted = Counted.NOTHING;
 
         /// One shard's contribution to the cluster-wide counters.
         ///
         /// @param code a distinct number for each unhealthy state; 0 if healthy
         /// @param open whether the shard is being handled, or should be
-        /// @param stuck whether the shard has failed and nothing is done, although its retries are
-        ///   not exhausted
-        record Counted(int code, boolean open, boolean suspected, boolean stuck) {
+        /// @param isStuck whether the shard has failed and nothing is done, although its retries
+        ///   are not exhausted
+        record Counted(int code, boolean open, boolean isSuspected, boolean isStuck) {
             static final Counted NOTHING = new Counted(0, false, false, false);
         }
 
         Counted contribution() {
             boolean failed = status == PartitionStatus.FAILED;
             boolean exhausted = escalated == EscalationCause.RETRIES_EXHAUSTED;
-            int code = attempt;
+            int code = attemptNumber;
             code = 8 * code + (phase == null ? 0 : phase.ordinal() + 1);
             code = 2 * code + (isInProgress && phase == null ? 1 : 0);
             code = 2 * code + (isRetryPending ? 1 : 0);
             code = 2 * code + (escalated == null ? 0 : 1);
-            code = 2 * code + (queued ? 1 : 0);
-            code = 2 * code + (down ? 1 : 0);
+            code = 2 * code + (isQueued ? 1 : 0);
+            code = 2 * code + (isDown ? 1 : 0);
             code = 2 * code + (failed ? 1 : 0);
             return new Counted(
                     code,
@@ -119,12 +119,12 @@ final class AbstractState {
         String describe() {
             return Stream.of(
                             status == PartitionStatus.FAILED ? "failed" : "",
-                            down ? "down" : "",
-                            queued ? "deferred" : "",
+                            isDown ? "down" : "",
+                            isQueued ? "deferred" : "",
                             escalated == null ? "" : "escalated to an operator",
                             isInProgress && phase == null ? "recovery pending" : "",
                             phase == null ? "" : Kind.name(phase),
-                            attempt == 0 ? "" : "attempt " + attempt,
+                            attemptNumber == 0 ? "" : "attempt " + attemptNumber,
                             isRetryPending ? "retry pending" : "")
                     .filter(word -> !word.isEmpty())
                     .collect(Collectors.joining(", "));
@@ -133,15 +133,15 @@ final class AbstractState {
         void onStatusChanged(StatusChanged change) {
             status = change.to();
             if (status != PartitionStatus.SUSPECTED) {
-                queued = false;
+                isQueued = false;
                 escalated = null;
                 isRetryPending = false;
-                attempt = 0;
+                attemptNumber = 0;
             }
         }
 
         void defer() {
-            queued = true;
+            isQueued = true;
             escalated = null;
         }
 
@@ -178,15 +178,16 @@ final class AbstractState {
         this.lastChange = first;
         onShardEvent(StatusChanged.class, StatusChanged::partition, State::onStatusChanged);
         onShardEvent(
-                PartitionDown.class, PartitionDown::partition, (state, _) -> state.down = true);
-        onShardEvent(PartitionUp.class, PartitionUp::partition, (state, _) -> state.down = false);
+                PartitionDown.class, PartitionDown::partition, (state, _) -> state.isDown = true);
+        onShardEvent(PartitionUp.class, PartitionUp::partition, (state, _) -> state.isDown = false);
         onShardEvent(
                 QuorumJudged.class, QuorumJudged::partition, (state, _) -> state.escalated(null));
         onShardEvent(Queued.class, Queued::partition, (state, _) -> state.defer());
         onShardEvent(
                 Escalated.class, Escalated::partition, (state, it) -> state.escalated(it.cause()));
         onShardEvent(LockReserved.class, LockReserved::partition, (state, _) -> state.onReserved());
-        onShardEvent(LockGranted.class, LockGranted::partition, (state, _) -> state.attempt++);
+        onShardEvent(
+                LockGranted.class, LockGranted::partition, (state, _) -> state.attemptNumber++);
         onShardEvent(
                 LockTimedOut.class,
                 LockTimedOut::partition,
@@ -208,25 +209,25 @@ final class AbstractState {
                 RetryScheduled.class,
                 RetryScheduled::partition,
                 (state, _) -> state.isRetryPending = true);
-        on(Drained.class, (at, _) -> onQueueDrained(at));
-        on(
+        subscribe(Drained.class, (at, _) -> onQueueDrained(at));
+        subscribe(
                 LockGranted.class,
-                (_, it) -> attempts += unrecoverableShards.contains(it.partition()) ? 0 : 1);
-        on(
+                (_, it) -> attemptCount += unrecoverableShards.contains(it.partition()) ? 0 : 1);
+        subscribe(
                 LockGranted.class,
-                (_, it) -> activities += unrecoverableShards.contains(it.partition()) ? 0 : 1);
-        on(
+                (_, it) -> activityCount += unrecoverableShards.contains(it.partition()) ? 0 : 1);
+        subscribe(
                 PhaseEntered.class,
-                (_, it) -> activities += unrecoverableShards.contains(it.partition()) ? 0 : 1);
-        on(QuorumLost.class, (at, _) -> hasQuorumInView = recordChange(false, at));
-        on(QuorumRestored.class, (at, _) -> hasQuorumInView = recordChange(true, at));
-        on(QuorumGone.class, (at, _) -> hasActualQuorum = recordChange(false, at));
-        on(QuorumBack.class, (at, _) -> hasActualQuorum = recordChange(true, at));
-        on(Paused.class, (at, _) -> paused = recordChange(true, at));
-        on(Resumed.class, (at, _) -> paused = recordChange(false, at));
-        on(NodeCrashed.class, (at, it) -> onNodeChanged(it.node(), false, at));
-        on(NodeStopped.class, (at, it) -> onNodeChanged(it.node(), false, at));
-        on(NodeRestarted.class, (at, it) -> onNodeChanged(it.node(), true, at));
+                (_, it) -> activityCount += unrecoverableShards.contains(it.partition()) ? 0 : 1);
+        subscribe(QuorumLost.class, (at, _) -> hasQuorumInView = recordChange(false, at));
+        subscribe(QuorumRestored.class, (at, _) -> hasQuorumInView = recordChange(true, at));
+        subscribe(QuorumGone.class, (at, _) -> hasActualQuorum = recordChange(false, at));
+        subscribe(QuorumBack.class, (at, _) -> hasActualQuorum = recordChange(true, at));
+        subscribe(Paused.class, (at, _) -> isPaused = recordChange(true, at));
+        subscribe(Resumed.class, (at, _) -> isPaused = recordChange(false, at));
+        subscribe(NodeCrashed.class, (at, it) -> onNodeChanged(it.node(), false, at));
+        subscribe(NodeStopped.class, (at, it) -> onNodeChanged(it.node(), false, at));
+        subscribe(NodeRestarted.class, (at, it) -> onNodeChanged(it.node(), true, at));
     }
 
     /// Replays a trace.
@@ -244,7 +245,7 @@ final class AbstractState {
         }
     }
 
-    private <O> void on(Class<O> kind, BiConsumer<Trace.Entry, O> learn) {
+    private <O> void subscribe(Class<O> kind, BiConsumer<Trace.Entry, O> learn) {
         course.on(kind)
                 .then((at, it) -> {
                     notifyIfInstantEnded(at.time());
@@ -255,10 +256,10 @@ final class AbstractState {
     /// Subscribes to a kind of observation that updates one shard's state and counters.
     private <O> void onShardEvent(
             Class<O> kind, Function<O, PartitionId> partition, BiConsumer<State, O> learn) {
-        on(
+        subscribe(
                 kind,
                 (at, it) -> {
-                    var state = partitions.computeIfAbsent(partition.apply(it), _ -> new State());
+                    var state = stateByShard.computeIfAbsent(partition.apply(it), _ -> new State());
                     learn.accept(state, it);
                     updateCounters(partition.apply(it), state, at);
                 });
@@ -279,16 +280,16 @@ final class AbstractState {
 
     private void onNodeChanged(NodeId node, boolean isUp, Trace.Entry entry) {
         if (node.equals(Topology.COORDINATOR)) {
-            coordinatorUp = recordChange(isUp, entry);
+            isCoordinatorUp = recordChange(isUp, entry);
         } else {
-            activities += isUp ? 1 : 0;
+            activityCount += isUp ? 1 : 0;
         }
     }
 
     private void onQueueDrained(Trace.Entry entry) {
-        partitions.forEach((partition, state) -> {
-            if (state.queued) {
-                state.queued = false;
+        stateByShard.forEach((partition, state) -> {
+            if (state.isQueued) {
+                state.isQueued = false;
                 updateCounters(partition, state, entry);
             }
         });
@@ -300,8 +301,8 @@ final class AbstractState {
             var before = state.counted;
             state.counted = state.contribution();
             boolean decided = entry.what() instanceof Queued || entry.what() instanceof Escalated;
-            if (state.counted.stuck && (decided || !before.stuck)) {
-                state.stuckSince = entry.index();
+            if (state.counted.isStuck && (decided || !before.isStuck)) {
+                state.stuckSinceEntry = entry.index();
             }
             updateCounters(before, -1);
             updateCounters(state.counted, 1);
@@ -311,8 +312,8 @@ final class AbstractState {
     private void updateCounters(State.Counted counted, int more) {
         hashSum += counted.code == 0 ? 0 : more * mixBits(counted.code);
         openShardCount += counted.open ? more : 0;
-        suspectedCount += counted.suspected ? more : 0;
-        stuck += counted.stuck ? more : 0;
+        suspectedCount += counted.isSuspected ? more : 0;
+        stuck += counted.isStuck ? more : 0;
     }
 
     private static long mixBits(long bits) {
@@ -323,13 +324,13 @@ final class AbstractState {
 
     /// A hash of the abstract state, independent of the order of shards.
     long stateHash() {
-        return hashSum ^ (paused ? PAUSED : 0) ^ (hasQuorumInView ? 0 : NO_QUORUM);
+        return hashSum ^ (isPaused ? PAUSED_HASH : 0) ^ (hasQuorumInView ? 0 : NO_QUORUM_HASH);
     }
 
     /// A human-readable description, such as `2 × failed, deferred; paused`.
     String describe() {
         var counts = new TreeMap<String, Integer>();
-        partitions.values().stream()
+        stateByShard.values().stream()
                 .filter(state -> state.counted.code != 0)
                 .forEach(state -> counts.merge(state.describe(), 1, Integer::sum));
         var words =
@@ -338,29 +339,29 @@ final class AbstractState {
                         .collect(Collectors.joining("; "));
         return (words.isEmpty() ? "all healthy" : words)
                 + (hasQuorumInView ? "" : "; controller sees no quorum")
-                + (paused ? "; paused" : "");
+                + (isPaused ? "; paused" : "");
     }
 
     /// Whether progress is possible: a quorum actually exists and the coordinator is up.
     boolean isProgressPossible() {
-        return hasActualQuorum && coordinatorUp;
+        return hasActualQuorum && isCoordinatorUp;
     }
 
     /// Whether some failed shards are stuck, and no suspicion, attempt or retry is pending that
     /// could change that.
-    boolean isParked() {
+    boolean isStuckWithNothingPending() {
         return stuck > 0
                 && suspectedCount == 0
-                && partitions.values().stream()
+                && stateByShard.values().stream()
                         .noneMatch(it -> it.isInProgress || it.isRetryPending);
     }
 
     /// The stuck shards, with the entry since which each is stuck.
     Map<PartitionId, Integer> stuck() {
         var stuck = new TreeMap<PartitionId, Integer>();
-        partitions.forEach((partition, state) -> {
-            if (state.counted.stuck) {
-                stuck.put(partition, state.stuckSince);
+        stateByShard.forEach((partition, state) -> {
+            if (state.counted.isStuck) {
+                stuck.put(partition, state.stuckSinceEntry);
             }
         });
         return stuck;
@@ -382,12 +383,12 @@ final class AbstractState {
     }
 
     /// The number of recovery attempts started.
-    int attempts() {
-        return attempts;
+    int attemptCount() {
+        return attemptCount;
     }
 
     /// The number of attempts, phases and node incarnations started.
-    int activities() {
-        return activities;
+    int activityCount() {
+        return activityCount;
     }
 }

@@ -162,7 +162,7 @@ public sealed interface Diagnosis
     /// @param label the kind, or one of its varieties
     /// @param findings what was found in the run
     default Judgement never(String label, List<Finding> findings, History history) {
-        var check = CheckKind.NEVER.of(label);
+        var check = CheckKind.NEVER.idWithKey(label);
         return first(label, findings)
                 .map(found ->
                         new Judgement(
@@ -191,7 +191,7 @@ public sealed interface Diagnosis
     default Judgement sometimes(String label, List<Finding> findings) {
         var first = first(label, findings).filter(Finding::isCertain);
         return new Judgement(
-                CheckKind.SOMETIMES.of(label),
+                CheckKind.SOMETIMES.idWithKey(label),
                 Concern.COVERAGE,
                 first.isPresent() ? Answer.HELD : Answer.INCONCLUSIVE,
                 first.map(found -> "from " + found.from() + ": " + found.sentence())

@@ -26,7 +26,8 @@ final class DualOwnership {
 
     private final Buckets buckets;
     private final Truth truth;
-    private final Map<Integer, List<PartitionId>> oldOwners = new HashMap<>(); // never iterated
+    private final Map<Integer, List<PartitionId>> oldOwnersByBucket =
+            new HashMap<>(); // never iterated
     private final Map<PartitionId, Open> openPeriods = new TreeMap<>();
     private final List<Rivalry> closedPeriods = new ArrayList<>();
 
@@ -70,20 +71,23 @@ final class DualOwnership {
         var course = new Course(trace);
         var rivals = new DualOwnership(course);
         course.read();
-        List.copyOf(rivals.openPeriods.keySet()).forEach(old -> rivals.close(old, end));
+        List.copyOf(rivals.openPeriods.keySet()).forEach(old -> rivals.closePeriod(old, end));
         return rivals.closedPeriods;
     }
 
     private void onBucketChanged(Trace.Entry entry, int bucket, Course course) {
-        var writers = buckets.writers(bucket);
+        var writers = buckets.shardsAcceptingWrites(bucket);
         var olds = writers.subList(0, Math.max(0, writers.size() - 1));
-        var before = olds.isEmpty() ? oldOwners.remove(bucket) : oldOwners.put(bucket, olds);
+        var before =
+                olds.isEmpty()
+                        ? oldOwnersByBucket.remove(bucket)
+                        : oldOwnersByBucket.put(bucket, olds);
         for (var old : before == null ? List.<PartitionId>of() : before) {
             if (!olds.contains(old)) {
                 var contested = openPeriods.get(old).contestedBuckets;
                 contested.remove(bucket);
                 if (contested.isEmpty()) {
-                    close(old, entry.time());
+                    closePeriod(old, entry.time());
                 }
             }
         }
@@ -97,7 +101,7 @@ final class DualOwnership {
         }
     }
 
-    private void close(PartitionId old, SimTime to) {
+    private void closePeriod(PartitionId old, SimTime to) {
         var period = openPeriods.remove(old);
         var length = to.since(period.since.time());
         if (length.compareTo(period.isCutOff ? Duration.ZERO : GRACE_PERIOD) > 0) {

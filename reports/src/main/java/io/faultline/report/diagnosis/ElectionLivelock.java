@@ -77,12 +77,12 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
             course.onAll(Observation.class)
                     .then((entry, _) -> {
                         if (entry.index() == elections.getFirst()) {
-                            series.begin(entry);
+                            series.restart(entry);
                         }
                         series.onEntry(entry);
                     });
             course.read();
-            return series.elections.equals(elections);
+            return series.electionEntryIndices.equals(elections);
         }
 
         @Override
@@ -101,9 +101,9 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
 
     /// The elections since the last progress.
     private static final class Series {
-        private final Duration bound;
+        private final Duration stableLeaderThreshold;
         private final Leaders leaders;
-        private final List<Integer> elections = new ArrayList<>();
+        private final List<Integer> electionEntryIndices = new ArrayList<>();
         private final Set<NodeId> preVoters = new HashSet<>(); // asked for members, never iterated
         private boolean hasMajority = true;
         private Optional<Lead> leader = Optional.empty();
@@ -112,15 +112,15 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
         private long longestGapNanos;
         private long longestLeadershipNanos;
 
-        /// @param bound a leader that lasts longer than this counts as progress
-        Series(Duration bound, Leaders leaders) {
-            this.bound = bound;
+        /// @param stableLeaderThreshold a leader that lasts longer than this counts as progress
+        Series(Duration stableLeaderThreshold, Leaders leaders) {
+            this.stableLeaderThreshold = stableLeaderThreshold;
             this.leaders = leaders;
         }
 
         /// Starts a new series.
-        void begin(Trace.Entry entry) {
-            elections.clear();
+        void restart(Trace.Entry entry) {
+            electionEntryIndices.clear();
             longestGapNanos = 0;
             longestLeadershipNanos = 0;
             lastElection = entry.time();
@@ -131,23 +131,23 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
             switch (entry.what()) {
                 case QuorumGone _ -> {
                     hasMajority = false;
-                    begin(entry);
+                    restart(entry);
                 }
                 case QuorumBack _ -> {
                     hasMajority = true;
-                    begin(entry);
+                    restart(entry);
                 }
-                case AttemptFinished attempt when attempt.succeeded() -> begin(entry);
+                case AttemptFinished attempt when attempt.succeeded() -> restart(entry);
                 case LeaderElected _ -> recordElection(entry);
                 case ElectionFailed _ when leader.isEmpty() -> recordElection(entry);
                 case VoteAsked(var node, _, var trial) -> onVoteRequested(node, trial, entry);
                 default -> {}
             }
-            var now = leaders.leader();
+            var now = leaders.majorityLeader();
             if (!now.equals(leader)) {
                 recordLeadership(entry.time());
-                if (longestLeadershipNanos > bound.toNanos()) {
-                    begin(entry);
+                if (longestLeadershipNanos > stableLeaderThreshold.toNanos()) {
+                    restart(entry);
                 }
                 leader = now;
                 since = entry.time();
@@ -168,7 +168,7 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
                 longestGapNanos =
                         Math.max(longestGapNanos, entry.time().since(lastElection).toNanos());
                 lastElection = entry.time();
-                elections.add(entry.index());
+                electionEntryIndices.add(entry.index());
             }
         }
 
@@ -183,7 +183,7 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
         /// Whether the last leader appears to be stable.
         boolean hasStableLeader(SimTime end) {
             recordLeadership(end);
-            return longestLeadershipNanos > bound.toNanos()
+            return longestLeadershipNanos > stableLeaderThreshold.toNanos()
                     || leader.isPresent()
                             && end.since(since).toNanos() > STABLE_LEADER_FACTOR * longestGapNanos;
         }
@@ -202,11 +202,11 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
                 .then((entry, _) -> {
                     series.onEntry(entry);
                     if (entry.index() == history.lastFault().entry()) {
-                        series.begin(entry);
+                        series.restart(entry);
                     }
                 });
         course.read();
-        var elections = List.copyOf(series.elections);
+        var elections = List.copyOf(series.electionEntryIndices);
         if (2 * elections.size() < MIN_ELECTIONS || series.hasStableLeader(circumstances.end())) {
             return List.of();
         }

@@ -49,10 +49,10 @@ public final class FailureChain {
         HEALTH_CHECK("was stopped by its health check"),
         TIMEOUTS("stopped responding");
 
-        private final String predicate;
+        private final String verbPhrase;
 
-        Symptom(String predicate) {
-            this.predicate = predicate;
+        Symptom(String verbPhrase) {
+            this.verbPhrase = verbPhrase;
         }
     }
 
@@ -64,7 +64,7 @@ public final class FailureChain {
 
         @Override
         public String toString() {
-            return host + " " + symptom.predicate;
+            return host + " " + symptom.verbPhrase;
         }
     }
 
@@ -80,10 +80,11 @@ public final class FailureChain {
             return fault.stream().allMatch(it -> trace.get(it).what() instanceof FaultInjected)
                     && failures.stream()
                             .allMatch(it ->
-                                    !wasHit(hosts, it.host, it.from.nanos()) && isShown(it, hosts));
+                                    !wasHitByFault(hosts, it.host, it.from.nanos())
+                                            && isConfirmedByLifecycles(it, hosts));
         }
 
-        private static boolean isShown(HostFailure failure, HostLifecycles hosts) {
+        private static boolean isConfirmedByLifecycles(HostFailure failure, HostLifecycles hosts) {
             return failure.symptom == Symptom.TIMEOUTS
                     ? hosts.isUp(failure.host, failure.from.nanos())
                     : hosts.lives(failure.host).stream()
@@ -110,7 +111,7 @@ public final class FailureChain {
         this.run = run;
     }
 
-    private static boolean wasHit(HostLifecycles hosts, String host, long until) {
+    private static boolean wasHitByFault(HostLifecycles hosts, String host, long until) {
         return hosts.faults().stream()
                         .anyMatch(it -> it.from() <= until && it.hosts().contains(host))
                 || hosts.lives(host).stream()
@@ -136,15 +137,17 @@ public final class FailureChain {
         }
         var failures =
                 servers.stream()
-                        .flatMap(it -> Stream.concat(exits(it), stalls(it)))
+                        .flatMap(it -> Stream.concat(exitFailures(it), stallFailures(it)))
                         .filter(it ->
                                 it.from.nanos() >= start
-                                        && !wasHit(run.hosts(), it.host, it.from.nanos()))
+                                        && !wasHitByFault(run.hosts(), it.host, it.from.nanos()))
                         .filter(it -> !isDuringNetworkFault(it.from.nanos()))
                         .sorted(Comparator.comparing(HostFailure::from))
                         .toList();
         return new ProgramDiagnosis(
-                chains(failures).stream().flatMap(it -> finding(it).stream()).toList(),
+                groupIntoChains(failures).stream()
+                        .flatMap(it -> cascadeFinding(it).stream())
+                        .toList(),
                 run.hosts().faults().stream().anyMatch(FailureChain::isNetworkFault)
                         ? DiagnosisScope.limitedTo("while no fault of the network was active")
                         : DiagnosisScope.WHOLE_RUN);
@@ -163,7 +166,7 @@ public final class FailureChain {
                                 && time - NETWORK_FAULT_GRACE_NANOS < it.to());
     }
 
-    private Stream<HostFailure> exits(String host) {
+    private Stream<HostFailure> exitFailures(String host) {
         return run.hosts().lives(host).stream()
                 .filter(run::hasFailed)
                 .map(it ->
@@ -179,10 +182,10 @@ public final class FailureChain {
 
     /// The periods in which all attempts to a host timed out. Only a replica can have taken over
     /// the load of another host.
-    private Stream<HostFailure> stalls(String host) {
+    private Stream<HostFailure> stallFailures(String host) {
         var replicas =
                 run.setup().replicaGroups().stream()
-                        .filter(it -> it.contains(host) && !run.isCluster(it))
+                        .filter(it -> it.contains(host) && !run.areReplicasInterconnected(it))
                         .flatMap(List::stream)
                         .filter(it -> !it.equals(host))
                         .toList();
@@ -190,29 +193,30 @@ public final class FailureChain {
             return Stream.empty();
         }
         var sequences = new ArrayList<List<Attempt>>(List.of(new ArrayList<>()));
-        for (var attempt : run.attempts(it -> it.series().to().equals(host))) {
+        for (var attempt : run.attempts(it -> it.series().callee().equals(host))) {
             if (attempt.outcome() == Outcome.ABANDONED) {
                 sequences.getLast().add(attempt);
             } else if (attempt.outcome() == Outcome.ANSWERED && !sequences.getLast().isEmpty()) {
                 sequences.add(new ArrayList<>());
             }
         }
-        var outgoing = run.attempts(it -> it.series().from().equals(host));
+        var outgoing = run.attempts(it -> it.series().caller().equals(host));
         return sequences.stream()
                 .filter(it ->
                         it.size() >= MIN_CONSECUTIVE_TIMEOUTS
-                                && it.getLast().endedAt() - it.getFirst().endedAt() >= run.slo())
+                                && it.getLast().endedAt() - it.getFirst().endedAt()
+                                        >= run.sloNanos())
                 .filter(it ->
                         hasLostReplica(
                                 replicas,
                                 it.getLast().sentAt(),
                                 it.getFirst().sentAt() - MAX_FAILURE_GAP_NANOS))
-                .filter(it -> isOwnStall(host, it, outgoing))
+                .filter(it -> isStalledByItself(host, it, outgoing))
                 .map(it ->
                         new HostFailure(
                                 host,
                                 Symptom.TIMEOUTS,
-                                run.entryAt(it.getFirst().endedAt()),
+                                run.entryIndexAt(it.getFirst().endedAt()),
                                 new SimTime(it.getFirst().endedAt()),
                                 new SimTime(it.getLast().endedAt())));
     }
@@ -230,7 +234,7 @@ public final class FailureChain {
     }
 
     /// Whether a host ran, and its own attempts were answered quickly.
-    private boolean isOwnStall(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
+    private boolean isStalledByItself(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
         var first = timeouts.getFirst();
         return run.hosts().isUp(host, first.endedAt())
                 && timeouts.stream().noneMatch(it -> isDuringNetworkFault(it.sentAt()))
@@ -240,10 +244,10 @@ public final class FailureChain {
                                         && it.endedAt() >= first.sentAt())
                         .allMatch(it ->
                                 it.outcome() != Outcome.FAILED
-                                        && it.latency() < first.latency() / 2);
+                                        && it.latencyNanos() < first.latencyNanos() / 2);
     }
 
-    private static List<List<HostFailure>> chains(List<HostFailure> failures) {
+    private static List<List<HostFailure>> groupIntoChains(List<HostFailure> failures) {
         var chains = new ArrayList<List<HostFailure>>();
         long last = -MAX_FAILURE_GAP_NANOS;
         for (var failure : failures) {
@@ -256,7 +260,7 @@ public final class FailureChain {
         return chains;
     }
 
-    private Optional<Finding> finding(List<HostFailure> all) {
+    private Optional<Finding> cascadeFinding(List<HostFailure> all) {
         var byHost = new LinkedHashMap<String, HostFailure>();
         all.forEach(it -> byHost.putIfAbsent(it.host, it));
         var firsts = List.copyOf(byHost.values());
@@ -267,7 +271,8 @@ public final class FailureChain {
                                 it.from() <= first.from.nanos()
                                         && first.from.nanos() - MAX_FAILURE_GAP_NANOS < it.to())
                         .findFirst();
-        if (firsts.size() < 2 && trigger.filter(it -> isLastReplica(first, it)).isEmpty()) {
+        if (firsts.size() < 2
+                && trigger.filter(it -> isOverloadedLastReplica(first, it)).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -306,7 +311,7 @@ public final class FailureChain {
     }
 
     /// Whether the only replica that a fault has spared fails under the load of the others.
-    private boolean isLastReplica(HostFailure failure, FaultPeriod fault) {
+    private boolean isOverloadedLastReplica(HostFailure failure, FaultPeriod fault) {
         return failure.symptom != Symptom.EXIT
                 && run.setup().replicaGroups().stream()
                         .filter(it -> it.contains(failure.host))

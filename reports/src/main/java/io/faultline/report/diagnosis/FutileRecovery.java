@@ -73,9 +73,9 @@ public final class FutileRecovery {
                     && ProgramHistory.withTimes(ClientHistory.of(trace), trace, Long.MAX_VALUE)
                             .stream()
                             .noneMatch(it ->
-                                    it.writes()
+                                    it.isWrite()
                                             && it.isSuccess()
-                                            && it.entry() > takeovers.getFirst());
+                                            && it.invocationIndex() > takeovers.getFirst());
         }
 
         @Override
@@ -91,7 +91,7 @@ public final class FutileRecovery {
     }
 
     ProgramDiagnosis diagnose() {
-        var faultsEnd = run.hosts().faultsEnd();
+        var faultsEnd = run.hosts().lastFaultEndNanos();
         if (faultsEnd.isEmpty()) {
             return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
@@ -99,11 +99,11 @@ public final class FutileRecovery {
         var restarts =
                 run.hosts().hosts().stream()
                         .filter(it -> !run.isClient(it))
-                        .flatMap(it -> restartLoop(it, from).stream());
+                        .flatMap(it -> findRestartLoop(it, from).stream());
         var elections =
                 run.setup().roles().stream()
                         .flatMap(it -> it.rules().entrySet().stream())
-                        .flatMap(it -> electionLoop(it.getKey(), it.getValue(), from).stream());
+                        .flatMap(it -> findElectionLoop(it.getKey(), it.getValue(), from).stream());
         return new ProgramDiagnosis(
                 Stream.concat(restarts, elections)
                         .sorted(Comparator.comparing(Finding::from))
@@ -116,13 +116,14 @@ public final class FutileRecovery {
                                                 + new SimTime(from))));
     }
 
-    private Optional<Finding> restartLoop(String host, long from) {
+    private Optional<Finding> findRestartLoop(String host, long from) {
         var lives = run.hosts().lives(host);
         var last = lives.getLast();
         var loop =
                 lives.reversed().stream()
                         .skip(last.ending() == Ending.RUNNING ? 1 : 0)
-                        .takeWhile(it -> run.hasFailed(it) && it.to() >= from && !hasSucceeded(it))
+                        .takeWhile(it ->
+                                run.hasFailed(it) && it.to() >= from && !startedSuccessfully(it))
                         .toList()
                         .reversed();
         if (loop.size() < MIN_RESTARTS
@@ -130,12 +131,12 @@ public final class FutileRecovery {
             return Optional.empty();
         }
         long began = Math.max(from, loop.getFirst().from());
-        boolean isCertain = run.end() - began >= MIN_LOOP_NANOS;
+        boolean isCertain = run.endNanos() - began >= MIN_LOOP_NANOS;
         return Optional.of(
                 RecoveryLivelock.spinning(
                         isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
                         new SimTime(began),
-                        new SimTime(run.end()),
+                        new SimTime(run.endNanos()),
                         loop.getFirst().exit(),
                         "%s %s %s in a row %s%s"
                                 .formatted(
@@ -144,7 +145,7 @@ public final class FutileRecovery {
                                                 ? "was stopped by its health check"
                                                 : "exited",
                                         Quantity.count(loop.size(), "time"),
-                                        symptom(loop),
+                                        describeSymptom(loop),
                                         isCertain
                                                 ? ""
                                                 : "; lengthen phases.quiet to see whether it"
@@ -152,7 +153,7 @@ public final class FutileRecovery {
                         new RestartLoop(host, loop.stream().map(Life::exit).toList())));
     }
 
-    private String symptom(List<Life> loop) {
+    private String describeSymptom(List<Life> loop) {
         var host = loop.getFirst().host();
         if (run.hosts().hasListened(host) && loop.stream().noneMatch(Life::hasListened)) {
             return "without listening on a port again";
@@ -160,15 +161,15 @@ public final class FutileRecovery {
         return run.setup().healthCheckedHosts().contains(host)
                         && loop.stream().noneMatch(this::isReady)
                 ? "without becoming healthy"
-                : "within %s of its start".formatted(Quantity.time(longest(loop)));
+                : "within %s of its start".formatted(Quantity.time(longestLifetimeNanos(loop)));
     }
 
-    private long length(Life life) {
-        return Math.min(life.to(), run.end()) - life.from();
+    private long lifetimeNanos(Life life) {
+        return Math.min(life.to(), run.endNanos()) - life.from();
     }
 
-    private long longest(List<Life> lives) {
-        return lives.stream().mapToLong(this::length).max().orElseThrow();
+    private long longestLifetimeNanos(List<Life> lives) {
+        return lives.stream().mapToLong(this::lifetimeNanos).max().orElseThrow();
     }
 
     private boolean isReady(Life life) {
@@ -177,36 +178,38 @@ public final class FutileRecovery {
                 : life.hasListened() || !run.hosts().hasListened(life.host());
     }
 
-    private boolean hasSucceeded(Life life) {
-        return isReady(life) && length(life) >= SUCCESSFUL_START_NANOS;
+    private boolean startedSuccessfully(Life life) {
+        return isReady(life) && lifetimeNanos(life) >= SUCCESSFUL_START_NANOS;
     }
 
     /// Whether the running program has got further than in any start of the loop.
     private boolean hasEscapedLoop(Life running, List<Life> loop) {
-        return hasSucceeded(running)
-                || length(running) > 2 * longest(loop)
+        return startedSuccessfully(running)
+                || lifetimeNanos(running) > 2 * longestLifetimeNanos(loop)
                 || isReady(running) && loop.stream().noneMatch(this::isReady);
     }
 
-    private Optional<Finding> electionLoop(String role, RoleRule rule, long faultsEnd) {
-        var writes = run.calls().stream().filter(TimedRequest::writes).toList();
+    private Optional<Finding> findElectionLoop(String role, RoleRule rule, long faultsEnd) {
+        var writes = run.calls().stream().filter(TimedRequest::isWrite).toList();
         long from =
                 writes.stream()
                         .filter(TimedRequest::isSuccess)
                         .mapToLong(TimedRequest::to)
                         .reduce(faultsEnd, Math::max);
-        long failed = writes.stream().filter(it -> it.from() >= from && !it.isCutOff()).count();
-        var takeovers = failed == 0 ? List.<Trace.Entry>of() : takeovers(rule, from);
+        long failed = writes.stream().filter(it -> it.from() >= from && !it.isUnfinished()).count();
+        var takeovers = failed == 0 ? List.<Trace.Entry>of() : roleTakeovers(rule, from);
         if (takeovers.size() < MIN_ELECTIONS
-                || run.end() - takeovers.getLast().time().nanos() > (run.end() - from) / 3) {
+                || run.endNanos() - takeovers.getLast().time().nanos()
+                        > (run.endNanos() - from) / 3) {
             return Optional.empty();
         }
-        boolean isCertain = run.end() - from >= Math.max(MIN_LOOP_NANOS, run.recoveryBound());
+        boolean isCertain =
+                run.endNanos() - from >= Math.max(MIN_LOOP_NANOS, run.recoveryBoundNanos());
         return Optional.of(
                 RecoveryLivelock.spinning(
                         isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
                         new SimTime(from),
-                        new SimTime(run.end()),
+                        new SimTime(run.endNanos()),
                         takeovers.getFirst().index(),
                         "hosts took the role %s %s, while %s failed and none succeeded%s"
                                 .formatted(
@@ -221,7 +224,7 @@ public final class FutileRecovery {
                                 role, takeovers.stream().map(Trace.Entry::index).toList())));
     }
 
-    private List<Trace.Entry> takeovers(RoleRule rule, long from) {
+    private List<Trace.Entry> roleTakeovers(RoleRule rule, long from) {
         var announces = rule.printed().map(RegexLiteral::predicateFor);
         return StreamSupport.stream(
                         run.trace()

@@ -32,15 +32,15 @@ import java.util.stream.LongStream;
 /// longer than a recovery may take.
 public final class GoodputCollapse {
 
-    private static final long SECOND = 1_000_000_000;
-    private static final long MIN_COLLAPSE_NANOS = 10 * SECOND;
-    private static final long LOAD_WINDOW = 5 * SECOND;
-    private static final long NOTICEABLE_LATENCY_NANOS = SECOND / 10;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final long MIN_COLLAPSE_NANOS = 10 * NANOS_PER_SECOND;
+    private static final long LOAD_WINDOW_NANOS = 5 * NANOS_PER_SECOND;
+    private static final long NOTICEABLE_LATENCY_NANOS = NANOS_PER_SECOND / 10;
 
     /// Goodput below this fraction of the baseline is low.
     private static final double LOW_GOODPUT_FRACTION = 0.8;
 
-    private static final double DEVIATIONS = 3;
+    private static final double SIGNIFICANCE_SIGMAS = 3;
     private static final double MAX_EXPECTED_GOODPUT = 0.98;
     private static final double PEAK_LOAD_FACTOR = 1.2;
     private static final double SHRINKING_RATIO = 0.9;
@@ -98,13 +98,15 @@ public final class GoodputCollapse {
             var all = ProgramHistory.withTimes(ClientHistory.of(trace), trace, Long.MAX_VALUE);
             return before.last < after.first
                     && after.timelyFraction() < LOW_GOODPUT_FRACTION * before.timelyFraction()
-                    && count(all, before, true) >= before.timely
-                    && count(all, after, false) >= after.calls - after.timely;
+                    && countCalls(all, before, true) >= before.timely
+                    && countCalls(all, after, false) >= after.calls - after.timely;
         }
 
-        private long count(List<TimedRequest> all, Goodput period, boolean areTimely) {
+        private long countCalls(List<TimedRequest> all, Goodput period, boolean areTimely) {
             return all.stream()
-                    .filter(it -> period.first <= it.entry() && it.entry() <= period.last)
+                    .filter(it ->
+                            period.first <= it.invocationIndex()
+                                    && it.invocationIndex() <= period.last)
                     .filter(it -> isTimely(it, limit.toNanos()) == areTimely)
                     .count();
         }
@@ -132,20 +134,20 @@ public final class GoodputCollapse {
         var load =
                 run.calls().stream()
                         .dropWhile(it -> !it.isSuccess())
-                        .filter(it -> it.from() < loadEnd(it.client()))
+                        .filter(it -> it.from() < loadEndNanos(it.client()))
                         .toList();
         baselineLatency =
                 median(
                         load.stream()
                                 .filter(TimedRequest::isSuccess)
                                 .limit(FIRST_CALLS)
-                                .mapToLong(TimedRequest::latency));
-        latencyLimit = Math.max(run.slo(), SLOW_LATENCY_FACTOR * baselineLatency);
+                                .mapToLong(TimedRequest::latencyNanos));
+        latencyLimit = Math.max(run.sloNanos(), SLOW_LATENCY_FACTOR * baselineLatency);
         calls = conclusiveCalls(load);
     }
 
-    private long loadEnd(String client) {
-        return Optional.ofNullable(run.setup().loadEnds().get(client))
+    private long loadEndNanos(String client) {
+        return Optional.ofNullable(run.setup().loadEndByClient().get(client))
                 .map(SimTime::nanos)
                 .orElse(Long.MAX_VALUE);
     }
@@ -153,7 +155,8 @@ public final class GoodputCollapse {
     /// Drops the calls that were cut off early. At the end of the load, it also drops those around
     /// them, of which only the fast ones have an outcome.
     private List<TimedRequest> conclusiveCalls(List<TimedRequest> load) {
-        Predicate<TimedRequest> isUndecided = it -> it.isCutOff() && it.latency() <= latencyLimit;
+        Predicate<TimedRequest> isUndecided =
+                it -> it.isUnfinished() && it.latencyNanos() <= latencyLimit;
         return load.stream()
                 .takeWhile(it ->
                         !isUndecided.test(it) || it.from() < load.getLast().from() - latencyLimit)
@@ -162,7 +165,7 @@ public final class GoodputCollapse {
     }
 
     private static boolean isTimely(TimedRequest call, long limit) {
-        return call.isSuccess() && call.latency() <= limit;
+        return call.isSuccess() && call.latencyNanos() <= limit;
     }
 
     private static long median(LongStream values) {
@@ -172,8 +175,8 @@ public final class GoodputCollapse {
 
     private Goodput goodput(List<TimedRequest> some) {
         return new Goodput(
-                some.getFirst().entry(),
-                some.getLast().entry(),
+                some.getFirst().invocationIndex(),
+                some.getLast().invocationIndex(),
                 some.size(),
                 (int) some.stream().filter(it -> isTimely(it, latencyLimit)).count());
     }
@@ -187,11 +190,11 @@ public final class GoodputCollapse {
                 && !run.setup().namedDiagnoses().contains(new Metastable().name())) {
             return ProgramDiagnosis.unchecked("expect.progress is off");
         }
-        var faultsEnd = run.hosts().faultsEnd();
+        var faultsEnd = run.hosts().lastFaultEndNanos();
         if (faultsEnd.isEmpty()) {
             return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
-        long onset = onset();
+        long onset = collapseOnsetNanos();
         var before = calls.stream().filter(it -> it.to() < onset).toList();
         var baseline =
                 Optional.of(before)
@@ -200,8 +203,8 @@ public final class GoodputCollapse {
         double expected =
                 baseline.map(it -> (it.timely + 1.0) / (it.calls + 2)).orElse(MAX_EXPECTED_GOODPUT);
         long from = faultsEnd.getAsLong();
-        if (!lowTail(callsSince(from), expected).isEmpty() && baseline.isPresent()) {
-            from = Math.max(from, Math.max(onset, peakEnd(onset)));
+        if (!lowGoodputTail(callsSince(from), expected).isEmpty() && baseline.isPresent()) {
+            from = Math.max(from, Math.max(onset, loadPeakEndNanos(onset)));
         }
         var after = callsSince(from);
         if (after.size() < MIN_CALLS) {
@@ -211,7 +214,7 @@ public final class GoodputCollapse {
                             : "%s followed the last fault, and the check needs %s; let the load last longer"
                                     .formatted(Quantity.count(after.size(), "call"), MIN_CALLS));
         }
-        var tail = lowTail(after, expected);
+        var tail = lowGoodputTail(after, expected);
         var scope =
                 from == 0
                         ? DiagnosisScope.WHOLE_RUN
@@ -223,7 +226,7 @@ public final class GoodputCollapse {
         }
         return inconclusiveReason(tail, baseline)
                 .map(ProgramDiagnosis::unchecked)
-                .orElseGet(() -> explain(baseline.orElseThrow(), tail, onset, scope));
+                .orElseGet(() -> diagnoseLowTail(baseline.orElseThrow(), tail, onset, scope));
     }
 
     private Optional<String> inconclusiveReason(
@@ -245,7 +248,7 @@ public final class GoodputCollapse {
     }
 
     /// The first fault, or the first call after which half of the next ones fail.
-    private long onset() {
+    private long collapseOnsetNanos() {
         long fault =
                 run.hosts().faults().stream()
                         .mapToLong(FaultPeriod::from)
@@ -262,25 +265,25 @@ public final class GoodputCollapse {
 
     /// When clients last began more calls than they usually did before a time. With faults, only a
     /// declared schedule counts: other clients may report each retry as a call.
-    private long peakEnd(long onset) {
+    private long loadPeakEndNanos(long onset) {
         if (!run.hosts().faults().isEmpty() && !run.setup().hasLoadSchedule()) {
             return 0;
         }
         long start = calls.getFirst().from();
-        var counts = new long[(int) ((calls.getLast().from() - start) / LOAD_WINDOW) + 1];
-        calls.forEach(it -> counts[(int) ((it.from() - start) / LOAD_WINDOW)]++);
-        int windows = Math.clamp((onset - start) / LOAD_WINDOW, 1, counts.length);
+        var counts = new long[(int) ((calls.getLast().from() - start) / LOAD_WINDOW_NANOS) + 1];
+        calls.forEach(it -> counts[(int) ((it.from() - start) / LOAD_WINDOW_NANOS)]++);
+        int windows = Math.clamp((onset - start) / LOAD_WINDOW_NANOS, 1, counts.length);
         long usual = Arrays.stream(counts, 0, windows).sorted().toArray()[(windows - 1) / 2];
         for (int i = counts.length - 1; i >= 0; i--) {
-            if (counts[i] > PEAK_LOAD_FACTOR * usual + DEVIATIONS * Math.sqrt(usual)) {
-                return start + (i + 1) * LOAD_WINDOW;
+            if (counts[i] > PEAK_LOAD_FACTOR * usual + SIGNIFICANCE_SIGMAS * Math.sqrt(usual)) {
+                return start + (i + 1) * LOAD_WINDOW_NANOS;
             }
         }
         return 0;
     }
 
     /// The last calls, if significantly few of them succeed and the very last ones do no better.
-    private List<TimedRequest> lowTail(List<TimedRequest> after, double expected) {
+    private List<TimedRequest> lowGoodputTail(List<TimedRequest> after, double expected) {
         int first = after.size();
         double deficit = 0;
         double largest = 0;
@@ -295,7 +298,7 @@ public final class GoodputCollapse {
         }
         var tail = after.subList(first, after.size());
         return tail.size() < MIN_BASELINE_CALLS
-                        || goodput(tail).deviationsAbove(expected) > -DEVIATIONS
+                        || goodput(tail).deviationsAbove(expected) > -SIGNIFICANCE_SIGMAS
                         || hasRecovered(tail, expected)
                 ? List.of()
                 : tail;
@@ -309,14 +312,14 @@ public final class GoodputCollapse {
             var last = new Goodput(0, 0, count, timely);
             if (count >= MIN_CALLS
                     && last.timelyFraction() >= (1 + LOW_GOODPUT_FRACTION) / 2 * expected
-                    && last.deviationsAbove(share) >= DEVIATIONS) {
+                    && last.deviationsAbove(share) >= SIGNIFICANCE_SIGMAS) {
                 return true;
             }
         }
         return false;
     }
 
-    private ProgramDiagnosis explain(
+    private ProgramDiagnosis diagnoseLowTail(
             Goodput baseline, List<TimedRequest> tail, long onset, DiagnosisScope scope) {
         long from = tail.getFirst().from();
         long to = tail.getLast().from();
@@ -332,7 +335,8 @@ public final class GoodputCollapse {
                         .filter(it -> it.lateResponseAt().isPresent())
                         .map(it -> it.lateResponseAt().getAsLong() - it.sentAt())
                         .toList();
-        long needed = lateness.size() >= MIN_CALLS ? MIN_COLLAPSE_NANOS : longestRecovery(onset);
+        long needed =
+                lateness.size() >= MIN_CALLS ? MIN_COLLAPSE_NANOS : recoveryAllowanceNanos(onset);
         if (to - from < needed) {
             return ProgramDiagnosis.unchecked(
                     "goodput was low for the last %s of the load, but a recovery may take %s; let the load last longer"
@@ -366,10 +370,10 @@ public final class GoodputCollapse {
     }
 
     /// With exponential backoff, a retry may come as long after an outage as the outage lasted.
-    private long longestRecovery(long onset) {
-        long outage = Math.max(0, run.hosts().faultsEnd().orElseThrow() - onset);
+    private long recoveryAllowanceNanos(long onset) {
+        long outage = Math.max(0, run.hosts().lastFaultEndNanos().orElseThrow() - onset);
         return Math.max(
-                run.recoveryBound(),
+                run.recoveryBoundNanos(),
                 run.setup().recoveryBound().isPresent()
                         ? MIN_COLLAPSE_NANOS
                         : outage + MIN_COLLAPSE_NANOS);
@@ -382,9 +386,9 @@ public final class GoodputCollapse {
             List<TimedRequest> tail, int abandoned, List<Long> lateness) {
         int third = tail.size() / 3;
         var last = goodput(tail.subList(tail.size() - third, tail.size()));
-        if (isShrinking(lateness)
+        if (isLatenessShrinking(lateness)
                 || last.deviationsAbove(goodput(tail.subList(0, 2 * third)).timelyFraction())
-                        >= 2 * DEVIATIONS) {
+                        >= 2 * SIGNIFICANCE_SIGMAS) {
             return Optional.of("the system is catching up, so let the load last longer");
         }
         return Optional.of("nothing shows overload: calls fail fast, or storage was damaged")
@@ -396,7 +400,7 @@ public final class GoodputCollapse {
         long slow =
                 failed.stream()
                         .filter(it ->
-                                it.latency()
+                                it.latencyNanos()
                                         >= Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency))
                         .count();
         return (abandoned >= MIN_CALLS || slow * MIN_CALLS >= failed.size())
@@ -405,7 +409,7 @@ public final class GoodputCollapse {
                         .noneMatch(DAMAGING_FAULT_KINDS::contains);
     }
 
-    private static boolean isShrinking(List<Long> lateness) {
+    private static boolean isLatenessShrinking(List<Long> lateness) {
         int third = lateness.size() / 3;
         var medians =
                 IntStream.range(0, 3)

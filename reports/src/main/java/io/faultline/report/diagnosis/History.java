@@ -55,7 +55,7 @@ public final class History {
         programs =
                 Optional.of(
                         new ProgramHistory(trace, course.clientHistory(), setup, circumstances));
-        programDiagnoses = ProgramDiagnosis.all(programs.get());
+        programDiagnoses = ProgramDiagnosis.diagnoseAll(programs.get());
     }
 
     /// Present for a run of programs.

@@ -53,7 +53,7 @@ public final class HostLifecycles {
     static final long NEVER = Long.MAX_VALUE;
 
     private final SortedMap<String, List<Life>> lives = new TreeMap<>();
-    private final Map<String, NavigableMap<Long, Boolean>> pauses =
+    private final Map<String, NavigableMap<Long, Boolean>> haltChangesByHost =
             new HashMap<>(); // never iterated
     private final Map<InjectionId, FaultPeriod> faults = new LinkedHashMap<>();
     private final NavigableSet<Long> changeTimes = new TreeSet<>();
@@ -125,17 +125,17 @@ public final class HostLifecycles {
             changeTimes.add(entry.time().nanos());
             switch (entry.what()) {
                 case ProgramExited _ when requested.contains(entry.index()) ->
-                        end(entry.actor(), entry, Ending.FAULT);
+                        endCurrentLife(entry.actor(), entry, Ending.FAULT);
                 case ProgramExited _ when unhealthy.containsKey(entry.index()) ->
-                        end(entry.actor(), entry, Ending.UNHEALTHY);
-                case ProgramObserved _ -> readProgram(entry);
+                        endCurrentLife(entry.actor(), entry, Ending.UNHEALTHY);
+                case ProgramObserved _ -> readProgramEvent(entry);
                 case FaultInjected it ->
                         recordInjection(it, entry, hit.getOrDefault(entry.index(), List.of()));
                 case FaultHealed it ->
                         faults.computeIfPresent(
                                 InjectionId.of(it),
                                 (_, fault) -> RecordCopier.in(fault, "to", entry.time().nanos()));
-                default -> readNode(entry);
+                default -> readNodeEvent(entry);
             }
         }
         faults.keySet()
@@ -157,7 +157,7 @@ public final class HostLifecycles {
                         hosts));
     }
 
-    private void readProgram(Trace.Entry entry) {
+    private void readProgramEvent(Trace.Entry entry) {
         var host = entry.actor();
         long now = entry.time().nanos();
         switch (entry.what()) {
@@ -165,20 +165,21 @@ public final class HostLifecycles {
                     lives.computeIfAbsent(host, _ -> new ArrayList<>())
                             .add(new Life(host, now, NEVER, NEVER, NEVER, -1, Ending.RUNNING));
             case ProgramExited(int code) ->
-                    end(host, entry, code == 0 ? Ending.FINISHED : Ending.FAILED);
+                    endCurrentLife(host, entry, code == 0 ? Ending.FINISHED : Ending.FAILED);
             case PortOpened _ ->
-                    update(
+                    updateCurrentLife(
                             host,
                             it -> RecordCopier.in(it, "listening", Math.min(now, it.listening)));
             default ->
-                    update(host, it -> RecordCopier.in(it, "healthy", Math.min(now, it.healthy)));
+                    updateCurrentLife(
+                            host, it -> RecordCopier.in(it, "healthy", Math.min(now, it.healthy)));
         }
     }
 
-    private void readNode(Trace.Entry entry) {
+    private void readNodeEvent(Trace.Entry entry) {
         switch (entry.what()) {
-            case NodeCrashed(var node) -> halt(node.name(), entry);
-            case NodeStopped(var node) -> halt(node.name(), entry);
+            case NodeCrashed(var node) -> recordHalt(node.name(), entry);
+            case NodeStopped(var node) -> recordHalt(node.name(), entry);
             case NodePaused(var node) -> setHalted(node.name(), entry, true);
             case NodeResumed(var node) -> setHalted(node.name(), entry, false);
             case NodeRestarted(var node, _) -> setHalted(node.name(), entry, false);
@@ -186,13 +187,15 @@ public final class HostLifecycles {
         }
     }
 
-    private void halt(String host, Trace.Entry entry) {
-        end(host, entry, Ending.FAULT);
+    private void recordHalt(String host, Trace.Entry entry) {
+        endCurrentLife(host, entry, Ending.FAULT);
         setHalted(host, entry, true);
     }
 
     private void setHalted(String host, Trace.Entry entry, boolean isHalted) {
-        pauses.computeIfAbsent(host, _ -> new TreeMap<>()).put(entry.time().nanos(), isHalted);
+        haltChangesByHost
+                .computeIfAbsent(host, _ -> new TreeMap<>())
+                .put(entry.time().nanos(), isHalted);
         if (isHalted) {
             haltedHosts.add(host);
         } else {
@@ -201,8 +204,8 @@ public final class HostLifecycles {
         }
     }
 
-    private void end(String host, Trace.Entry entry, Ending ending) {
-        update(
+    private void endCurrentLife(String host, Trace.Entry entry, Ending ending) {
+        updateCurrentLife(
                 host,
                 it ->
                         new Life(
@@ -215,7 +218,7 @@ public final class HostLifecycles {
                                 ending));
     }
 
-    private void update(String host, UnaryOperator<Life> change) {
+    private void updateCurrentLife(String host, UnaryOperator<Life> change) {
         var own = lives(host);
         if (!own.isEmpty() && own.getLast().ending == Ending.RUNNING) {
             own.add(change.apply(own.removeLast()));
@@ -241,7 +244,7 @@ public final class HostLifecycles {
     }
 
     public boolean hasStarted(String host, long time) {
-        return lastStarted(host, time).isPresent();
+        return lastStartedLife(host, time).isPresent();
     }
 
     /// Whether a program has ever opened a port.
@@ -249,30 +252,33 @@ public final class HostLifecycles {
         return lives(host).stream().anyMatch(Life::hasListened);
     }
 
-    private Optional<Life> lastStarted(String host, long time) {
+    private Optional<Life> lastStartedLife(String host, long time) {
         return lives(host).reversed().stream().filter(it -> it.from <= time).findFirst();
     }
 
     /// Whether a program runs and is not paused. One that has ever been a server must also have
     /// opened a port.
     public boolean isUp(String host, long time) {
-        var pause = pauses.getOrDefault(host, Collections.emptyNavigableMap()).floorEntry(time);
+        var pause =
+                haltChangesByHost
+                        .getOrDefault(host, Collections.emptyNavigableMap())
+                        .floorEntry(time);
         return (pause == null || !pause.getValue())
-                && lastStarted(host, time)
+                && lastStartedLife(host, time)
                         .filter(it -> time < it.to && (it.listening <= time || !hasListened(host)))
                         .isPresent();
     }
 
     /// Whether a program has exited with code 0, and has not started again.
-    public boolean hasFinished(String host, long time) {
-        return lastStarted(host, time)
+    public boolean hasExitedSuccessfully(String host, long time) {
+        return lastStartedLife(host, time)
                 .filter(it -> it.ending == Ending.FINISHED && it.to <= time)
                 .isPresent();
     }
 
     /// When the last fault had ended, and its hosts were back; 0 without faults, and empty if one
     /// lasted until the end of the run.
-    OptionalLong faultsEnd() {
+    OptionalLong lastFaultEndNanos() {
         long last =
                 faults.values().stream()
                         .mapToLong(FaultPeriod::to)

@@ -45,11 +45,11 @@ public record LastFault(SimTime at, int entry) {
         private boolean isRecurring;
         private int lastEnd = NO_ENTRY;
 
-        void begin(NodeId node) {
+        void recordOutageStart(NodeId node) {
             isRecurring |= !affectedNodes.add(node);
         }
 
-        void end(Trace.Entry entry) {
+        void recordOutageEnd(Trace.Entry entry) {
             lastEnd = entry.index();
         }
 
@@ -71,12 +71,13 @@ public record LastFault(SimTime at, int entry) {
                 (at, node) -> {
                     int fault = causingFaultEntry(trace, at);
                     if (fault != NO_ENTRY) {
-                        outages.computeIfAbsent(fault, _ -> new Outages()).begin(node);
+                        outages.computeIfAbsent(fault, _ -> new Outages()).recordOutageStart(node);
                     }
                 };
         BiConsumer<Trace.Entry, Object> end =
                 (at, _) ->
-                        outages.getOrDefault(causingFaultEntry(trace, at), new Outages()).end(at);
+                        outages.getOrDefault(causingFaultEntry(trace, at), new Outages())
+                                .recordOutageEnd(at);
         course.on(NodeCrashed.class).then((at, it) -> begin.accept(at, it.node()));
         course.on(NodePaused.class).then((at, it) -> begin.accept(at, it.node()));
         course.on(NodeRestarted.class).then(end::accept);

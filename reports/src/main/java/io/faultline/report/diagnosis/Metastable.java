@@ -95,12 +95,12 @@ public record Metastable() implements Diagnosis {
         @Override
         public boolean verify(Trace trace) {
             int windows = Math.max(usual.end(), from + after.size());
-            var counts = Throughput.counts(trace, usual.seconds(), windows);
+            var counts = Throughput.countsPerWindow(trace, usual.seconds(), windows);
             double limit = usual.lowThreshold();
             var end = SimTime.of(usual.window().multipliedBy(usual.end()));
             return usual.counts().equals(counts.subList(usual.from(), usual.end()))
                     && after.equals(counts.subList(from, from + after.size()))
-                    && Throughput.firstFault(trace).filter(end::isAfter).isEmpty()
+                    && Throughput.firstFaultTime(trace).filter(end::isAfter).isEmpty()
                     && after.stream().filter(count -> count < limit).count() >= LEAST_LOW;
         }
 
@@ -212,7 +212,7 @@ public record Metastable() implements Diagnosis {
         }
         var known = history.circumstances();
         var core = known.core();
-        var throughput = found.get().scaled((double) core.size() / core.total());
+        var throughput = found.get().withScaledBaseline((double) core.size() / core.total());
         if (history.has(RequestObserved.class)) {
             return storm(history, throughput).stream().toList();
         }
@@ -225,7 +225,7 @@ public record Metastable() implements Diagnosis {
         int last = -1;
         int low = 0;
         for (int i = 0; i <= windows; i++) {
-            boolean isLow = i < windows && well[i] && throughput.isLow(i);
+            boolean isLow = i < windows && well[i] && throughput.isLowWindow(i);
             boolean isOver = i == windows || !well[i] || i - last > HOLD && last >= 0;
             if (isOver && low >= LEAST_LOW && shortfall.isSignificant(from, last + 1)) {
                 findings.add(finding(history, throughput, from, last + 1));
@@ -247,7 +247,7 @@ public record Metastable() implements Diagnosis {
     private Optional<Finding> storm(History history, Throughput throughput) {
         int from = lowToTheEnd(history, throughput);
         int windows = throughput.windowCount();
-        long low = IntStream.range(from, windows).filter(throughput::isLow).count();
+        long low = IntStream.range(from, windows).filter(throughput::isLowWindow).count();
         if (low < LEAST_LOW) {
             return Optional.empty();
         }
@@ -258,7 +258,7 @@ public record Metastable() implements Diagnosis {
         if (load.isEasing() || !isWell && !load.isStorm()) {
             return Optional.empty();
         }
-        var after = List.copyOf(throughput.counts().subList(from, windows));
+        var after = List.copyOf(throughput.countsPerWindow().subList(from, windows));
         return Optional.of(
                 new Finding(
                         name(),
@@ -314,7 +314,7 @@ public record Metastable() implements Diagnosis {
                         .orElse(windows);
         int from = windows;
         for (int i = windows - 1; i >= first && from - i <= HOLD; i--) {
-            from = throughput.isLow(i) ? i : from;
+            from = throughput.isLowWindow(i) ? i : from;
         }
         return from;
     }
@@ -371,7 +371,7 @@ public record Metastable() implements Diagnosis {
     /// @param from the first low window
     /// @param to the first after the last low one
     private Finding finding(History history, Throughput throughput, int from, int to) {
-        var low = List.copyOf(throughput.counts().subList(from, to));
+        var low = List.copyOf(throughput.countsPerWindow().subList(from, to));
         var begin = throughput.windowStart(from);
         var end = throughput.windowStart(to);
         return new Finding(

@@ -80,9 +80,10 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         var trace = history.trace();
         var end = history.circumstances().end();
         var findings = new ArrayList<Finding>();
-        var loops = rollbackLoops(trace).stream().filter(loop -> continues(loop, end)).toList();
-        int lastFault = loops.isEmpty() ? -1 : lastFault(trace);
-        loops.forEach(loop -> findings.add(finding(loop, lastFault, end)));
+        var loops =
+                rollbackLoops(trace).stream().filter(loop -> continuesUntilEnd(loop, end)).toList();
+        int lastFault = loops.isEmpty() ? -1 : lastFaultEntryIndex(trace);
+        loops.forEach(loop -> findings.add(rollbackLoopFinding(loop, lastFault, end)));
         for (var since : waitingJobEntries(trace)) {
             var waited = end.since(since.time());
             if (waited.compareTo(history.circumstances().slo()) > 0) {
@@ -99,7 +100,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         return findings;
     }
 
-    private static int lastFault(Trace trace) {
+    private static int lastFaultEntryIndex(Trace trace) {
         int last = -1;
         for (var entry : trace.only(FaultInjected.class)) {
             last = entry.index();
@@ -107,7 +108,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         return last;
     }
 
-    private Finding finding(List<Trace.Entry> loop, int lastFault, SimTime end) {
+    private Finding rollbackLoopFinding(List<Trace.Entry> loop, int lastFault, SimTime end) {
         var first = loop.getFirst();
         var state = (StateRestored) first.what();
         return new Finding(
@@ -126,7 +127,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
                         indices(loop), loop.get(loop.size() - MIN_ROLLBACKS).index() > lastFault));
     }
 
-    private static boolean continues(List<Trace.Entry> loop, SimTime end) {
+    private static boolean continuesUntilEnd(List<Trace.Entry> loop, SimTime end) {
         var longest = Duration.ZERO;
         for (int i = 1; i < loop.size(); i++) {
             var gap = loop.get(i).time().since(loop.get(i - 1).time());

@@ -53,7 +53,7 @@ public record OfferedLoad(List<Level> levels) {
     }
 
     /// The final level.
-    Level last() {
+    Level finalLevel() {
         return levels.getLast();
     }
 }

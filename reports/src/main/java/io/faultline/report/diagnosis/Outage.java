@@ -74,7 +74,7 @@ public record Outage() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var known = history.circumstances();
-        return Overlaps.of(history.impact().longOutages(), LongOutage::from, LongOutage::to)
+        return Overlaps.group(history.impact().longOutages(), LongOutage::from, LongOutage::to)
                 .stream()
                 .map(all -> finding(new Unavailable(List.copyOf(all), known.slo(), known.end())))
                 .toList();

@@ -14,7 +14,7 @@ public final class Overlaps {
     /// Returns the non-empty groups of overlapping spans.
     ///
     /// @param spans sorted by start time
-    public static <T> List<List<T>> of(
+    public static <T> List<List<T>> group(
             List<T> spans, Function<T, SimTime> from, Function<T, SimTime> to) {
         var groups = new ArrayList<List<T>>();
         var until = SimTime.ZERO;

@@ -63,7 +63,7 @@ record Parking(Trace trace, Circumstances circumstances) {
                             boolean before = entry.index() <= since;
                             parked[0] =
                                     (before || parked[0])
-                                            && course.isParked()
+                                            && course.isStuckWithNothingPending()
                                             && course.isProgressPossible();
                             last.clear();
                             last.addAll(left(course));

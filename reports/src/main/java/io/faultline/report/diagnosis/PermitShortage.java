@@ -77,7 +77,7 @@ public record PermitShortage() implements Diagnosis {
     public List<Finding> find(History history) {
         var circumstances = history.circumstances();
         var waits = excessiveWaits(history.trace(), circumstances.slo(), circumstances.end());
-        return Overlaps.of(waits, Wait::from, Wait::to).stream()
+        return Overlaps.group(waits, Wait::from, Wait::to).stream()
                 .map(together -> finding(together, circumstances))
                 .toList();
     }

@@ -14,7 +14,7 @@ record ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope) {
     }
 
     /// The diagnoses that apply to programs, by name.
-    static SequencedMap<String, ProgramDiagnosis> all(ProgramHistory run) {
+    static SequencedMap<String, ProgramDiagnosis> diagnoseAll(ProgramHistory run) {
         var all = new LinkedHashMap<String, ProgramDiagnosis>();
         all.put(new QuorumLoss().name(), new ReplicaQuorum(run).diagnose());
         all.put(new Cascade().name(), new FailureChain(run).diagnose());

@@ -27,13 +27,13 @@ public final class ProgramHistory {
 
     /// The default bound on recovery. It covers common session timeouts, elections and the waits of
     /// connection pools.
-    public static final Duration RECOVERY_BOUND = Duration.ofSeconds(30);
+    public static final Duration DEFAULT_RECOVERY_BOUND = Duration.ofSeconds(30);
 
     static final DiagnosisScope FAULT_ONGOING_SCOPE =
             DiagnosisScope.unchecked("a fault lasted until the end of the run");
 
     private final Trace trace;
-    private final ClientHistory clients;
+    private final ClientHistory clientHistory;
     private final ProgramSetup setup;
     private final Circumstances circumstances;
     private final HostLifecycles hosts;
@@ -42,31 +42,35 @@ public final class ProgramHistory {
 
     /// A call that does not wait for a lock or a queue, with its times in nanoseconds.
     ///
-    /// @param entry the trace index of its invocation
-    /// @param isCutOff whether its client or the run ended before it
+    /// @param invocationIndex the trace index of its invocation
+    /// @param isUnfinished whether its client or the run ended before it
     record TimedRequest(
-            int entry,
+            int invocationIndex,
             String client,
             long from,
             long to,
-            boolean writes,
+            boolean isWrite,
             boolean isSuccess,
-            boolean isCutOff) {
+            boolean isUnfinished) {
 
-        long latency() {
+        long latencyNanos() {
             return to - from;
         }
     }
 
     ProgramHistory(
-            Trace trace, ClientHistory clients, ProgramSetup setup, Circumstances circumstances) {
+            Trace trace,
+            ClientHistory clientHistory,
+            ProgramSetup setup,
+            Circumstances circumstances) {
         this.trace = trace;
-        this.clients = clients;
+        this.clientHistory = clientHistory;
         this.setup = setup;
         this.circumstances = circumstances;
         hosts = new HostLifecycles(trace);
-        calls = withTimes(clients, trace, end());
-        callers = clients.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
+        calls = withTimes(clientHistory, trace, endNanos());
+        callers =
+                clientHistory.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
     }
 
     static List<TimedRequest> withTimes(ClientHistory clients, Trace trace, long end) {
@@ -77,13 +81,13 @@ public final class ProgramHistory {
     }
 
     private static TimedRequest withTimes(ClientCall call, Trace trace, long end) {
-        var last = call.end().map(trace::get);
+        var last = call.endIndex().map(trace::get);
         return new TimedRequest(
-                call.begin(),
+                call.invocationIndex(),
                 call.client(),
-                trace.get(call.begin()).time().nanos(),
+                trace.get(call.invocationIndex()).time().nanos(),
                 last.map(it -> it.time().nanos()).orElse(end),
-                call.writes(),
+                call.requestsChange(),
                 call.status() == ClientCall.Status.OK,
                 last.map(it ->
                                 it.what() instanceof NodeCrashed
@@ -103,16 +107,16 @@ public final class ProgramHistory {
         return trace;
     }
 
-    long end() {
+    long endNanos() {
         return circumstances.end().nanos();
     }
 
-    long slo() {
+    long sloNanos() {
         return circumstances.slo().toNanos();
     }
 
-    long recoveryBound() {
-        return setup.recoveryBound().orElse(RECOVERY_BOUND).toNanos();
+    long recoveryBoundNanos() {
+        return setup.recoveryBound().orElse(DEFAULT_RECOVERY_BOUND).toNanos();
     }
 
     /// In order of invocation.
@@ -122,7 +126,7 @@ public final class ProgramHistory {
 
     /// Whether a host makes calls and serves none.
     public boolean isClient(String host) {
-        return setup.loadEnds().containsKey(host)
+        return setup.loadEndByClient().containsKey(host)
                 || callers.contains(host) && !hosts.hasListened(host);
     }
 
@@ -137,18 +141,19 @@ public final class ProgramHistory {
 
     /// The attempts between the hosts that a filter selects, in the order in which they were sent.
     List<Attempt> attempts(Predicate<DependencyTraffic> filter) {
-        return clients.requests().dependencies().stream()
+        return clientHistory.requests().dependencies().stream()
                 .filter(filter)
-                .flatMap(it -> it.series().attempts(end()))
+                .flatMap(it -> it.series().attempts(endNanos()))
                 .sorted(Comparator.comparingLong(Attempt::sentAt))
                 .toList();
     }
 
     /// Whether replicas connect to each other, as those that replicate state do.
-    boolean isCluster(List<String> group) {
-        return clients.requests().dependencies().stream()
+    boolean areReplicasInterconnected(List<String> group) {
+        return clientHistory.requests().dependencies().stream()
                 .anyMatch(it ->
-                        group.contains(it.series().from()) && group.contains(it.series().to()));
+                        group.contains(it.series().caller())
+                                && group.contains(it.series().callee()));
     }
 
     /// The network partitions at a time; empty while the network is whole.
@@ -167,7 +172,7 @@ public final class ProgramHistory {
     }
 
     /// The index of the last trace entry at or before a time.
-    int entryAt(long time) {
+    int entryIndexAt(long time) {
         int low = 0;
         int high = trace.size() - 1;
         while (low < high) {

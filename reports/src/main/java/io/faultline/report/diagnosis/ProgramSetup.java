@@ -15,7 +15,7 @@ import java.util.Set;
 /// @param replicaGroups the sets of two or more hosts that run the same code
 /// @param servers the hosts that are backing services, or that declared clients call
 /// @param healthCheckedHosts the hosts that have a health check
-/// @param loadEnds when each declared client stops its load
+/// @param loadEndByClient when each declared client stops its load
 /// @param hasLoadSchedule whether the rate of a declared client changes
 /// @param recoveryBound the scenario's own bound on recovery
 /// @param expectsProgress false if the scenario says that calls may fail permanently
@@ -25,7 +25,7 @@ public record ProgramSetup(
         List<List<String>> replicaGroups,
         Set<String> servers,
         Set<String> healthCheckedHosts,
-        Map<String, SimTime> loadEnds,
+        Map<String, SimTime> loadEndByClient,
         boolean hasLoadSchedule,
         Optional<Duration> recoveryBound,
         boolean expectsProgress,

@@ -75,7 +75,7 @@ public final class ReplicaQuorum {
                 run.setup().replicaGroups().stream()
                         .filter(it -> it.size() >= MIN_CLUSTER_SIZE)
                         .toList();
-        var clusters = large.stream().filter(run::isCluster).toList();
+        var clusters = large.stream().filter(run::areReplicasInterconnected).toList();
         var groups =
                 !isNamedInScenario || !clusters.isEmpty()
                         ? clusters
@@ -88,24 +88,24 @@ public final class ReplicaQuorum {
                 groups.stream()
                         .filter(group ->
                                 run.changeTimes().stream()
-                                        .anyMatch(it -> hasMajority(state(group, it))))
+                                        .anyMatch(it -> hasMajority(groupStateAt(group, it))))
                         .toList();
         if (formed.isEmpty()) {
             return ProgramDiagnosis.unchecked("a majority of the replicas was never up");
         }
         return new ProgramDiagnosis(
                 formed.stream()
-                        .flatMap(it -> losses(it).stream())
+                        .flatMap(it -> findQuorumLosses(it).stream())
                         .sorted(Comparator.comparing(Finding::from))
                         .toList(),
                 DiagnosisScope.limitedTo(
                         "among "
                                 + formed.stream()
-                                        .map(ReplicaQuorum::names)
+                                        .map(ReplicaQuorum::abbreviateNames)
                                         .collect(Collectors.joining(" and "))));
     }
 
-    private static String names(List<String> group) {
+    private static String abbreviateNames(List<String> group) {
         return NameRanges.abbreviate(group, MIN_CLUSTER_SIZE);
     }
 
@@ -113,7 +113,7 @@ public final class ReplicaQuorum {
         return state.connected >= state.quorumSize();
     }
 
-    private Minority state(List<String> group, long time) {
+    private Minority groupStateAt(List<String> group, long time) {
         var up = group.stream().filter(it -> run.hosts().isUp(it, time)).toList();
         var cut = run.networkPartitionAt(time);
         long connected =
@@ -131,37 +131,39 @@ public final class ReplicaQuorum {
                         .orElse(0);
         return new Minority(
                 group,
-                run.entryAt(time),
+                run.entryIndexAt(time),
                 group.stream().filter(it -> !up.contains(it)).toList(),
                 (int) connected);
     }
 
-    private List<Finding> losses(List<String> group) {
+    private List<Finding> findQuorumLosses(List<String> group) {
         var findings = new ArrayList<Finding>();
         var states = new TreeMap<Long, Minority>();
         boolean hasFormed = false;
         for (long time : run.changeTimes()) {
-            var state = state(group, time);
-            if (hasMajority(state) || group.stream().anyMatch(it -> isDone(it, time))) {
+            var state = groupStateAt(group, time);
+            if (hasMajority(state)
+                    || group.stream().anyMatch(it -> isFinishedNonServer(it, time))) {
                 hasFormed |= hasMajority(state);
-                finding(states, time).ifPresent(findings::add);
+                quorumLossFinding(states, time).ifPresent(findings::add);
                 states.clear();
             } else if (hasFormed) {
                 states.put(time, state);
             }
         }
-        finding(states, run.end()).ifPresent(findings::add);
+        quorumLossFinding(states, run.endNanos()).ifPresent(findings::add);
         return findings;
     }
 
-    private boolean isDone(String host, long time) {
-        return run.hosts().hasFinished(host, time) && !run.setup().servers().contains(host);
+    private boolean isFinishedNonServer(String host, long time) {
+        return run.hosts().hasExitedSuccessfully(host, time)
+                && !run.setup().servers().contains(host);
     }
 
-    private Optional<Finding> finding(NavigableMap<Long, Minority> states, long to) {
+    private Optional<Finding> quorumLossFinding(NavigableMap<Long, Minority> states, long to) {
         if (states.isEmpty()
                 || states.firstKey() == to
-                || !isNamedInScenario && !hasStoppedWrites(states.firstKey(), to)) {
+                || !isNamedInScenario && !didAllWritesFail(states.firstKey(), to)) {
             return Optional.empty();
         }
         long from = states.firstKey();
@@ -169,8 +171,8 @@ public final class ReplicaQuorum {
                 states.values().stream()
                         .min(Comparator.comparingInt(Minority::connected))
                         .orElseThrow();
-        boolean isLong = to - from > run.recoveryBound();
-        boolean isPermanent = to == run.end() && run.hosts().faultsEnd().isEmpty();
+        boolean isLong = to - from > run.recoveryBoundNanos();
+        boolean isPermanent = to == run.endNanos() && run.hosts().lastFaultEndNanos().isEmpty();
         return Optional.of(
                 new Finding(
                         new QuorumLoss().name(),
@@ -183,7 +185,7 @@ public final class ReplicaQuorum {
                         states.firstEntry().getValue().entry,
                         "no majority of %s was up and connected for %s: %s at worst, %s needed"
                                 .formatted(
-                                        names(worst.replicas),
+                                        abbreviateNames(worst.replicas),
                                         Quantity.time(to - from),
                                         worst.connected,
                                         worst.quorumSize()),
@@ -191,18 +193,18 @@ public final class ReplicaQuorum {
     }
 
     /// Whether writes were tried during a period longer than `expect.slo`, and none succeeded.
-    private boolean hasStoppedWrites(long from, long to) {
+    private boolean didAllWritesFail(long from, long to) {
         var writes =
                 run.calls().stream()
-                        .filter(it -> it.writes() && from <= it.from() && it.from() < to)
+                        .filter(it -> it.isWrite() && from <= it.from() && it.from() < to)
                         .toList();
-        return to - from > run.slo()
+        return to - from > run.sloNanos()
                 && writes.stream().noneMatch(it -> it.isSuccess() && it.to() <= to)
                 && run.calls().stream()
                         .anyMatch(it ->
-                                it.writes()
+                                it.isWrite()
                                         && it.from() < to
                                         && it.to() > from
-                                        && (!it.isSuccess() || it.latency() > run.slo()));
+                                        && (!it.isSuccess() || it.latencyNanos() > run.sloNanos()));
     }
 }

@@ -59,13 +59,13 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
                 return false;
             }
             course.readUntil(stopped + 1);
-            var begun = members.of(stop.node()).stop;
+            var begun = members.memberOf(stop.node()).stop;
             course.readUntil(until);
-            boolean goesOn = members.of(stop.node()).stop.equals(begun);
+            boolean goesOn = members.memberOf(stop.node()).stop.equals(begun);
             course.readUntil(Math.min(until + 1, trace.size()));
             return begun.isPresent()
                     && goesOn
-                    && (until == trace.size() || members.of(stop.node()).stop.isEmpty());
+                    && (until == trace.size() || members.memberOf(stop.node()).stop.isEmpty());
         }
 
         @Override
@@ -76,27 +76,27 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
 
     /// An unnecessary self-stop.
     ///
-    /// @param silence the length of the member's preceding outage
-    private record Stop(Trace.Entry entry, Duration silence) {}
+    /// @param precedingOutage the length of the member's preceding outage
+    private record Stop(Trace.Entry entry, Duration precedingOutage) {}
 
     /// The ground truth about one member.
     private static final class Member {
-        private int partitions;
+        private int shardCount;
         private int down;
-        private SimTime since = SimTime.ZERO;
+        private SimTime downSince = SimTime.ZERO;
         private SimTime lastUpAt = SimTime.ZERO;
-        private Duration silence = Duration.ZERO;
+        private Duration lastOutageLength = Duration.ZERO;
         private Optional<Stop> stop = Optional.empty();
 
         private void down(SimTime now) {
-            since = down == 0 ? now : since;
+            downSince = down == 0 ? now : downSince;
             down++;
         }
 
-        private void up(SimTime now) {
+        private void recordShardUp(SimTime now) {
             down--;
             if (down == 0) {
-                silence = now.since(since);
+                lastOutageLength = now.since(downSince);
                 lastUpAt = now;
             }
         }
@@ -104,33 +104,33 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
         /// @param bound how recent an outage must be to count as the reason for the stop
         private void stop(Trace.Entry entry, Duration bound) {
             boolean isRecent = !lastUpAt.plus(bound).isBefore(entry.time());
-            stop = Optional.of(new Stop(entry, isRecent ? silence : Duration.ZERO));
+            stop = Optional.of(new Stop(entry, isRecent ? lastOutageLength : Duration.ZERO));
         }
     }
 
     /// The ground truth about all members.
     private static final class Members {
-        private final Duration bound;
+        private final Duration recentOutageWindow;
         private final Map<NodeId, Member> members = new LinkedHashMap<>();
         private final Map<PartitionId, NodeId> nodeByShard =
                 new HashMap<>(); // looked up, never iterated
         private boolean hasMajority = true;
-        private int down;
+        private int downCount;
 
-        Members(Duration bound) {
-            this.bound = bound;
+        Members(Duration recentOutageWindow) {
+            this.recentOutageWindow = recentOutageWindow;
         }
 
-        Member of(NodeId node) {
+        Member memberOf(NodeId node) {
             return members.computeIfAbsent(node, _ -> new Member());
         }
 
         /// Whether a self-stop is unnecessary.
         boolean isUnnecessary(SelfStopped stop) {
-            var member = of(stop.node());
+            var member = memberOf(stop.node());
             return hasMajority
-                    && 2 * down < nodeByShard.size()
-                    && member.partitions > 0
+                    && 2 * downCount < nodeByShard.size()
+                    && member.shardCount > 0
                     && member.down == 0
                     && member.stop.isEmpty();
         }
@@ -139,27 +139,28 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
             course.on(PartitionPlaced.class)
                     .then((_, it) -> {
                         nodeByShard.put(it.partition(), it.node());
-                        of(it.node()).partitions++;
+                        memberOf(it.node()).shardCount++;
                     });
             course.on(PartitionDown.class)
                     .then((at, it) -> {
-                        down++;
-                        of(nodeByShard.get(it.partition())).down(at.time());
+                        downCount++;
+                        memberOf(nodeByShard.get(it.partition())).down(at.time());
                     });
             course.on(PartitionUp.class)
                     .then((at, it) -> {
-                        down--;
-                        of(nodeByShard.get(it.partition())).up(at.time());
+                        downCount--;
+                        memberOf(nodeByShard.get(it.partition())).recordShardUp(at.time());
                     });
             course.on(QuorumGone.class).then((_, _) -> hasMajority = false);
             course.on(QuorumBack.class).then((_, _) -> hasMajority = true);
             course.on(SelfStopped.class)
                     .then((at, it) -> {
                         if (endsService(it.reaction()) && isUnnecessary(it)) {
-                            of(it.node()).stop(at, bound);
+                            memberOf(it.node()).stop(at, recentOutageWindow);
                         }
                     });
-            course.on(MemberReturned.class).then((_, it) -> of(it.node()).stop = Optional.empty());
+            course.on(MemberReturned.class)
+                    .then((_, it) -> memberOf(it.node()).stop = Optional.empty());
         }
     }
 
@@ -182,7 +183,7 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
         var course = new Course(trace);
         course.on(MemberReturned.class)
                 .then((at, it) ->
-                        members.of(it.node())
+                        members.memberOf(it.node())
                                 .stop
                                 .flatMap(
                                         stop -> finding(stop, at.index(), at.time(), circumstances))
@@ -202,7 +203,7 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
     private Optional<Finding> finding(
             Stop stop, int until, SimTime to, Circumstances circumstances) {
         var away = to.since(stop.entry.time());
-        if (away.compareTo(stop.silence) <= 0 || away.compareTo(circumstances.slo()) <= 0) {
+        if (away.compareTo(stop.precedingOutage) <= 0 || away.compareTo(circumstances.slo()) <= 0) {
             return Optional.empty();
         }
         var stopped = (SelfStopped) stop.entry.what();
@@ -217,10 +218,10 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
                                 + describe(stopped.cause())
                                 + ", and was unavailable for "
                                 + Quantity.time(away.toNanos())
-                                + (stop.silence.isZero()
+                                + (stop.precedingOutage.isZero()
                                         ? ""
                                         : "; before that, it had been unavailable for "
-                                                + Quantity.time(stop.silence.toNanos())),
+                                                + Quantity.time(stop.precedingOutage.toNanos())),
                         new Away(stop.entry.index(), until)));
     }
 

@@ -159,7 +159,7 @@ public record Service(
                 spans.stream()
                         .sorted(Comparator.comparing(Span::from).thenComparing(Span::entry))
                         .toList();
-        return Overlaps.of(sorted, Span::from, Span::to).stream()
+        return Overlaps.group(sorted, Span::from, Span::to).stream()
                 .map(all -> {
                     var first = all.getFirst();
                     var to = all.stream().map(Span::to).max(SimTime::compareTo).orElseThrow();

@@ -185,8 +185,8 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
             var buckets = course.buckets();
             course.readUntil(since + 1);
             return !old.equals(heir)
-                    && buckets.all().contains(bucket)
-                    && buckets.writers(bucket).containsAll(List.of(old, heir));
+                    && buckets.allBuckets().contains(bucket)
+                    && buckets.shardsAcceptingWrites(bucket).containsAll(List.of(old, heir));
         }
 
         @Override
@@ -208,7 +208,7 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
             return Diagnosis.super.never(label, findings, history);
         }
         return new Judgement(
-                CheckKind.NEVER.of(label),
+                CheckKind.NEVER.idWithKey(label),
                 Concern.COVERAGE,
                 Answer.INCONCLUSIVE,
                 DiagnosisScope.unchecked("no client was served; add a workload or topology.buckets")

@@ -34,7 +34,8 @@ import java.util.Optional;
 final class StaleLeaders {
 
     private final Leaders leaders;
-    private final Map<Long, Trace.Entry> terms = new HashMap<>(); // looked up, never iterated
+    private final Map<Long, Trace.Entry> electionEntryByTerm =
+            new HashMap<>(); // looked up, never iterated
     private final Map<String, Long> termByController = new HashMap<>(); // looked up, never iterated
     private final Map<Lead, Reign> reigns = new LinkedHashMap<>();
     private final List<Pretence> stalePeriods = new ArrayList<>();
@@ -79,7 +80,7 @@ final class StaleLeaders {
         var pretenders = new StaleLeaders(course);
         course.read();
         List.copyOf(pretenders.reigns.keySet())
-                .forEach(lead -> pretenders.end(lead, trace.size(), end));
+                .forEach(lead -> pretenders.endReign(lead, trace.size(), end));
         return pretenders;
     }
 
@@ -107,9 +108,9 @@ final class StaleLeaders {
     private void onEntry(Trace.Entry entry) {
         switch (Aside.unwrap(entry.what())) {
             case LeaderElected(var node, var term) -> onElected(new Lead(node, term), entry);
-            case LeaderSteppedDown(var node, _, _) -> end(node, entry);
-            case NodeCrashed(var node) -> end(node, entry);
-            case NodeStopped(var node) -> end(node, entry);
+            case LeaderSteppedDown(var node, _, _) -> endReign(node, entry);
+            case NodeCrashed(var node) -> endReign(node, entry);
+            case NodeStopped(var node) -> endReign(node, entry);
             case NodePaused(var node) -> of(node).ifPresent(lead -> endStalePeriod(lead, entry));
             case NodeResumed(var node) -> of(node).ifPresent(lead -> onResumed(lead, entry));
             case LeaseExpired(var node, var term) ->
@@ -129,9 +130,9 @@ final class StaleLeaders {
     }
 
     private void onElected(Lead lead, Trace.Entry entry) {
-        end(lead.node(), entry);
+        endReign(lead.node(), entry);
         reigns.put(lead, new Reign(entry.index()));
-        var before = terms.putIfAbsent(lead.term(), entry);
+        var before = electionEntryByTerm.putIfAbsent(lead.term(), entry);
         if (before != null && !((LeaderElected) before.what()).node().equals(lead.node())) {
             var rival = new Lead(((LeaderElected) before.what()).node(), lead.term());
             recordConflict(rival, before.index(), lead, entry.index(), entry.time());
@@ -177,11 +178,11 @@ final class StaleLeaders {
         }
     }
 
-    private void end(NodeId node, Trace.Entry entry) {
-        of(node).ifPresent(lead -> end(lead, entry.index(), entry.time()));
+    private void endReign(NodeId node, Trace.Entry entry) {
+        of(node).ifPresent(lead -> endReign(lead, entry.index(), entry.time()));
     }
 
-    private void end(Lead lead, int until, SimTime to) {
+    private void endReign(Lead lead, int until, SimTime to) {
         var reign = reigns.remove(lead);
         if (reign.staleSinceEntry >= 0) {
             stalePeriods.add(stalePeriod(lead, reign, until, to));
@@ -235,7 +236,7 @@ final class StaleLeaders {
         var term = termByController.get(Recovery.controllerOf(entry.actor()));
         return reigns.keySet().stream()
                 .filter(lead -> term != null && lead.term() == term)
-                .filter(leaders::isFollowed)
+                .filter(leaders::hasOtherFollowers)
                 .findFirst();
     }
 }

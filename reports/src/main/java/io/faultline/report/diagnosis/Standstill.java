@@ -65,7 +65,7 @@ public record Standstill() implements Diagnosis {
         if (!hasLongPause(history)) {
             return List.of();
         }
-        return Overlaps.of(
+        return Overlaps.group(
                         unnecessaryPauses(history.trace(), history.service()),
                         loss -> loss.span().from(),
                         loss -> loss.span().to())

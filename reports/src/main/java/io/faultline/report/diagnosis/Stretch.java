@@ -44,9 +44,9 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
                     course.stateHash(),
                     course.openShardCount(),
                     course.isHealthy(),
-                    course.attempts(),
-                    course.activities(),
-                    course.isParked(),
+                    course.attemptCount(),
+                    course.activityCount(),
+                    course.isStuckWithNothingPending(),
                     course.coordinatorSeesQuorum());
         }
 

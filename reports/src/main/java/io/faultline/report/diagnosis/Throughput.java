@@ -31,17 +31,20 @@ import java.util.function.Supplier;
 /// a system worse off than before, so a peak counts as a fault.
 ///
 /// @param baseline the baseline
-/// @param counts the count of every whole window of the run
+/// @param countsPerWindow the count of every whole window of the run
 /// @param lowThreshold the count below which a window is low
 /// @param finalLoadSince when the load reached its final level
 public record Throughput(
-        Usual baseline, List<Integer> counts, double lowThreshold, SimTime finalLoadSince) {
+        Usual baseline,
+        List<Integer> countsPerWindow,
+        double lowThreshold,
+        SimTime finalLoadSince) {
 
     /// Candidate window lengths in seconds; each is a multiple of the first.
     private static final List<Integer> WINDOW_SECONDS = List.of(1, 2, 5, 10, 20, 30, 60);
 
     static final double LOW_FRACTION = 0.9;
-    private static final double DEVIATIONS = 3;
+    private static final double LOW_THRESHOLD_SIGMAS = 3;
     private static final int MIN_BASELINE_WINDOWS = 3;
 
     /// The baseline: windows before the first fault.
@@ -63,7 +66,8 @@ public record Throughput(
 
         /// The count below which a window is low.
         public double lowThreshold() {
-            return Math.min(LOW_FRACTION * mean(), mean() - DEVIATIONS * Math.sqrt(variance()));
+            return Math.min(
+                    LOW_FRACTION * mean(), mean() - LOW_THRESHOLD_SIGMAS * Math.sqrt(variance()));
         }
 
         /// The variance of a window's count. A lower load is modelled by random thinning.
@@ -88,7 +92,7 @@ public record Throughput(
     }
 
     public Throughput {
-        counts = List.copyOf(counts);
+        countsPerWindow = List.copyOf(countsPerWindow);
     }
 
     /// The throughput of a run; empty if the baseline has fewer than three windows after the very
@@ -109,10 +113,10 @@ public record Throughput(
         if (!trace.has(OperationCompleted.class) && !trace.has(RequestAnswered.class)) {
             return Optional::empty; // A run of many years may have done nothing in all of them.
         }
-        var done = new Done(1, (int) (end.nanos() / nanos(1)));
-        course.on(OperationCompleted.class).then(done::see);
-        course.on(RequestObserved.class).then(done::see);
-        return () -> of(done.counts(), firstFault(trace), offered.truncatedAt(end));
+        var done = new Done(1, (int) (end.nanos() / secondsToNanos(1)));
+        course.on(OperationCompleted.class).then(done::recordCompletion);
+        course.on(RequestObserved.class).then(done::recordCompletion);
+        return () -> of(done.countsPerWindow(), firstFaultTime(trace), offered.truncatedAt(end));
     }
 
     private static Optional<Throughput> of(
@@ -129,7 +133,7 @@ public record Throughput(
                         && usual.lowThreshold() > 0) {
                     return Optional.of(
                             new Throughput(
-                                    usual, counts, usual.lowThreshold(), load.last().from()));
+                                    usual, counts, usual.lowThreshold(), load.finalLevel().from()));
                 }
             }
         }
@@ -137,7 +141,7 @@ public record Throughput(
     }
 
     /// A period of constant load.
-    private record Constant(SimTime from, SimTime to, double perSecond) {}
+    private record Constant(SimTime from, SimTime to, double requestsPerSecond) {}
 
     /// The candidates for the baseline: periods before the first fault with at least the final
     /// load, closest to that load first, then earliest first. In a run without faults, the period
@@ -154,27 +158,29 @@ public record Throughput(
             }
             var end = isLast ? new SimTime(Long.MAX_VALUE) : levels.get(i + 1).from();
             var to = firstFault.filter(fault -> fault.isBefore(end)).orElse(end);
-            if (to.isAfter(level.from()) && level.perSecond() >= load.last().perSecond()) {
+            if (to.isAfter(level.from()) && level.perSecond() >= load.finalLevel().perSecond()) {
                 constant.add(new Constant(level.from(), to, level.perSecond()));
             }
         }
-        constant.sort(Comparator.comparingDouble(Constant::perSecond));
+        constant.sort(Comparator.comparingDouble(Constant::requestsPerSecond));
         return constant;
     }
 
     /// Takes the baseline from a period, skipping its first window.
     private static Usual baseline(
             List<Integer> counts, int window, Constant when, OfferedLoad load) {
-        int from = (int) Math.ceilDiv(when.from.nanos(), nanos(window)) + 1;
-        long to = Math.min(counts.size(), when.to.nanos() / nanos(window));
+        int from = (int) Math.ceilDiv(when.from.nanos(), secondsToNanos(window)) + 1;
+        long to = Math.min(counts.size(), when.to.nanos() / secondsToNanos(window));
         return new Usual(
                 window,
                 from,
                 from < to ? counts.subList(from, (int) to) : List.of(),
-                when.perSecond == 0 ? 0 : load.last().perSecond() / when.perSecond);
+                when.requestsPerSecond == 0
+                        ? 0
+                        : load.finalLevel().perSecond() / when.requestsPerSecond);
     }
 
-    private static long nanos(int seconds) {
+    private static long secondsToNanos(int seconds) {
         return Duration.ofSeconds(seconds).toNanos();
     }
 
@@ -193,47 +199,49 @@ public record Throughput(
     /// The number of completed operations, or answered requests, in each of the first windows.
     ///
     /// @param window the length of a window, in seconds
-    public static List<Integer> counts(Trace trace, int window, int windows) {
+    public static List<Integer> countsPerWindow(Trace trace, int window, int windows) {
         var done = new Done(window, windows);
         for (var entry : trace.only(OperationCompleted.class, RequestObserved.class)) {
-            done.see(entry, entry.what());
+            done.recordCompletion(entry, entry.what());
         }
-        return done.counts();
+        return done.countsPerWindow();
     }
 
     /// Counts completions per window.
     private static final class Done {
-        private final long length;
-        private final int[] completed;
-        private final int[] answered;
+        private final long windowNanos;
+        private final int[] completedOperations;
+        private final int[] answeredRequests;
         private boolean hasRequests;
 
         /// @param window the length of a window, in seconds
         Done(int window, int windows) {
-            length = nanos(window);
-            completed = new int[windows];
-            answered = new int[windows];
+            windowNanos = secondsToNanos(window);
+            completedOperations = new int[windows];
+            answeredRequests = new int[windows];
         }
 
         /// Accepts only observations of operations and requests.
-        void see(Trace.Entry entry, Observation what) {
+        void recordCompletion(Trace.Entry entry, Observation what) {
             boolean isCompleted = what instanceof OperationCompleted;
             hasRequests |= !isCompleted;
             if (isCompleted || what instanceof RequestAnswered) {
-                long which = entry.time().nanos() / length;
-                if (which < completed.length) {
-                    (isCompleted ? completed : answered)[(int) which]++;
+                long which = entry.time().nanos() / windowNanos;
+                if (which < completedOperations.length) {
+                    (isCompleted ? completedOperations : answeredRequests)[(int) which]++;
                 }
             }
         }
 
-        List<Integer> counts() {
-            return Arrays.stream(hasRequests ? answered : completed).boxed().toList();
+        List<Integer> countsPerWindow() {
+            return Arrays.stream(hasRequests ? answeredRequests : completedOperations)
+                    .boxed()
+                    .toList();
         }
     }
 
     /// The time of the first injected or scripted fault, if any.
-    public static Optional<SimTime> firstFault(Trace trace) {
+    public static Optional<SimTime> firstFaultTime(Trace trace) {
         for (var entry : trace.only(FaultInjected.class, ActionTaken.class)) {
             if (!(entry.what() instanceof ActionTaken action) || LastFault.imitatesFault(action)) {
                 return Optional.of(entry.time());
@@ -243,19 +251,19 @@ public record Throughput(
     }
 
     /// The same counts, with the baseline scaled to the given fraction.
-    Throughput scaled(double fraction) {
+    Throughput withScaledBaseline(double fraction) {
         var less =
                 new Usual(
                         baseline.seconds,
                         baseline.from,
                         baseline.counts,
                         baseline.share * fraction);
-        return new Throughput(less, counts, less.lowThreshold(), finalLoadSince);
+        return new Throughput(less, countsPerWindow, less.lowThreshold(), finalLoadSince);
     }
 
     /// How many whole windows the run has.
     public int windowCount() {
-        return counts.size();
+        return countsPerWindow.size();
     }
 
     /// When a window begins.
@@ -269,7 +277,7 @@ public record Throughput(
     }
 
     /// Whether a window is low; there are none beyond the end.
-    public boolean isLow(int window) {
-        return window < counts.size() && counts.get(window) < lowThreshold;
+    public boolean isLowWindow(int window) {
+        return window < countsPerWindow.size() && countsPerWindow.get(window) < lowThreshold;
     }
 }

@@ -27,43 +27,44 @@ public final class ThroughputShortfall {
     private static final double MIN_POISSON_DISPERSION = 0.1;
 
     /// The upper quartile of the difference of two normal values, in standard deviations of one.
-    private static final double QUARTILE = 1.63;
+    private static final double NORMAL_DIFFERENCE_QUARTILE = 1.63;
 
     /// By how many standard errors chance may raise a baseline above the offered load.
     private static final double MAX_BASELINE_STANDARD_ERRORS = 6;
 
     private final Throughput throughput;
-    private final long[] sums;
+    private final long[] prefixSums;
     private final double dispersion;
-    private final double mean;
+    private final double baselineMean;
 
     /// @param offered the load on each of the `partitions` of a run that ended at `end`
     public ThroughputShortfall(
             Throughput throughput, OfferedLoad offered, int partitions, SimTime end) {
         this.throughput = throughput;
-        sums = new long[throughput.windowCount() + 1];
+        prefixSums = new long[throughput.windowCount() + 1];
         for (int i = 0; i < throughput.windowCount(); i++) {
-            sums[i + 1] = sums[i] + throughput.counts().get(i);
+            prefixSums[i + 1] = prefixSums[i] + throughput.countsPerWindow().get(i);
         }
         dispersion = dispersion(throughput);
         var usual = throughput.baseline();
-        double asked = offered.truncatedAt(end).last().perSecond() * partitions * usual.seconds();
+        double asked =
+                offered.truncatedAt(end).finalLevel().perSecond() * partitions * usual.seconds();
         double luck =
                 MAX_BASELINE_STANDARD_ERRORS
                         * Math.sqrt(dispersion * asked / usual.counts().size());
-        mean = usual.mean() > asked + luck ? usual.mean() : Math.min(usual.mean(), asked);
+        baselineMean = usual.mean() > asked + luck ? usual.mean() : Math.min(usual.mean(), asked);
     }
 
     /// The variance of a window over its mean. A few baseline windows may be alike by chance, so
     /// the differences between neighbours in the whole run also tell whether arrivals are random.
     private static double dispersion(Throughput throughput) {
-        var counts = throughput.counts();
+        var counts = throughput.countsPerWindow();
         int[] steps =
                 IntStream.range(1, counts.size())
                         .map(i -> Math.abs(counts.get(i) - counts.get(i - 1)))
                         .sorted()
                         .toArray();
-        double deviation = steps[3 * steps.length / 4] / QUARTILE;
+        double deviation = steps[3 * steps.length / 4] / NORMAL_DIFFERENCE_QUARTILE;
         double mean = throughput.baseline().mean();
         double ofBaseline = throughput.baseline().variance() / mean;
         boolean isRandom =
@@ -73,17 +74,17 @@ public final class ThroughputShortfall {
 
     /// The evidence that the windows `from` (inclusive) to `to` (exclusive) have less than the
     /// usual throughput; 0 if they have 90 % of it.
-    public double evidence(int from, int to) {
+    public double shortfallEvidence(int from, int to) {
         var usual = throughput.baseline();
-        double done = sums[to] - sums[from];
+        double done = prefixSums[to] - prefixSums[from];
         int windows = to - from;
-        if (done >= Throughput.LOW_FRACTION * mean * windows) {
+        if (done >= Throughput.LOW_FRACTION * baselineMean * windows) {
             return 0;
         }
         double baseline = usual.counts().size() / usual.share();
-        double common = (done + mean * baseline) / (windows + baseline);
+        double common = (done + baselineMean * baseline) / (windows + baseline);
         double ratio =
-                mean * baseline * StrictMath.log(mean / common)
+                baselineMean * baseline * StrictMath.log(baselineMean / common)
                         + (done == 0 ? 0 : done * StrictMath.log(done / windows / common));
         return ratio / dispersion;
     }
@@ -93,11 +94,11 @@ public final class ThroughputShortfall {
     public boolean isSignificant(int from, int to) {
         int windows = throughput.windowCount();
         for (long length = to - from; from + length < windows; length *= 2) {
-            if (evidence(from, (int) (from + length)) > requiredEvidence()) {
+            if (shortfallEvidence(from, (int) (from + length)) > requiredEvidence()) {
                 return true;
             }
         }
-        return evidence(from, windows) > requiredEvidence();
+        return shortfallEvidence(from, windows) > requiredEvidence();
     }
 
     /// Whether the rest of the run, from a window on, is too low for chance, and low in both
@@ -106,15 +107,15 @@ public final class ThroughputShortfall {
         int end = throughput.windowCount();
         int middle = (from + end) >>> 1;
         return from < middle
-                && evidence(from, middle) > 0
-                && evidence(middle, end) > 0
-                && evidence(from, end) > requiredEvidence();
+                && shortfallEvidence(from, middle) > 0
+                && shortfallEvidence(middle, end) > 0
+                && shortfallEvidence(from, end) > requiredEvidence();
     }
 
     /// The throughput of the rest of the run, as a fraction of the usual.
-    public double fractionFrom(int from) {
+    public double fractionOfBaselineFrom(int from) {
         int windows = throughput.windowCount();
-        return (sums[windows] - sums[from]) / (mean * (windows - from));
+        return (prefixSums[windows] - prefixSums[from]) / (baselineMean * (windows - from));
     }
 
     private double requiredEvidence() {

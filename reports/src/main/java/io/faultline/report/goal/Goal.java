@@ -101,6 +101,7 @@ public sealed interface Goal
     }
 
     private Judgement judgement(Answer answer, String finding) {
-        return new Judgement(CheckKind.EVENTUALLY.of(name()), Concern.LIVENESS, answer, finding);
+        return new Judgement(
+                CheckKind.EVENTUALLY.idWithKey(name()), Concern.LIVENESS, answer, finding);
     }
 }

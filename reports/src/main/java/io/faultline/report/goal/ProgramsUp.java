@@ -70,9 +70,9 @@ public record ProgramsUp() implements Goal {
 
     /// The programs running at a point of the trace, and those running before the first fault.
     private static final class State {
-        private final SortedMap<String, SortedSet<Integer>> running = new TreeMap<>();
-        private final SortedMap<String, Integer> exited = new TreeMap<>();
-        private final SortedMap<String, String> hung = new TreeMap<>();
+        private final SortedMap<String, SortedSet<Integer>> portsByRunningProgram = new TreeMap<>();
+        private final SortedMap<String, Integer> exitedPrograms = new TreeMap<>();
+        private final SortedMap<String, String> hungPrograms = new TreeMap<>();
         private Optional<SortedMap<String, SortedSet<Integer>>> runningBeforeFault =
                 Optional.empty();
 
@@ -89,7 +89,7 @@ public record ProgramsUp() implements Goal {
             switch (entry.what()) {
                 case FaultInjected _ when runningBeforeFault.isEmpty() ->
                         runningBeforeFault = Optional.of(copyOfRunning());
-                case NodeCrashed(var node) -> running.remove(node.name());
+                case NodeCrashed(var node) -> portsByRunningProgram.remove(node.name());
                 case Printed _ -> {
                     return;
                 }
@@ -111,23 +111,23 @@ public record ProgramsUp() implements Goal {
         private void apply(ProgramObserved program, String name) {
             switch (program) {
                 case ProgramStarted _ -> {
-                    running.put(name, new TreeSet<>());
-                    exited.remove(name);
-                    hung.remove(name);
+                    portsByRunningProgram.put(name, new TreeSet<>());
+                    exitedPrograms.remove(name);
+                    hungPrograms.remove(name);
                 }
-                case ProgramHung(var why) -> hung.put(name, why);
+                case ProgramHung(var why) -> hungPrograms.put(name, why);
                 case ProgramExited(var code) -> {
-                    running.remove(name);
-                    exited.put(name, code);
+                    portsByRunningProgram.remove(name);
+                    exitedPrograms.put(name, code);
                 }
-                case PortOpened(var port) -> ports(name).add(canonicalPort(port));
-                case PortClosed(var port) -> ports(name).remove(canonicalPort(port));
+                case PortOpened(var port) -> portsOf(name).add(canonicalPort(port));
+                case PortClosed(var port) -> portsOf(name).remove(canonicalPort(port));
                 default -> {}
             }
         }
 
-        private SortedSet<Integer> ports(String name) {
-            return running.getOrDefault(name, new TreeSet<>());
+        private SortedSet<Integer> portsOf(String name) {
+            return portsByRunningProgram.getOrDefault(name, new TreeSet<>());
         }
 
         private static int canonicalPort(int port) {
@@ -136,33 +136,38 @@ public record ProgramsUp() implements Goal {
 
         private SortedMap<String, SortedSet<Integer>> copyOfRunning() {
             var copy = new TreeMap<String, SortedSet<Integer>>();
-            running.forEach((name, ports) -> copy.put(name, new TreeSet<>(ports)));
+            portsByRunningProgram.forEach((name, ports) -> copy.put(name, new TreeSet<>(ports)));
             return copy;
         }
 
         /// The programs that should be running, and are down or hang.
         List<String> failedPrograms() {
-            return runningBeforeFault.orElse(running).keySet().stream()
-                    .filter(name -> exited.getOrDefault(name, -1) != 0)
-                    .filter(name -> !running.containsKey(name) || hung.containsKey(name))
+            return runningBeforeFault.orElse(portsByRunningProgram).keySet().stream()
+                    .filter(name -> exitedPrograms.getOrDefault(name, -1) != 0)
+                    .filter(name ->
+                            !portsByRunningProgram.containsKey(name)
+                                    || hungPrograms.containsKey(name))
                     .toList();
         }
 
         /// Human-readable differences from the state before the first fault.
         List<String> describeDifferences() {
             var lacking = new ArrayList<String>();
-            var wanted = new TreeMap<>(runningBeforeFault.orElse(running));
-            wanted.keySet().removeIf(name -> exited.getOrDefault(name, -1) == 0);
+            var wanted = new TreeMap<>(runningBeforeFault.orElse(portsByRunningProgram));
+            wanted.keySet().removeIf(name -> exitedPrograms.getOrDefault(name, -1) == 0);
             for (var name : wanted.keySet()) {
-                if (exited.containsKey(name)) {
-                    lacking.add(name + " exited with code " + exited.get(name));
-                } else if (!running.containsKey(name)) {
+                if (exitedPrograms.containsKey(name)) {
+                    lacking.add(name + " exited with code " + exitedPrograms.get(name));
+                } else if (!portsByRunningProgram.containsKey(name)) {
                     lacking.add(name + " is not running");
-                } else if (hung.containsKey(name)) {
-                    lacking.add(name + " hangs: no thread can run again, and " + hung.get(name));
+                } else if (hungPrograms.containsKey(name)) {
+                    lacking.add(
+                            name
+                                    + " hangs: no thread can run again, and "
+                                    + hungPrograms.get(name));
                 }
             }
-            var now = listenerCounts(running);
+            var now = listenerCounts(portsByRunningProgram);
             listenerCounts(wanted)
                     .forEach((port, count) -> {
                         int left = now.getOrDefault(port, 0);

@@ -74,7 +74,8 @@ public record ThroughputRestored() implements Goal {
                     judgement,
                     Answer.VIOLATED,
                     "only %s of the baseline throughput after the deadline at %s"
-                            .formatted(Quantity.share(shortfall.fractionFrom(late)), due));
+                            .formatted(
+                                    Quantity.share(shortfall.fractionOfBaselineFrom(late)), due));
         }
         return dips(throughput, aftermath).stream()
                 .filter(dip ->
@@ -107,12 +108,13 @@ public record ThroughputRestored() implements Goal {
         int since = Math.max(from, healed);
         while (from < throughput.windowCount()) {
             int to = from;
-            while (throughput.isLow(to)) {
+            while (throughput.isLowWindow(to)) {
                 to++;
             }
-            if (to > from && (to - from > 1 || throughput.isLow(from - 1))) {
+            if (to > from && (to - from > 1 || throughput.isLowWindow(from - 1))) {
                 double evidence =
-                        shortfall.evidence(Math.min(since, from), throughput.windowCount());
+                        shortfall.shortfallEvidence(
+                                Math.min(since, from), throughput.windowCount());
                 boolean counts =
                         evidence > ThroughputShortfall.SIGNIFICANT_EVIDENCE
                                 || shortfall.isSignificant(from, to);

@@ -31,11 +31,11 @@ public final class Html {
     ///
     /// @param script the resource name of its script, if any
     /// @param main writes the content
-    public static String page(String title, Optional<String> script, Consumer<Html> main) {
-        return page(
+    public static String renderPage(String title, Optional<String> script, Consumer<Html> main) {
+        return renderPage(
                 title,
-                resource("report.css"),
-                script.map(Html::resource).stream().toList(),
+                readResource("report.css"),
+                script.map(Html::readResource).stream().toList(),
                 Optional.empty(),
                 main);
     }
@@ -44,10 +44,10 @@ public final class Html {
     ///
     /// @param name the base name of its style sheet and script
     public static String servedPage(String name, String title, Consumer<Html> main) {
-        return page(
+        return renderPage(
                 title,
-                resource("report.css") + resource(name + ".css"),
-                List.of(resource(name + ".js")),
+                readResource("report.css") + readResource(name + ".css"),
+                List.of(readResource(name + ".js")),
                 new Head(
                         "connect-src 'self'; frame-src 'self'; ",
                         "<noscript>" + refreshTag(2) + "</noscript>\n"),
@@ -60,7 +60,7 @@ public final class Html {
     public static String inProgressPage(
             String title, String style, List<String> scripts, Consumer<Html> main) {
         var head = new Head("", refreshTag(REFRESH_SECONDS) + "\n");
-        return page(title, style, scripts, head, Optional.empty(), main);
+        return renderPage(title, style, scripts, head, Optional.empty(), main);
     }
 
     private static String refreshTag(int seconds) {
@@ -69,25 +69,25 @@ public final class Html {
 
     /// Additional content of a document's head.
     ///
-    /// @param sources additional directives of the content security policy
+    /// @param cspDirectives additional directives of the content security policy
     /// @param markup additional elements
-    private record Head(String sources, String markup) {
+    private record Head(String cspDirectives, String markup) {
         static final Head NONE = new Head("", "");
     }
 
     /// Renders a document with scripts and embedded data.
     ///
     /// @param data JSON without any `<`, which scripts find in the element `run-data`
-    public static String page(
+    public static String renderPage(
             String title,
             String style,
             List<String> scripts,
             Optional<String> data,
             Consumer<Html> main) {
-        return page(title, style, scripts, Head.NONE, data, main);
+        return renderPage(title, style, scripts, Head.NONE, data, main);
     }
 
-    private static String page(
+    private static String renderPage(
             String title,
             String style,
             List<String> scripts,
@@ -95,43 +95,44 @@ public final class Html {
             Optional<String> data,
             Consumer<Html> main) {
         var html = new Html();
-        html.raw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
-        html.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
-        html.raw(
+        html.appendRaw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
+        html.appendRaw(
+                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
+        html.appendRaw(
                 "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none';"
                         + " style-src '"
-                        + hash(style)
+                        + cspHash(style)
                         + "'; "
-                        + (scripts.isEmpty() ? "" : "script-src " + hashes(scripts) + "; ")
-                        + head.sources()
+                        + (scripts.isEmpty() ? "" : "script-src " + cspHashes(scripts) + "; ")
+                        + head.cspDirectives()
                         + "base-uri 'none'; form-action 'none'\">\n");
-        html.raw(head.markup());
-        html.element("title", title);
-        html.raw("<style>" + style + "</style>\n</head>\n<body>\n");
+        html.appendRaw(head.markup());
+        html.appendElement("title", title);
+        html.appendRaw("<style>" + style + "</style>\n</head>\n<body>\n");
         var paint = SvgStyleInliner.of(style);
-        html.raw(paint.applyTo(resource("patterns.svg")));
-        html.raw("<main>\n");
+        html.appendRaw(paint.applyTo(readResource("patterns.svg")));
+        html.appendRaw("<main>\n");
         var content = fragment();
         main.accept(content);
-        html.raw(paint.applyTo(content.toString()));
-        html.raw("</main>\n");
+        html.appendRaw(paint.applyTo(content.toString()));
+        html.appendRaw("</main>\n");
         data.ifPresent(json -> {
-            html.raw("<script type=\"application/json\" id=\"run-data\">");
-            html.raw(json);
-            html.raw("</script>\n");
+            html.appendRaw("<script type=\"application/json\" id=\"run-data\">");
+            html.appendRaw(json);
+            html.appendRaw("</script>\n");
         });
-        scripts.forEach(script -> html.raw("<script>" + script + "</script>\n"));
-        html.raw("</body>\n</html>\n");
+        scripts.forEach(script -> html.appendRaw("<script>" + script + "</script>\n"));
+        html.appendRaw("</body>\n</html>\n");
         return html.toString();
     }
 
     /// Appends markup without escaping.
-    public void raw(String markup) {
+    public void appendRaw(String markup) {
         html.append(markup);
     }
 
     /// Appends escaped text.
-    public void text(String text) {
+    public void appendText(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             switch (c) {
@@ -151,42 +152,42 @@ public final class Html {
         int from = 0;
         for (var text : texts) {
             int at = markup.indexOf("%s", from);
-            raw(markup.substring(from, at));
-            text(text.toString());
+            appendRaw(markup.substring(from, at));
+            appendText(text.toString());
             from = at + 2;
         }
-        raw(markup.substring(from));
+        appendRaw(markup.substring(from));
     }
 
     /// Writes an element that holds text.
-    public void element(String name, String text) {
+    public void appendElement(String name, String text) {
         write("<%s>%s</%s>", name, text, name);
     }
 
     /// Starts a table with the given style classes, if any.
-    public <T> Table<T> table(String classes, Iterable<T> rows) {
+    public <T> Table<T> startTable(String classes, Iterable<T> rows) {
         return new Table<>(this, classes, rows);
     }
 
     /// Starts a table whose rows and columns both have headings.
     public <T> Table<T> matrix(Iterable<T> rows) {
-        return table("matrix", rows).focusable();
+        return startTable("matrix", rows).keyboardScrollable();
     }
 
     /// Appends the heading of a row in a matrix.
-    public void rowHeading(Object text) {
+    public void appendRowHeading(Object text) {
         write("<th scope=\"row\">%s</th>", text);
     }
 
     /// Appends a table cell whose content is written by other code.
-    public void cell(Runnable content) {
-        raw("<td>");
+    public void appendCell(Runnable content) {
+        appendRaw("<td>");
         content.run();
-        raw("</td>");
+        appendRaw("</td>");
     }
 
     /// Appends a table cell with a style class.
-    public void cell(String style, Object text) {
+    public void appendCell(String style, Object text) {
         write("<td class=\"%s\">%s</td>", style, text);
     }
 
@@ -200,7 +201,7 @@ public final class Html {
         return html.toString();
     }
 
-    public static String resource(String name) {
+    public static String readResource(String name) {
         try (var in = Html.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -208,13 +209,13 @@ public final class Html {
         }
     }
 
-    private static String hashes(List<String> scripts) {
+    private static String cspHashes(List<String> scripts) {
         return scripts.stream()
-                .map(script -> "'" + hash(script) + "'")
+                .map(script -> "'" + cspHash(script) + "'")
                 .collect(Collectors.joining(" "));
     }
 
-    private static String hash(String content) {
+    private static String cspHash(String content) {
         try {
             var digest =
                     MessageDigest.getInstance("SHA-256")

@@ -13,26 +13,29 @@ import java.util.regex.Pattern;
 /// attributes. Charts then keep their colours on servers whose content security policy blocks style
 /// sheets, as Jenkins does. Where the style sheet is allowed, it overrides the attributes.
 ///
-/// @param attributes the attributes for each class of the style sheet, in the light theme
-record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributes) {
+/// @param attributesByClass the attributes for each class of the style sheet, in the light theme
+record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributesByClass) {
 
-    private static final Pattern COLOUR = Pattern.compile("(--[a-z0-9-]+): *(#[0-9a-f]+);");
-    private static final Pattern RULE = Pattern.compile("\\.([fsc]-[a-z0-9-]+) \\{([^}]*)}");
-    private static final Pattern PAINT =
+    private static final Pattern COLOUR_VARIABLE =
+            Pattern.compile("(--[a-z0-9-]+): *(#[0-9a-f]+);");
+    private static final Pattern CLASS_RULE = Pattern.compile("\\.([fsc]-[a-z0-9-]+) \\{([^}]*)}");
+    private static final Pattern PAINT_PROPERTY =
             Pattern.compile("(fill|stroke|opacity): *(?:var\\((--[a-z0-9-]+)\\)|([^;]+));");
-    private static final Pattern CLASS =
+    private static final Pattern CLASS_ATTRIBUTE =
             Pattern.compile(" class=\"((?:[a-z]+ )*[fsc]-[a-z0-9-]+(?: [a-z0-9-]+)*)\"");
 
     /// Parses a style sheet.
     static SvgStyleInliner of(String style) {
         var colours = new HashMap<String, String>(); // never iterated
         // The dark theme's colours follow the light theme's.
-        matches(COLOUR, "--", style).forEach(it -> colours.putIfAbsent(it.group(1), it.group(2)));
+        findByPrefix(COLOUR_VARIABLE, "--", style)
+                .forEach(it -> colours.putIfAbsent(it.group(1), it.group(2)));
         var attributes = new ArrayList<Map.Entry<String, Map<String, String>>>();
-        matches(RULE, ".", style)
+        findByPrefix(CLASS_RULE, ".", style)
                 .forEach(rule -> {
                     var painted = new LinkedHashMap<String, String>();
-                    PAINT.matcher(rule.group(2))
+                    PAINT_PROPERTY
+                            .matcher(rule.group(2))
                             .results()
                             .forEach(it ->
                                     painted.put(
@@ -50,9 +53,9 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributes) 
         var known = new HashMap<String, String>(); // never iterated
         var painted = new StringBuilder();
         int copied = 0;
-        for (var it : matches(CLASS, " class=\"", markup)) {
+        for (var it : findByPrefix(CLASS_ATTRIBUTE, " class=\"", markup)) {
             painted.append(markup.substring(copied, it.end()));
-            painted.append(known.computeIfAbsent(it.group(1), this::attributes));
+            painted.append(known.computeIfAbsent(it.group(1), this::attributesByClass));
             copied = it.end();
         }
         return painted.append(markup.substring(copied)).toString();
@@ -60,7 +63,7 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributes) 
 
     /// Finds the matches of a pattern that has a literal prefix. Searching for the prefix is much
     /// faster than trying the pattern at every position.
-    private static List<MatchResult> matches(Pattern pattern, String beginning, String text) {
+    private static List<MatchResult> findByPrefix(Pattern pattern, String beginning, String text) {
         var matches = new ArrayList<MatchResult>();
         var matcher = pattern.matcher(text);
         int at = text.indexOf(beginning);
@@ -74,10 +77,10 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributes) 
         return matches;
     }
 
-    private String attributes(String classes) {
+    private String attributesByClass(String classes) {
         var names = Arrays.asList(classes.split(" "));
         var painted = new LinkedHashMap<String, String>();
-        attributes.stream()
+        attributesByClass.stream()
                 .filter(rule -> names.contains(rule.getKey()))
                 .forEach(rule -> painted.putAll(rule.getValue()));
         var written = new StringBuilder();

@@ -24,36 +24,39 @@ public record SynchronizedTimelines(List<Told> runs, List<String> identicalShard
     /// The entry script of a report with several runs.
     static final String MULTI_RUN_SCRIPT = "several";
 
-    private static final String BEGIN = "<script type=\"application/json\" id=\"run-data\">";
-    private static final String END = "</script>";
+    private static final String DATA_START_TAG =
+            "<script type=\"application/json\" id=\"run-data\">";
+    private static final String DATA_END_TAG = "</script>";
 
     /// One run's timeline.
     ///
     /// @param name the run's label
-    /// @param data the timeline's data, as JSON without any `<`
-    /// @param nanos when the run ended
-    public record Told(String name, String data, long nanos) {}
+    /// @param dataJson the timeline's data, as JSON without any `<`
+    /// @param endNanos when the run ended
+    public record Told(String name, String dataJson, long endNanos) {}
 
     /// Extracts the timeline data from a run's HTML report, which an earlier version may have
     /// written.
     public static Optional<String> extractData(String page) {
-        int begin = page.indexOf(BEGIN);
-        int end = page.indexOf(END, Math.max(0, begin));
+        int begin = page.indexOf(DATA_START_TAG);
+        int end = page.indexOf(DATA_END_TAG, Math.max(0, begin));
         return begin < 0 || end < 0
                 ? Optional.empty()
-                : Optional.of(page.substring(begin + BEGIN.length(), end).replace("<", "\\u003c"));
+                : Optional.of(
+                        page.substring(begin + DATA_START_TAG.length(), end)
+                                .replace("<", "\\u003c"));
     }
 
     /// The script of a single run's report.
     public static String singleRunScript() {
-        return script(SINGLE_RUN_SCRIPT, "\"\"");
+        return assembleScript(SINGLE_RUN_SCRIPT, "\"\"");
     }
 
     /// Concatenates the script files into one private scope per run.
-    static String script(String last, String runs) {
+    static String assembleScript(String last, String runs) {
         return IntStream.rangeClosed(0, COMMON_SCRIPTS.size())
                 .mapToObj(i -> i < COMMON_SCRIPTS.size() ? COMMON_SCRIPTS.get(i) : last)
-                .map(part -> Html.resource("timeline/" + part + ".js"))
+                .map(part -> Html.readResource("timeline/" + part + ".js"))
                 .collect(
                         Collectors.joining(
                                 "\n",
@@ -62,40 +65,40 @@ public record SynchronizedTimelines(List<Told> runs, List<String> identicalShard
     }
 
     /// Renders a document with the styles and scripts that the timelines need.
-    public String page(String title, Consumer<Html> main) {
+    public String renderPage(String title, Consumer<Html> main) {
         var ids =
                 IntStream.rangeClosed(1, runs.size())
                         .mapToObj(i -> "\"-" + i + "\"")
                         .collect(Collectors.joining(", "));
-        return Html.page(
+        return Html.renderPage(
                 title + " – Faultline",
-                Html.resource("report.css")
-                        + Html.resource("campaign.css")
-                        + Html.resource("timeline.css")
-                        + UPlot.style(),
+                Html.readResource("report.css")
+                        + Html.readResource("campaign.css")
+                        + Html.readResource("timeline.css")
+                        + UPlot.styleSheet(),
                 List.of(
                         UPlot.script(),
-                        script(MULTI_RUN_SCRIPT, ids),
-                        Html.resource("campaign.js")),
+                        assembleScript(MULTI_RUN_SCRIPT, ids),
+                        Html.readResource("campaign.js")),
                 Optional.empty(),
                 main);
     }
 
     /// Writes the timelines, one below the other.
     public void write(Html html) {
-        long end = runs.stream().mapToLong(Told::nanos).max().orElseThrow();
+        long end = runs.stream().mapToLong(Told::endNanos).max().orElseThrow();
         for (int i = 0; i < runs.size(); i++) {
             var run = runs.get(i);
             html.write("<h3 class=\"run\">%s</h3>\n<div class=\"card live\" ", run.name());
             html.write("id=\"live-%s\" data-end=\"%s\" ", i + 1, end);
             html.write("data-alike=\"%s\"><noscript>", String.join(" ", identicalShards));
-            html.raw(
+            html.appendRaw(
                     "The timeline requires JavaScript; the run's HTML report contains a static"
                             + " version.");
             html.write(
                     "</noscript></div>\n<script type=\"application/json\" id=\"run-data-%s\">",
                     i + 1);
-            html.raw(run.data() + "</script>\n");
+            html.appendRaw(run.dataJson() + "</script>\n");
         }
     }
 }

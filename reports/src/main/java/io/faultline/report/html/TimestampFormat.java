@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 /// @param usesClockTime whether timestamps are formatted as clock time
 public record TimestampFormat(boolean usesClockTime) {
 
-    private static final long HOUR = Quantity.nanosPer("h");
-    private static final Pattern INSTANT =
+    private static final long NANOS_PER_HOUR = Quantity.nanosPer("h");
+    private static final Pattern TIMESTAMP_PATTERN =
             Pattern.compile("(?i)\\b(at|from|to|until|since) (\\d+)(\\.\\d+)s\\b");
 
     /// The format for a run that ends at the given time.
     public static TimestampFormat forRunEndingAt(SimTime end) {
-        return new TimestampFormat(end.nanos() >= HOUR);
+        return new TimestampFormat(end.nanos() >= NANOS_PER_HOUR);
     }
 
     /// Formats one timestamp.
@@ -31,7 +31,8 @@ public record TimestampFormat(boolean usesClockTime) {
     public String in(String sentence) {
         var text = Quantity.inMilliseconds(sentence);
         return usesClockTime
-                ? INSTANT.matcher(text)
+                ? TIMESTAMP_PATTERN
+                        .matcher(text)
                         .replaceAll(
                                 it -> it.group(1) + " " + toClockTime(it.group(2)) + it.group(3))
                 : text;

@@ -9,20 +9,24 @@ import java.util.Properties;
 /// inlining into HTML reports.
 public final class UPlot {
 
-    private static final String POM = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
+    private static final String POM_PROPERTIES_PATH =
+            "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
 
     private UPlot() {}
 
     public static String script() {
-        return "/*\n" + file("LICENSE").strip() + "\n*/\n" + file("dist/uPlot.iife.min.js");
+        return "/*\n"
+                + readWebJarFile("LICENSE").strip()
+                + "\n*/\n"
+                + readWebJarFile("dist/uPlot.iife.min.js");
     }
 
-    public static String style() {
-        return file("dist/uPlot.min.css");
+    public static String styleSheet() {
+        return readWebJarFile("dist/uPlot.min.css");
     }
 
-    private static String file(String name) {
-        try (var pom = UPlot.class.getResourceAsStream(POM)) {
+    private static String readWebJarFile(String name) {
+        try (var pom = UPlot.class.getResourceAsStream(POM_PROPERTIES_PATH)) {
             var properties = new Properties();
             properties.load(pom);
             var folder = "/META-INF/resources/webjars/uplot/" + properties.getProperty("version");

@@ -39,9 +39,9 @@ final class Attribution {
     private final SortedMap<Integer, List<Injection>> byFault = new TreeMap<>();
     private final Map<InjectionId, Injection> byInjectionId = new HashMap<>(); // never iterated
     private final Set<Injection> activeInjections = new LinkedHashSet<>();
-    private final SortedMap<Integer, Injection> lastEffective = new TreeMap<>();
+    private final SortedMap<Integer, Injection> lastEffectiveByFault = new TreeMap<>();
     // By entry index, so that the causal chain of a flapping node is walked only once.
-    private final Map<Integer, Optional<Injection>> causes = new HashMap<>();
+    private final Map<Integer, Optional<Injection>> causeByEntry = new HashMap<>();
 
     /// @param gracePeriodNanos for how long after its last effect a fault can still be charged
     Attribution(Course course, Duration gracePeriodNanos) {
@@ -50,18 +50,18 @@ final class Attribution {
         course.on(FaultInjected.class).then(this::onFaultInjected);
         course.on(FaultTookEffect.class)
                 .then((at, it) ->
-                        of(InjectionId.of(it))
+                        injectionOf(InjectionId.of(it))
                                 .ifPresent(injection -> {
                                     injection.tookEffect = true;
-                                    injection.lastActive = at.time().nanos();
-                                    lastEffective.put(it.fault(), injection);
+                                    injection.lastActiveAt = at.time().nanos();
+                                    lastEffectiveByFault.put(it.fault(), injection);
                                 }));
         course.on(FaultHealed.class)
                 .then((at, it) ->
-                        of(InjectionId.of(it))
+                        injectionOf(InjectionId.of(it))
                                 .ifPresent(injection -> {
-                                    injection.ended = at.time().nanos();
-                                    injection.lastActive = injection.ended;
+                                    injection.endedAt = at.time().nanos();
+                                    injection.lastActiveAt = injection.endedAt;
                                     activeInjections.remove(injection);
                                 }));
     }
@@ -74,7 +74,7 @@ final class Attribution {
         activeInjections.add(injection);
     }
 
-    Optional<Injection> of(InjectionId strike) {
+    Optional<Injection> injectionOf(InjectionId strike) {
         return Optional.ofNullable(byInjectionId.get(strike));
     }
 
@@ -85,21 +85,21 @@ final class Attribution {
 
     /// The fault that directly caused a change of a node. Empty if a recovery, an operator or the
     /// node itself did.
-    Optional<Injection> cause(Trace.Entry change) {
+    Optional<Injection> directCauseOf(Trace.Entry change) {
         var cause = walkCausalChain(change);
-        causes.put(change.index(), cause);
+        causeByEntry.put(change.index(), cause);
         return cause;
     }
 
     private Optional<Injection> walkCausalChain(Trace.Entry change) {
         var at = change;
-        while (!causes.containsKey(at.index())) {
+        while (!causeByEntry.containsKey(at.index())) {
             switch (Aside.unwrap(at.what())) {
                 case FaultInjected fault -> {
-                    return of(InjectionId.of(fault));
+                    return injectionOf(InjectionId.of(fault));
                 }
                 case FaultHealed fault -> {
-                    return of(InjectionId.of(fault));
+                    return injectionOf(InjectionId.of(fault));
                 }
                 case PhaseEntered _, ActionTaken _, SelfStopped _, Traffic _ -> {
                     return Optional.empty();
@@ -112,7 +112,7 @@ final class Attribution {
                 }
             }
         }
-        return causes.get(at.index());
+        return causeByEntry.get(at.index());
     }
 
     /// The fault that keeps a shard down after the one that took it down has ended.
@@ -128,11 +128,11 @@ final class Attribution {
     /// is degrading the shard, or else the [#latestFault].
     Injection likelyCause(PartitionId shard, long now) {
         Injection found = null;
-        for (var it : lastEffective.values()) {
+        for (var it : lastEffectiveByFault.values()) {
             if (it.isActive()
                     && !it.takesShardsDown
                     && it.targets(shard)
-                    && (found == null || it.began >= found.began)) {
+                    && (found == null || it.beganAt >= found.beganAt)) {
                 found = it;
             }
         }
@@ -142,10 +142,10 @@ final class Attribution {
     /// The fault that acted last, unless it has been over for too long.
     Injection latestFault(long now) {
         var found = none;
-        for (var it : lastEffective.values()) {
+        for (var it : lastEffectiveByFault.values()) {
             boolean isActing = it.isActive() && (!it.takesShardsDown || it.shardsDown > 0);
-            if ((isActing || now - it.lastActive <= gracePeriodNanos)
-                    && (found == none || it.lastActive >= found.lastActive)) {
+            if ((isActing || now - it.lastActiveAt <= gracePeriodNanos)
+                    && (found == none || it.lastActiveAt >= found.lastActiveAt)) {
                 found = it;
             }
         }

@@ -23,7 +23,7 @@ final class DataLossTracker {
 
     private final ShardStates states;
     private final Attribution attribution;
-    private final Map<Log, BitSet> discarded = new HashMap<>(); // never iterated
+    private final Map<Log, BitSet> discardedOperations = new HashMap<>(); // never iterated
 
     /// The operations that one peer logged in one epoch.
     private record Log(NodeId peer, long epoch) {}
@@ -49,7 +49,7 @@ final class DataLossTracker {
                 .then((at, it) ->
                         recordLoss(
                                 at,
-                                states.of(it.partition()),
+                                states.findShard(it.partition()),
                                 new DataLoss(0, 0, 0, ZERO, it.lost())));
         course.on(AnswersForgotten.class)
                 .then((at, it) -> recordForgottenWrites(at, it.node(), it.answers()));
@@ -59,7 +59,8 @@ final class DataLossTracker {
     /// An operation that several peers discard counts once.
     private void onOperationsDiscarded(Trace.Entry at, OperationsDiscarded range) {
         var known =
-                discarded.computeIfAbsent(new Log(range.by(), range.epoch()), _ -> new BitSet());
+                discardedOperations.computeIfAbsent(
+                        new Log(range.by(), range.epoch()), _ -> new BitSet());
         int before = known.cardinality();
         known.set(range.first(), range.last() + 1);
         recordForgottenWrites(at, range.peer(), known.cardinality() - before);
@@ -73,20 +74,22 @@ final class DataLossTracker {
     }
 
     private void recordWipe(Trace.Entry at, DataLoss loss) {
-        add(
-                attribution.cause(at).orElseGet(() -> attribution.latestFault(at.time().nanos())),
+        attributeLoss(
+                attribution
+                        .directCauseOf(at)
+                        .orElseGet(() -> attribution.latestFault(at.time().nanos())),
                 loss);
     }
 
     private void recordLoss(Trace.Entry at, Optional<Shard> shard, DataLoss loss) {
         long now = at.time().nanos();
-        add(
+        attributeLoss(
                 shard.map(it -> states.responsibleFault(it, now))
                         .orElseGet(() -> attribution.latestFault(now)),
                 loss);
     }
 
-    private static void add(Injection fault, DataLoss loss) {
+    private static void attributeLoss(Injection fault, DataLoss loss) {
         fault.dataLoss = fault.dataLoss.plus(loss);
     }
 }

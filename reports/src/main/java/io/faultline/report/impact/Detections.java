@@ -28,7 +28,7 @@ final class Detections {
     private NodeId leader;
     private long leaderlessSince = NOT_YET;
     private Injection leaderLossCause;
-    private long longestLeaderless;
+    private long longestLeaderlessNanos;
 
     Detections(Course course, ShardStates states, Attribution attribution) {
         this.states = states;
@@ -37,7 +37,8 @@ final class Detections {
         hasElections = course.has(VoteAsked.class) || course.has(LeaderElected.class);
         course.on(StatusChanged.class)
                 .then((at, it) ->
-                        states.of(it.partition()).ifPresent(one -> onStatusChanged(one, at, it)));
+                        states.findShard(it.partition())
+                                .ifPresent(one -> onStatusChanged(one, at, it)));
         course.on(IncidentFound.class)
                 .then((at, it) -> it.nodes().forEach(one -> onAbsenceNoticed(one, at)));
         course.on(SelfStopped.class)
@@ -66,12 +67,12 @@ final class Detections {
             return;
         }
         var fault = states.responsibleFault(shard, now);
-        boolean isFirst = !fault.equals(shard.fault) || !shard.isDetected;
+        boolean isFirst = !fault.equals(shard.blamedFault) || !shard.isDetected;
         if (isFirst && fault.targets(shard.id)) {
-            boolean wasDown = fault.equals(shard.fault) && shard.downSince >= fault.began;
-            fault.recordDetection(now - (wasDown ? shard.downSince : fault.began));
+            boolean wasDown = fault.equals(shard.blamedFault) && shard.downSince >= fault.beganAt;
+            fault.recordDetection(now - (wasDown ? shard.downSince : fault.beganAt));
         }
-        shard.fault = fault;
+        shard.blamedFault = fault;
         shard.isDetected = true;
     }
 
@@ -85,13 +86,14 @@ final class Detections {
     private static void recordDetection(Shard shard, long now) {
         if (!shard.isDetected) {
             shard.isDetected = true;
-            shard.fault.recordDetection(now - Math.max(shard.downSince, shard.fault.began));
+            shard.blamedFault.recordDetection(
+                    now - Math.max(shard.downSince, shard.blamedFault.beganAt));
         }
     }
 
     private void onLeaderChanged(Trace.Entry at) {
         long now = at.time().nanos();
-        var current = leaders.leader();
+        var current = leaders.majorityLeader();
         if (current.isPresent()) {
             endLeaderlessPeriod(now);
             leader = current.get().node();
@@ -105,7 +107,7 @@ final class Detections {
         if (leaderlessSince != NOT_YET) {
             leaderLossCause.leaderlessNanos =
                     Math.max(leaderLossCause.leaderlessNanos, now - leaderlessSince);
-            longestLeaderless = Math.max(longestLeaderless, now - leaderlessSince);
+            longestLeaderlessNanos = Math.max(longestLeaderlessNanos, now - leaderlessSince);
             leaderlessSince = NOT_YET;
         }
     }
@@ -119,6 +121,6 @@ final class Detections {
             leaderLossCause = attribution.latestFault(end);
         }
         endLeaderlessPeriod(end);
-        return Optional.of(Duration.ofNanos(longestLeaderless)).filter(_ -> hasElections);
+        return Optional.of(Duration.ofNanos(longestLeaderlessNanos)).filter(_ -> hasElections);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 final class Downtime {
 
     final long from;
-    final int entry;
+    final int entryIndex;
     long to;
 
     /// When the shard was seen to serve again.
@@ -24,60 +24,62 @@ final class Downtime {
 
     /// Whether it is certain that clients could not be served. A shard that is only cut off from
     /// the coordinator, or was only told to pause, may still serve them.
-    boolean isCertain;
+    boolean isCertainOutage;
 
     /// Whether a pause for the recovery of other shards is its only reason.
     boolean isRecoveryPause = true;
 
     /// Whether the shard served a client meanwhile.
-    boolean wasServed;
+    boolean servedAnyClient;
 
     /// Whether the other replicas of its keys served clients meanwhile.
-    boolean isMasked;
+    boolean isMaskedByReplicas;
 
     /// Whether a request for a replicated key failed meanwhile.
     boolean hasKeyRequestFailed;
 
     long failedRequests;
 
-    private final List<Share> shares = new ArrayList<>(1);
+    private final List<Share> faultShares = new ArrayList<>(1);
 
     /// The part of an outage that is charged to one fault, up to the next part.
     private record Share(Injection fault, long from) {}
 
-    Downtime(long from, int entry, Injection fault) {
+    Downtime(long from, int entryIndex, Injection fault) {
         this.from = from;
         this.to = from;
-        this.entry = entry;
-        shares.add(new Share(fault, from));
+        this.entryIndex = entryIndex;
+        faultShares.add(new Share(fault, from));
     }
 
     Injection fault() {
-        return shares.getLast().fault;
+        return faultShares.getLast().fault;
     }
 
     /// Charges the rest to another fault.
     void transferBlame(Injection fault, long now) {
         if (!fault.equals(fault())) {
-            shares.add(new Share(fault, now));
+            faultShares.add(new Share(fault, now));
             faultLiftedAt = NOT_YET;
         }
     }
 
     /// Whether clients refute the outage: some were served, and none failed.
-    boolean isRefuted() {
-        return failedRequests == 0 && (!isCertain && wasServed || isMasked && !hasKeyRequestFailed);
+    boolean isRefutedByClients() {
+        return failedRequests == 0
+                && (!isCertainOutage && servedAnyClient
+                        || isMaskedByReplicas && !hasKeyRequestFailed);
     }
 
     /// Charges each fault with its part.
     void chargeFaults(PartitionId shard) {
-        for (int i = 0; i < shares.size(); i++) {
-            var share = shares.get(i);
+        for (int i = 0; i < faultShares.size(); i++) {
+            var share = faultShares.get(i);
             var period =
-                    i + 1 < shares.size()
+                    i + 1 < faultShares.size()
                             ? new Period(
                                     share.from,
-                                    shares.get(i + 1).from,
+                                    faultShares.get(i + 1).from,
                                     ServiceBack.OVERLAPPED,
                                     NOT_YET)
                             : finalPeriod(share);
@@ -91,7 +93,7 @@ final class Downtime {
         if (servingConfirmedAt == NOT_YET) {
             return new Period(share.from, to, ServiceBack.NEVER, NOT_YET);
         }
-        long ended = share.fault.ended;
+        long ended = share.fault.endedAt;
         long since =
                 faultLiftedAt == NOT_YET && ended > share.from && ended <= servingConfirmedAt
                         ? ended

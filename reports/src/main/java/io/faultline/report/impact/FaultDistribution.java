@@ -22,21 +22,21 @@ import java.util.stream.Collectors;
 ///
 /// @param target the fault's target; empty unless it is the same in all runs
 /// @param detectionTimes the longest time to detection, in the rows where the fault was detected
-/// @param serviceBack for each way in which service returned, the time that it took; 0 where no
-///   time applies
-/// @param shards how many shards were unavailable
-/// @param outage the longest outage
-/// @param leaderless the longest time without a leader, in the rows that lost one
+/// @param timeToServiceBack for each way in which service returned, the time that it took; 0 where
+///   no time applies
+/// @param unavailableShards how many shards were unavailable
+/// @param longestOutage the longest outage
+/// @param longestLeaderless the longest time without a leader, in the rows that lost one
 /// @param failedRequests how many requests failed
 /// @param lossCount the number of rows with data loss
 /// @param dataLoss the total data loss
 record FaultDistribution(
         String target,
         Samples detectionTimes,
-        Map<ServiceBack, Samples> serviceBack,
-        Samples shards,
-        Samples outage,
-        Samples leaderless,
+        Map<ServiceBack, Samples> timeToServiceBack,
+        Samples unavailableShards,
+        Samples longestOutage,
+        Samples longestLeaderless,
         Samples failedRequests,
         long lossCount,
         DataLoss dataLoss) {
@@ -44,63 +44,63 @@ record FaultDistribution(
     static FaultDistribution of(FaultImpact row) {
         return new FaultDistribution(
                 row.target(),
-                sample(row.detectedMax()),
+                toSamples(row.detectedMax()),
                 Map.of(
                         row.serviceBack(),
                         Samples.of(row.serviceBackAfter().orElse(Duration.ZERO).toNanos())),
                 Samples.of(row.shards()),
                 Samples.of(row.longestOutage().toNanos()),
-                sample(row.leaderless()),
+                toSamples(row.leaderless()),
                 Samples.of(row.failedRequests()),
                 row.lost().isNone() ? 0 : 1,
                 row.lost());
     }
 
-    private static Samples sample(Optional<Duration> span) {
+    private static Samples toSamples(Optional<Duration> span) {
         return span.map(it -> Samples.of(it.toNanos())).orElseGet(Samples::of);
     }
 
     static FaultDistribution merge(List<FaultDistribution> all) {
         var back = new EnumMap<ServiceBack, Samples>(ServiceBack.class);
         for (var how : ServiceBack.values()) {
-            var those = all.stream().filter(it -> it.serviceBack.containsKey(how)).toList();
+            var those = all.stream().filter(it -> it.timeToServiceBack.containsKey(how)).toList();
             if (!those.isEmpty()) {
-                back.put(how, merged(those, it -> it.serviceBack.get(how)));
+                back.put(how, mergeComponent(those, it -> it.timeToServiceBack.get(how)));
             }
         }
         var target = all.getFirst().target;
         return new FaultDistribution(
                 all.stream().allMatch(it -> it.target.equals(target)) ? target : "",
-                merged(all, FaultDistribution::detectionTimes),
+                mergeComponent(all, FaultDistribution::detectionTimes),
                 back,
-                merged(all, FaultDistribution::shards),
-                merged(all, FaultDistribution::outage),
-                merged(all, FaultDistribution::leaderless),
-                merged(all, FaultDistribution::failedRequests),
+                mergeComponent(all, FaultDistribution::unavailableShards),
+                mergeComponent(all, FaultDistribution::longestOutage),
+                mergeComponent(all, FaultDistribution::longestLeaderless),
+                mergeComponent(all, FaultDistribution::failedRequests),
                 all.stream().mapToLong(FaultDistribution::lossCount).sum(),
                 all.stream()
                         .map(FaultDistribution::dataLoss)
                         .reduce(DataLoss.NONE, DataLoss::plus));
     }
 
-    static <T> Samples merged(List<T> all, Function<T, Measurement> part) {
+    static <T> Samples mergeComponent(List<T> all, Function<T, Measurement> part) {
         return (Samples) Measurement.merge(all.stream().map(part).toList());
     }
 
-    private long count() {
-        return shards.count();
+    private long sampleCount() {
+        return unavailableShards.count();
     }
 
     /// The cell shows the worst way in which service came back, and a note counts all of them.
-    ImpactTable.Row row(Optional<Integer> fault, String kind, boolean hasRequests) {
-        var worst = Collections.max(serviceBack.keySet());
+    ImpactTable.Row toTableRow(Optional<Integer> fault, String kind, boolean hasRequests) {
+        var worst = Collections.max(timeToServiceBack.keySet());
         var notes = new ArrayList<String>();
-        if (!detectionTimes.isEmpty() && detectionTimes.count() < count()) {
+        if (!detectionTimes.isEmpty() && detectionTimes.count() < sampleCount()) {
             notes.add("detected " + formatFrequency(detectionTimes.count()));
         }
-        if (serviceBack.size() > 1) {
+        if (timeToServiceBack.size() > 1) {
             notes.add(
-                    serviceBack.entrySet().stream()
+                    timeToServiceBack.entrySet().stream()
                             .map(it ->
                                     Quantity.count(it.getValue().count())
                                             + " × "
@@ -115,36 +115,37 @@ record FaultDistribution(
                                     ImpactWording.formatLoss(dataLoss)));
         }
         return new ImpactTable.Row(
-                ImpactWording.key(fault, kind),
-                ImpactWording.name(kind, target),
+                ImpactWording.rowKey(fault, kind),
+                ImpactWording.faultLabel(kind, target),
                 List.of(
                         detectionTimes.isEmpty()
                                 ? "no"
                                 : formatMedianAndMax(detectionTimes, ImpactWording::formatTime),
                         describeServiceBack(worst)
-                                + (serviceBack.size() > 1
+                                + (timeToServiceBack.size() > 1
                                         ? " ("
-                                                + Quantity.count(serviceBack.get(worst).count())
+                                                + Quantity.count(
+                                                        timeToServiceBack.get(worst).count())
                                                 + "×)"
                                         : ""),
-                        formatMedianAndMax(shards, Quantity::count),
-                        outage.percentile(100) == 0
+                        formatMedianAndMax(unavailableShards, Quantity::count),
+                        longestOutage.percentile(100) == 0
                                 ? ""
-                                : formatMedianAndMax(outage, ImpactWording::formatTime),
-                        leaderless.isEmpty()
+                                : formatMedianAndMax(longestOutage, ImpactWording::formatTime),
+                        longestLeaderless.isEmpty()
                                 ? ""
-                                : formatMedianAndMax(leaderless, ImpactWording::formatTime),
+                                : formatMedianAndMax(longestLeaderless, ImpactWording::formatTime),
                         hasRequests ? formatMedianAndMax(failedRequests, Quantity::count) : ""),
                 notes);
     }
 
     private String formatFrequency(long times) {
-        return "%s of %s times".formatted(Quantity.count(times), Quantity.count(count()));
+        return "%s of %s times".formatted(Quantity.count(times), Quantity.count(sampleCount()));
     }
 
     private String describeServiceBack(ServiceBack how) {
         return ImpactWording.formatServiceBack(
-                how, formatMedianAndMax(serviceBack.get(how), ImpactWording::formatTime));
+                how, formatMedianAndMax(timeToServiceBack.get(how), ImpactWording::formatTime));
     }
 
     /// `median / maximum`, or one value if they read the same.
@@ -154,22 +155,22 @@ record FaultDistribution(
         return median.equals(worst) ? median : median + " / " + worst;
     }
 
-    JsonObject json(JsonObject named) {
+    JsonObject toJson(JsonObject named) {
         var back = new JsonObject();
-        serviceBack.forEach((how, after) -> back.with(Kind.name(how), json(after)));
+        timeToServiceBack.forEach((how, after) -> back.with(Kind.name(how), toJson(after)));
         return named.with("target", target)
-                .with("count", count())
-                .with("detected", json(detectionTimes))
+                .with("count", sampleCount())
+                .with("detected", toJson(detectionTimes))
                 .with("serviceBack", back)
-                .with("shards", json(shards))
-                .with("longestOutage", json(outage))
-                .with("leaderless", json(leaderless))
-                .with("failedRequests", json(failedRequests))
+                .with("shards", toJson(unavailableShards))
+                .with("longestOutage", toJson(longestOutage))
+                .with("leaderless", toJson(longestLeaderless))
+                .with("failedRequests", toJson(failedRequests))
                 .with("losses", lossCount)
                 .with("lost", dataLoss);
     }
 
-    static JsonObject json(Samples samples) {
+    static JsonObject toJson(Samples samples) {
         var json = new JsonObject().with("n", samples.count());
         return samples.isEmpty()
                 ? json

@@ -26,7 +26,7 @@ public final class ImpactDistribution {
     public static final ImpactDistribution EMPTY = merge(List.of());
 
     /// Unavailability is sampled in parts per billion.
-    private static final double BILLION = 1e9;
+    private static final double PARTS_PER_BILLION = 1e9;
 
     private final SortedMap<Key, FaultDistribution> faults;
     private final Samples unavailability;
@@ -38,7 +38,7 @@ public final class ImpactDistribution {
     private record Key(int fault, String kind) implements Comparable<Key> {
         static final int NONE = Integer.MAX_VALUE;
 
-        Optional<Integer> position() {
+        Optional<Integer> faultPosition() {
             return Optional.of(fault).filter(it -> it != NONE);
         }
 
@@ -51,12 +51,12 @@ public final class ImpactDistribution {
     }
 
     /// The run with the longest outage; of several, the one with the lowest seed.
-    private record Worst(long outage, long seed, long slo) {
+    private record Worst(long outageNanos, long seed, long sloNanos) {
         static final Worst NONE = new Worst(-1, 0, 0);
         static final Comparator<Worst> ORDER =
-                Comparator.comparingLong(Worst::outage)
+                Comparator.comparingLong(Worst::outageNanos)
                         .thenComparing(Worst::seed, Comparator.reverseOrder())
-                        .thenComparingLong(Worst::slo);
+                        .thenComparingLong(Worst::sloNanos);
     }
 
     private record Counts(
@@ -85,7 +85,8 @@ public final class ImpactDistribution {
         long longest = impact.longestOutage().toNanos();
         return new ImpactDistribution(
                 faults,
-                Samples.of(Math.max(0, Math.round((1 - impact.availability()) * BILLION))),
+                Samples.of(
+                        Math.max(0, Math.round((1 - impact.availability()) * PARTS_PER_BILLION))),
                 Samples.of(longest),
                 new Worst(longest, seed, impact.slo().toNanos()),
                 new Counts(
@@ -97,7 +98,7 @@ public final class ImpactDistribution {
 
     /// The runs of all parts.
     public static ImpactDistribution merge(List<ImpactDistribution> all) {
-        var parts = all.stream().filter(it -> it.runs() > 0).toList();
+        var parts = all.stream().filter(it -> it.runCount() > 0).toList();
         if (parts.size() == 1) {
             return parts.getFirst();
         }
@@ -113,8 +114,8 @@ public final class ImpactDistribution {
                         faults, Samples.of(), Samples.of(), Worst.NONE, new Counts(0, 0, 0, 0))
                 : new ImpactDistribution(
                         faults,
-                        FaultDistribution.merged(parts, it -> it.unavailability),
-                        FaultDistribution.merged(parts, it -> it.longestOutage),
+                        FaultDistribution.mergeComponent(parts, it -> it.unavailability),
+                        FaultDistribution.mergeComponent(parts, it -> it.longestOutage),
                         Collections.max(parts.stream().map(it -> it.worst).toList(), Worst.ORDER),
                         new Counts(
                                 sum(parts, Counts::runsExceedingSlo),
@@ -128,13 +129,13 @@ public final class ImpactDistribution {
     }
 
     /// How many runs it covers.
-    public long runs() {
+    public long runCount() {
         return longestOutage.count();
     }
 
     /// A position at which a swarm drew several kinds of fault means nothing across runs, so those
     /// faults are grouped by kind, the one with the longest outage first.
-    private SequencedMap<Key, FaultDistribution> rows() {
+    private SequencedMap<Key, FaultDistribution> distributionsByRow() {
         var kinds = faults.keySet().stream().collect(groupingBy(Key::fault, counting()));
         var rows = new TreeMap<Key, FaultDistribution>();
         faults.forEach((key, row) ->
@@ -146,7 +147,8 @@ public final class ImpactDistribution {
         rows.keySet().stream()
                 .sorted(
                         Comparator.comparingInt(Key::fault)
-                                .thenComparingLong(key -> -rows.get(key).outage().percentile(100)))
+                                .thenComparingLong(
+                                        key -> -rows.get(key).longestOutage().percentile(100)))
                 .forEach(key -> sorted.put(key, rows.get(key)));
         return sorted;
     }
@@ -154,21 +156,26 @@ public final class ImpactDistribution {
     /// A row for each fault, and the totals; empty if no run recorded its impact.
     ///
     /// @param allRuns how many runs there are, including those that did not record it
-    public Optional<ImpactTable> table(long allRuns) {
-        if (runs() == 0) {
+    public Optional<ImpactTable> toTable(long allRuns) {
+        if (runCount() == 0) {
             return Optional.empty();
         }
         var rows = new ArrayList<ImpactTable.Row>();
-        rows().forEach((key, fault) ->
-                rows.add(fault.row(key.position(), key.kind, counts.requests > 0)));
+        distributionsByRow()
+                .forEach((key, fault) ->
+                        rows.add(
+                                fault.toTableRow(
+                                        key.faultPosition(), key.kind, counts.requests > 0)));
         var scope =
-                runs() == allRuns
-                        ? Quantity.count(runs(), "run")
+                runCount() == allRuns
+                        ? Quantity.count(runCount(), "run")
                         : "the %s of %s with impact data"
-                                .formatted(Quantity.count(runs()), Quantity.count(allRuns, "run"));
+                                .formatted(
+                                        Quantity.count(runCount()), Quantity.count(allRuns, "run"));
         var availability =
                 FaultDistribution.formatMedianAndMax(
-                        unavailability, parts -> ImpactWording.formatPercent(1 - parts / BILLION));
+                        unavailability,
+                        parts -> ImpactWording.formatPercent(1 - parts / PARTS_PER_BILLION));
         return Optional.of(
                 new ImpactTable(
                         rows,
@@ -191,10 +198,10 @@ public final class ImpactDistribution {
     }
 
     private String describeOutages() {
-        if (worst.outage == 0) {
+        if (worst.outageNanos == 0) {
             return "no outage";
         }
-        var slo = "SLO " + ImpactWording.formatTime(worst.slo);
+        var slo = "SLO " + ImpactWording.formatTime(worst.sloNanos);
         return "longest outage %s (seed %s); %s"
                 .formatted(
                         FaultDistribution.formatMedianAndMax(
@@ -208,28 +215,29 @@ public final class ImpactDistribution {
     }
 
     /// The field `impact` of `summary.json` and of a comparison; empty if no run recorded it.
-    public Optional<JsonObject> json() {
-        if (runs() == 0) {
+    public Optional<JsonObject> toJson() {
+        if (runCount() == 0) {
             return Optional.empty();
         }
         var rows = new ArrayList<JsonObject>();
-        rows().forEach((key, fault) ->
-                rows.add(
-                        fault.json(
-                                new JsonObject()
-                                        .with("fault", key.position())
-                                        .with("kind", key.kind))));
+        distributionsByRow()
+                .forEach((key, fault) ->
+                        rows.add(
+                                fault.toJson(
+                                        new JsonObject()
+                                                .with("fault", key.faultPosition())
+                                                .with("kind", key.kind))));
         return Optional.of(
                 new JsonObject()
-                        .with("runs", runs())
+                        .with("runs", runCount())
                         .with(
                                 "availability",
                                 new JsonObject()
-                                        .with("p50", availability(50))
-                                        .with("min", availability(100)))
-                        .with("longestOutage", FaultDistribution.json(longestOutage))
+                                        .with("p50", availabilityAtPercentile(50))
+                                        .with("min", availabilityAtPercentile(100)))
+                        .with("longestOutage", FaultDistribution.toJson(longestOutage))
                         .with("worstSeedText", Long.toString(worst.seed))
-                        .with("slo", worst.slo)
+                        .with("slo", worst.sloNanos)
                         .with("runsBeyondSlo", counts.runsExceedingSlo)
                         .with("runsWithDataLoss", counts.runsWithLoss)
                         .with("requests", counts.requests)
@@ -237,7 +245,7 @@ public final class ImpactDistribution {
                         .with("faults", rows));
     }
 
-    private double availability(double percentile) {
-        return (BILLION - unavailability.percentile(percentile)) / BILLION;
+    private double availabilityAtPercentile(double percentile) {
+        return (PARTS_PER_BILLION - unavailability.percentile(percentile)) / PARTS_PER_BILLION;
     }
 }

@@ -14,30 +14,30 @@ import java.util.Optional;
 public final class ImpactReader {
 
     private final Duration slo;
-    private final long end;
+    private final long endNanos;
     private final Attribution attribution;
     private final Outages outages;
     private final ShardStates states;
     private final RequestImpactTracker requests;
     private final Detections detections;
     private boolean isFinished;
-    private Optional<Duration> leaderless = Optional.empty();
+    private Optional<Duration> longestLeaderless = Optional.empty();
 
     /// Names what a fault hit.
     @FunctionalInterface
     public interface Targets {
         /// @param fault its position in the scenario, from 0
         /// @param nodes the nodes of the shards that it targeted, in the order of their shards
-        String name(int fault, List<NodeId> nodes);
+        String describeTarget(int fault, List<NodeId> nodes);
     }
 
     /// @param course a finished run, which must be read before any result is asked for
     /// @param slo the longest acceptable outage
     /// @param aftermath for how long after its last effect a fault can still be charged with harm
-    /// @param end when the run ended
-    public ImpactReader(Course course, Duration slo, Duration aftermath, SimTime end) {
+    /// @param endNanos when the run ended
+    public ImpactReader(Course course, Duration slo, Duration aftermath, SimTime endNanos) {
         this.slo = slo;
-        this.end = end.nanos();
+        this.endNanos = endNanos.nanos();
         attribution = new Attribution(course, aftermath);
         outages = new Outages(slo);
         states = new ShardStates(course, attribution, outages);
@@ -49,8 +49,8 @@ public final class ImpactReader {
     private void finish() {
         if (!isFinished) {
             isFinished = true;
-            leaderless = detections.finish(end);
-            states.all().forEach(shard -> outages.finish(shard, end));
+            longestLeaderless = detections.finish(endNanos);
+            states.allShards().forEach(shard -> outages.closeAtEndOfRun(shard, endNanos));
         }
     }
 
@@ -63,36 +63,40 @@ public final class ImpactReader {
 
     /// The impact; empty if the system has no shards.
     public Optional<Impact> impact(Targets targets) {
-        if (states.all().isEmpty()) {
+        if (states.allShards().isEmpty()) {
             return Optional.empty();
         }
         finish();
         var rows = new ArrayList<FaultImpact>();
         for (var all : attribution.injectionsByFault()) {
-            rows.add(Injection.summarise(all, targets.name(all.getFirst().fault, nodes(all))));
+            rows.add(
+                    Injection.summarise(
+                            all,
+                            targets.describeTarget(
+                                    all.getFirst().faultNumber, targetedNodes(all))));
         }
         if (attribution.none.didHarm()) {
             rows.add(Injection.summarise(List.of(attribution.none), ""));
         }
         return Optional.of(
                 new Impact(
-                        states.all().size(),
+                        states.allShards().size(),
                         slo,
-                        outages.availability(states.all().size(), end),
+                        outages.availability(states.allShards().size(), endNanos),
                         outages.longest(),
                         requests.totalRequests(),
                         requests.failed(),
-                        leaderless,
+                        longestLeaderless,
                         rows.stream().map(FaultImpact::lost).reduce(DataLoss.NONE, DataLoss::plus),
                         rows));
     }
 
-    private List<NodeId> nodes(List<Injection> injections) {
+    private List<NodeId> targetedNodes(List<Injection> injections) {
         return injections.stream()
                 .flatMap(injection -> injection.targets.stream())
                 .distinct()
                 .sorted()
-                .flatMap(id -> states.of(id).stream())
+                .flatMap(id -> states.findShard(id).stream())
                 .map(shard -> shard.node)
                 .distinct()
                 .toList();

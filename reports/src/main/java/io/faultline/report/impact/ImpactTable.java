@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 /// @param totals lines below the table
 public record ImpactTable(List<Row> rows, List<String> totals) {
 
-    private static final List<String> COLUMNS =
+    private static final List<String> TERMINAL_HEADINGS =
             List.of("detected", "service back", "shards", "down for", "no leader", "failed");
-    private static final List<String> TITLES =
+    private static final List<String> HTML_HEADINGS =
             List.of(
                     "Detected after",
                     "Service back",
@@ -23,7 +23,7 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
                     "Longest outage",
                     "No leader",
                     "Failed requests");
-    private static final int WIDTH = 100;
+    private static final int TERMINAL_WIDTH = 100;
     private static final String BASE_LABEL = "base: ";
     private static final String NEW_LABEL = "new:  ";
     private static final String COLUMN_GAP = "  ";
@@ -41,7 +41,8 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         }
 
         /// A row of what clients alone can see.
-        public static Row ofClients(String key, String fault, String serviceBack, String failed) {
+        public static Row ofClientView(
+                String key, String fault, String serviceBack, String failed) {
             return new Row(key, fault, List.of("", serviceBack, "", "", "", failed), List.of());
         }
 
@@ -60,7 +61,7 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
     }
 
     /// Both tables in one, with the rows of a fault next to each other.
-    public static ImpactTable compare(ImpactTable base, ImpactTable other) {
+    public static ImpactTable comparisonTable(ImpactTable base, ImpactTable other) {
         var rows = new ArrayList<Row>();
         var unmatched = new ArrayList<>(other.rows);
         for (var row : base.rows) {
@@ -80,8 +81,8 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         return new ImpactTable(rows, totals);
     }
 
-    private int[] columns() {
-        return IntStream.range(0, COLUMNS.size())
+    private int[] nonEmptyColumns() {
+        return IntStream.range(0, TERMINAL_HEADINGS.size())
                 .filter(i -> rows.stream().anyMatch(row -> !row.cells.get(i).isEmpty()))
                 .toArray();
     }
@@ -90,14 +91,14 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
     ///
     /// @param most how many rows are shown at most
     /// @param elsewhere the file that has the others
-    public List<String> lines(int most, String elsewhere) {
+    public List<String> terminalLines(int most, String elsewhere) {
         var shown = rows.size() <= most ? rows : rows.subList(0, most - 1);
-        var columns = columns();
-        var widths = new int[COLUMNS.size()];
-        int room = WIDTH - COLUMN_GAP.length();
+        var columns = nonEmptyColumns();
+        var widths = new int[TERMINAL_HEADINGS.size()];
+        int room = TERMINAL_WIDTH - COLUMN_GAP.length();
         for (int i : columns) {
             int longest = shown.stream().mapToInt(row -> row.cell(i).length()).max().orElse(0);
-            widths[i] = Math.max(COLUMNS.get(i).length(), longest);
+            widths[i] = Math.max(TERMINAL_HEADINGS.get(i).length(), longest);
             room -= COLUMN_GAP.length() + widths[i];
         }
         int limit = room;
@@ -108,14 +109,19 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
                         .reduce("fault".length(), Math::max);
         var lines = new ArrayList<String>();
         if (!shown.isEmpty()) {
-            lines.add(line(new Row("", "fault", COLUMNS, List.of()), names, columns, widths));
+            lines.add(
+                    formatRow(
+                            new Row("", "fault", TERMINAL_HEADINGS, List.of()),
+                            names,
+                            columns,
+                            widths));
         }
         for (var row : shown) {
             if (row.fault.length() > names) {
                 lines.add(COLUMN_GAP + row.fault);
             }
-            lines.add(line(row, names, columns, widths));
-            row.notes.forEach(note -> wrap(COLUMN_GAP + COLUMN_GAP, note, lines));
+            lines.add(formatRow(row, names, columns, widths));
+            row.notes.forEach(note -> wrapAtSemicolons(COLUMN_GAP + COLUMN_GAP, note, lines));
         }
         if (shown.size() < rows.size()) {
             lines.add(
@@ -123,12 +129,12 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
                             + "… and %s more in %s"
                                     .formatted(rows.size() - shown.size(), elsewhere));
         }
-        totals.forEach(total -> wrap(COLUMN_GAP, total, lines));
+        totals.forEach(total -> wrapAtSemicolons(COLUMN_GAP, total, lines));
         return lines;
     }
 
     /// A name that is too long for its column has a line of its own.
-    private static String line(Row row, int names, int[] columns, int[] widths) {
+    private static String formatRow(Row row, int names, int[] columns, int[] widths) {
         var name = row.fault.length() > names ? "" : row.fault;
         var line = new StringBuilder(COLUMN_GAP).append(name).repeat(" ", names - name.length());
         for (int i : columns) {
@@ -140,10 +146,10 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
     }
 
     /// Breaks a text after its semicolons where it is too long.
-    private static void wrap(String indent, String text, List<String> lines) {
+    private static void wrapAtSemicolons(String indent, String text, List<String> lines) {
         var rest = indent + text;
-        while (rest.length() > WIDTH && rest.lastIndexOf("; ", WIDTH - 1) > 0) {
-            int end = rest.lastIndexOf("; ", WIDTH - 1) + 1;
+        while (rest.length() > TERMINAL_WIDTH && rest.lastIndexOf("; ", TERMINAL_WIDTH - 1) > 0) {
+            int end = rest.lastIndexOf("; ", TERMINAL_WIDTH - 1) + 1;
             lines.add(rest.substring(0, end));
             rest = indent + COLUMN_GAP + rest.substring(end + 1);
         }
@@ -152,20 +158,21 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
 
     /// Writes the section of an HTML report.
     public void write(Html html) {
-        html.raw("<h2 id=\"impact\">Impact</h2>\n<div class=\"card impact\">");
+        html.appendRaw("<h2 id=\"impact\">Impact</h2>\n<div class=\"card impact\">");
         if (!rows.isEmpty()) {
-            var columns = columns();
-            var table = html.table("", rows).textColumns("Fault");
-            IntStream.of(columns).mapToObj(TITLES::get).forEach(table::numberColumns);
+            var columns = nonEmptyColumns();
+            var table = html.startTable("", rows).textColumns("Fault");
+            IntStream.of(columns).mapToObj(HTML_HEADINGS::get).forEach(table::numberColumns);
             table.writeRows(row -> {
                 html.write("<td><b>%s</b>", row.fault);
                 row.notes.forEach(note -> html.write("<small>%s</small>", note));
-                html.raw("</td>");
-                IntStream.of(columns).forEach(i -> html.numberCell(TITLES.get(i), row.cell(i)));
+                html.appendRaw("</td>");
+                IntStream.of(columns)
+                        .forEach(i -> html.numberCell(HTML_HEADINGS.get(i), row.cell(i)));
             });
-            html.raw("\n");
+            html.appendRaw("\n");
         }
-        totals.forEach(total -> html.element("p", Html.capitalise(total) + "."));
-        html.raw("</div>\n");
+        totals.forEach(total -> html.appendElement("p", Html.capitalise(total) + "."));
+        html.appendRaw("</div>\n");
     }
 }

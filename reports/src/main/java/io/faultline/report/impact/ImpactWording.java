@@ -14,8 +14,8 @@ import java.util.Optional;
 public final class ImpactWording {
 
     private static final MathContext THREE_DIGITS = new MathContext(3);
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private ImpactWording() {}
 
@@ -51,11 +51,11 @@ public final class ImpactWording {
 
     private static ImpactTable.Row row(FaultImpact fault, Impact impact) {
         var name =
-                name(fault.kind(), fault.target())
+                faultLabel(fault.kind(), fault.target())
                         + fault.lasted().map(span -> " for " + formatTime(span)).orElse("");
         boolean isOut = fault.shards() > 0;
         return new ImpactTable.Row(
-                key(fault.fault(), fault.kind()),
+                rowKey(fault.fault(), fault.kind()),
                 fault.times() > 1 ? Quantity.count(fault.times()) + " × " + name : name,
                 List.of(
                         formatDetection(fault),
@@ -76,7 +76,7 @@ public final class ImpactWording {
                 notes(fault));
     }
 
-    static String key(Optional<Integer> fault, String kind) {
+    static String rowKey(Optional<Integer> fault, String kind) {
         return fault.map(position -> position + " " + kind).orElse(kind);
     }
 
@@ -95,7 +95,7 @@ public final class ImpactWording {
         return notes;
     }
 
-    static String name(String kind, String target) {
+    static String faultLabel(String kind, String target) {
         return target.isEmpty() ? kind : kind + " " + target;
     }
 
@@ -160,11 +160,14 @@ public final class ImpactWording {
     /// Three significant digits, and whole seconds from 100 s on.
     static String formatTime(long nanos) {
         long rounded = BigDecimal.valueOf(nanos).round(THREE_DIGITS).longValue();
-        if (rounded >= 100 * SECOND) {
-            return Math.round((double) nanos / SECOND) + "s";
+        if (rounded >= 100 * NANOS_PER_SECOND) {
+            return Math.round((double) nanos / NANOS_PER_SECOND) + "s";
         }
-        return rounded < SECOND
+        return rounded < NANOS_PER_SECOND
                 ? Quantity.time(rounded)
-                : BigDecimal.valueOf(rounded / MILLI, 3).stripTrailingZeros().toPlainString() + "s";
+                : BigDecimal.valueOf(rounded / NANOS_PER_MILLI, 3)
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + "s";
     }
 }

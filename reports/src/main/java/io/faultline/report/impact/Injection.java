@@ -25,13 +25,13 @@ final class Injection {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    final int fault;
+    final int faultNumber;
     final String kind;
-    final long began;
+    final long beganAt;
     final List<PartitionId> targets;
     final BitSet shardsTakenDown = new BitSet();
-    long ended = NOT_YET;
-    long lastActive;
+    long endedAt = NOT_YET;
+    long lastActiveAt;
     boolean tookEffect;
     boolean takesShardsDown;
     int shardsDown;
@@ -42,17 +42,17 @@ final class Injection {
 
     private final BitSet targetedShards = new BitSet();
     private final BitSet unavailableShards = new BitSet();
-    private final LongSummaryStatistics detections = new LongSummaryStatistics();
-    private final TreeMap<Long, Period> periods = new TreeMap<>();
+    private final LongSummaryStatistics detectionTimes = new LongSummaryStatistics();
+    private final TreeMap<Long, Period> outagePeriods = new TreeMap<>();
     private long longestOutageNanos;
-    private double shardNanos;
+    private double unavailableShardNanos;
 
     /// A period in which at least one shard was unavailable.
     ///
     /// @param faultLiftedAt when the fault let a shard return within it, or [#NOT_YET]
     record Period(long from, long to, ServiceBack serviceBack, long faultLiftedAt) {
 
-        private static final Comparator<Period> WORST =
+        private static final Comparator<Period> BY_SEVERITY =
                 Comparator.comparing((Period it) -> it.serviceBack == ServiceBack.NEVER)
                         .thenComparingLong(it -> it.to - it.from)
                         .thenComparing(Period::serviceBack);
@@ -74,17 +74,17 @@ final class Injection {
         }
     }
 
-    Injection(int fault, String kind, long began, List<PartitionId> targets) {
-        this.fault = fault;
+    Injection(int faultNumber, String kind, long beganAt, List<PartitionId> targets) {
+        this.faultNumber = faultNumber;
         this.kind = kind;
-        this.began = began;
+        this.beganAt = beganAt;
         this.targets = targets;
-        lastActive = began;
+        lastActiveAt = beganAt;
         targets.forEach(target -> targetedShards.set(target.rank()));
     }
 
     boolean isActive() {
-        return ended == NOT_YET;
+        return endedAt == NOT_YET;
     }
 
     boolean targets(PartitionId shard) {
@@ -92,25 +92,25 @@ final class Injection {
     }
 
     void recordDetection(long nanos) {
-        detections.accept(nanos);
+        detectionTimes.accept(nanos);
     }
 
     /// Charges it with an outage of a shard, or with its part of one.
     void chargeOutage(PartitionId shard, Period outage) {
         unavailableShards.set(shard.rank());
         longestOutageNanos = Math.max(longestOutageNanos, outage.to - outage.from);
-        shardNanos += outage.to - outage.from;
+        unavailableShardNanos += outage.to - outage.from;
         var joined = outage;
-        for (var other = periods.floorEntry(joined.to);
+        for (var other = outagePeriods.floorEntry(joined.to);
                 other != null && other.getValue().to >= joined.from;
-                other = periods.floorEntry(joined.to)) {
-            joined = joined.join(periods.remove(other.getKey()));
+                other = outagePeriods.floorEntry(joined.to)) {
+            joined = joined.join(outagePeriods.remove(other.getKey()));
         }
-        periods.put(joined.from, joined);
+        outagePeriods.put(joined.from, joined);
     }
 
     boolean didHarm() {
-        return !periods.isEmpty()
+        return !outagePeriods.isEmpty()
                 || failedRequests > 0
                 || leaderlessNanos > 0
                 || !dataLoss.isNone();
@@ -120,7 +120,7 @@ final class Injection {
         return all.stream().anyMatch(Injection::isActive)
                 ? Optional.empty()
                 : all.stream()
-                        .map(it -> Duration.ofNanos(it.ended - it.began))
+                        .map(it -> Duration.ofNanos(it.endedAt - it.beganAt))
                         .max(Duration::compareTo);
     }
 
@@ -128,24 +128,24 @@ final class Injection {
     static FaultImpact summarise(List<Injection> all, String target) {
         var first = all.getFirst();
         var detections = new LongSummaryStatistics();
-        all.forEach(it -> detections.combine(it.detections));
+        all.forEach(it -> detections.combine(it.detectionTimes));
         var detected = Optional.of(detections).filter(it -> it.getCount() > 0);
         Collection<Period> periods =
-                all.stream().flatMap(it -> it.periods.values().stream()).toList();
+                all.stream().flatMap(it -> it.outagePeriods.values().stream()).toList();
         var worst =
                 periods.isEmpty()
                         ? new Period(0, 0, ServiceBack.UNINTERRUPTED, NOT_YET)
-                        : Collections.max(periods, Period.WORST);
+                        : Collections.max(periods, Period.BY_SEVERITY);
         long leaderless = all.stream().mapToLong(it -> it.leaderlessNanos).max().orElseThrow();
         return new FaultImpact(
-                Optional.of(first.fault).filter(number -> number != NO_FAULT),
+                Optional.of(first.faultNumber).filter(number -> number != NO_FAULT),
                 first.kind,
                 target,
-                new SimTime(first.began),
+                new SimTime(first.beganAt),
                 duration(all),
                 all.size(),
                 (int) all.stream().filter(it -> it.tookEffect).count(),
-                (int) all.stream().filter(it -> it.detections.getCount() > 0).count(),
+                (int) all.stream().filter(it -> it.detectionTimes.getCount() > 0).count(),
                 detected.map(it -> Duration.ofNanos(it.getMin())),
                 detected.map(it -> Duration.ofNanos(it.getMax())),
                 worst.serviceBack,
@@ -156,7 +156,7 @@ final class Injection {
                 periods.size(),
                 Duration.ofNanos(
                         all.stream().mapToLong(it -> it.longestOutageNanos).max().orElseThrow()),
-                all.stream().mapToDouble(it -> it.shardNanos).sum() / NANOS_PER_SECOND,
+                all.stream().mapToDouble(it -> it.unavailableShardNanos).sum() / NANOS_PER_SECOND,
                 all.stream().mapToLong(it -> it.failedRequests).sum(),
                 Optional.of(Duration.ofNanos(leaderless)).filter(Duration::isPositive),
                 all.stream().map(it -> it.dataLoss).reduce(DataLoss.NONE, DataLoss::plus),

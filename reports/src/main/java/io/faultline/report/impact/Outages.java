@@ -14,23 +14,23 @@ import java.util.List;
 /// report. Only the latest outage of each shard and those longer than the SLO are kept.
 final class Outages {
 
-    private final long slo;
+    private final long sloNanos;
     private final List<LongOutage> longOutages = new ArrayList<>();
     private long lastOutageStart = NOT_YET;
     private long longest;
-    private double shardNanos;
+    private double unavailableShardNanos;
 
-    Outages(Duration slo) {
-        this.slo = slo.toNanos();
+    Outages(Duration sloNanos) {
+        this.sloNanos = sloNanos.toNanos();
     }
 
     /// A shard becomes unavailable. If its requests were already failing, that outage continues.
     void open(Shard shard, Trace.Entry at, Injection fault) {
         long now = at.time().nanos();
-        if (shard.outage != null && shard.outage.servingConfirmedAt == NOT_YET) {
-            shard.outage.transferBlame(fault, now);
+        if (shard.latestOutage != null && shard.latestOutage.servingConfirmedAt == NOT_YET) {
+            shard.latestOutage.transferBlame(fault, now);
         } else {
-            replace(shard, new Downtime(now, at.index(), fault));
+            replaceLatestOutage(shard, new Downtime(now, at.index(), fault));
         }
         lastOutageStart = now;
         shard.isUnavailable = true;
@@ -40,8 +40,8 @@ final class Outages {
     /// A shard is available again, or others serve its data.
     void close(Shard shard, long now) {
         shard.isUnavailable = false;
-        shard.outage.to = now;
-        shard.outage.servingConfirmedAt = now;
+        shard.latestOutage.to = now;
+        shard.latestOutage.servingConfirmedAt = now;
     }
 
     /// Records an outage that shows only in hindsight.
@@ -50,40 +50,40 @@ final class Outages {
     Downtime addRetroactively(
             Shard shard, long from, int entry, Injection fault, boolean continues) {
         if (!continues) {
-            long start = shard.outage == null ? from : Math.max(from, shard.outage.to);
-            replace(shard, new Downtime(start, entry, fault));
+            long start = shard.latestOutage == null ? from : Math.max(from, shard.latestOutage.to);
+            replaceLatestOutage(shard, new Downtime(start, entry, fault));
         }
-        shard.outage.isCertain = true;
-        shard.outage.isRecoveryPause = false;
-        return shard.outage;
+        shard.latestOutage.isCertainOutage = true;
+        shard.latestOutage.isRecoveryPause = false;
+        return shard.latestOutage;
     }
 
     /// Closes a shard's last outage at the end of the run.
-    void finish(Shard shard, long end) {
+    void closeAtEndOfRun(Shard shard, long end) {
         if (shard.isUnavailable) {
-            shard.outage.to = end;
-            shard.outage.servingConfirmedAt = NOT_YET;
+            shard.latestOutage.to = end;
+            shard.latestOutage.servingConfirmedAt = NOT_YET;
         }
-        replace(shard, null);
+        replaceLatestOutage(shard, null);
     }
 
-    private void replace(Shard shard, Downtime next) {
-        var over = shard.outage;
-        shard.outage = next;
-        if (over == null || over.isRefuted()) {
+    private void replaceLatestOutage(Shard shard, Downtime next) {
+        var over = shard.latestOutage;
+        shard.latestOutage = next;
+        if (over == null || over.isRefutedByClients()) {
             return;
         }
         over.chargeFaults(shard.id);
         long length = over.to - over.from;
         longest = Math.max(longest, length);
-        shardNanos += length;
-        if (length > slo && !over.isRecoveryPause) {
+        unavailableShardNanos += length;
+        if (length > sloNanos && !over.isRecoveryPause) {
             longOutages.add(
                     new LongOutage(
                             shard.id,
                             new SimTime(over.from),
                             new SimTime(over.to),
-                            over.entry,
+                            over.entryIndex,
                             over.failedRequests));
         }
     }
@@ -99,7 +99,7 @@ final class Outages {
 
     /// The fraction of the run in which a shard was available, averaged over all shards.
     double availability(int shards, long end) {
-        return end == 0 ? 1 : 1 - shardNanos / ((double) shards * end);
+        return end == 0 ? 1 : 1 - unavailableShardNanos / ((double) shards * end);
     }
 
     /// In order of time, then of shards.

@@ -29,21 +29,21 @@ final class RequestImpactTracker {
     private final ShardStates states;
     private final Attribution attribution;
     private final Outages outages;
-    private final long slo;
+    private final long sloNanos;
     private long totalRequests;
     private long failed;
-    private long lastKeyServed = NOT_YET;
+    private long lastKeyServedAt = NOT_YET;
 
     RequestImpactTracker(
             Course course,
             ShardStates states,
             Attribution attribution,
             Outages outages,
-            Duration slo) {
+            Duration sloNanos) {
         this.states = states;
         this.attribution = attribution;
         this.outages = outages;
-        this.slo = slo.toNanos();
+        this.sloNanos = sloNanos.toNanos();
         if (course.has(RequestAnswered.class) || course.has(RequestFailed.class)) {
             course.on(RequestAnswered.class)
                     .then((at, it) -> onResponse(at, it.partition(), it.latency()));
@@ -63,7 +63,7 @@ final class RequestImpactTracker {
         course.on(OperationRejected.class)
                 .then((at, it) -> {
                     if (areRetried) {
-                        states.of(it.partition())
+                        states.findShard(it.partition())
                                 .ifPresent(
                                         shard -> recordUnserved(shard, at, at.time().nanos(), 0));
                     } else {
@@ -85,12 +85,12 @@ final class RequestImpactTracker {
     private void onKeyServed(Trace.Entry at, boolean refutes) {
         totalRequests++;
         long now = at.time().nanos();
-        if (refutes && outages.lastOutageStart() >= lastKeyServed) {
-            states.all().stream()
+        if (refutes && outages.lastOutageStart() >= lastKeyServedAt) {
+            states.allShards().stream()
                     .filter(shard -> shard.isUnavailable)
-                    .forEach(shard -> shard.outage.isMasked = true);
+                    .forEach(shard -> shard.latestOutage.isMaskedByReplicas = true);
         }
-        lastKeyServed = now;
+        lastKeyServedAt = now;
     }
 
     private void onKeyFailed(Trace.Entry at) {
@@ -99,10 +99,10 @@ final class RequestImpactTracker {
         var fault = attribution.latestFault(at.time().nanos());
         fault.failedRequests++;
         boolean isCounted = false;
-        for (var shard : states.all()) {
+        for (var shard : states.allShards()) {
             if (shard.isUnavailable) {
-                shard.outage.hasKeyRequestFailed = true;
-                shard.outage.failedRequests += isCounted ? 0 : 1;
+                shard.latestOutage.hasKeyRequestFailed = true;
+                shard.latestOutage.failedRequests += isCounted ? 0 : 1;
                 isCounted = true;
             }
         }
@@ -110,21 +110,21 @@ final class RequestImpactTracker {
 
     private void onResponse(Trace.Entry at, PartitionId id, Duration latency) {
         totalRequests++;
-        var shard = states.of(id).orElse(null);
+        var shard = states.findShard(id).orElse(null);
         if (shard == null) {
             return;
         }
         long now = at.time().nanos();
         long asked = now - latency.toNanos();
-        if (now - asked > slo) {
+        if (now - asked > sloNanos) {
             recordUnserved(shard, at, asked, 0);
             return;
         }
         shard.failureStreak = 0;
-        shard.lastServed = now;
-        var outage = shard.outage;
+        shard.lastServedAt = now;
+        var outage = shard.latestOutage;
         if (shard.isUnavailable) {
-            outage.wasServed |= asked > outage.from;
+            outage.servedAnyClient |= asked > outage.from;
         } else if (outage != null && outage.servingConfirmedAt == NOT_YET) {
             outage.servingConfirmedAt = now;
         }
@@ -134,7 +134,8 @@ final class RequestImpactTracker {
         totalRequests++;
         failed++;
         long asked = at.time().nanos() - after.toNanos();
-        states.of(id).ifPresent(shard -> recordUnserved(shard, at, asked, 1).failedRequests++);
+        states.findShard(id)
+                .ifPresent(shard -> recordUnserved(shard, at, asked, 1).failedRequests++);
     }
 
     /// A request has failed, or was late.
@@ -142,7 +143,7 @@ final class RequestImpactTracker {
     /// @param failures 1 if it failed, else 0
     /// @return the fault that is charged with it
     private Injection recordUnserved(Shard shard, Trace.Entry at, long asked, int failures) {
-        var outage = shard.outage;
+        var outage = shard.latestOutage;
         boolean isOngoing = outage != null && outage.servingConfirmedAt == NOT_YET;
         if (shard.isUnavailable || isOngoing || outage != null && asked <= outage.to) {
             outage.failedRequests += failures;
@@ -153,7 +154,7 @@ final class RequestImpactTracker {
         }
         var fault = states.responsibleFault(shard, at.time().nanos());
         if (!fault.isActive()) {
-            fault.lastActive = at.time().nanos(); // its aftermath continues
+            fault.lastActiveAt = at.time().nanos(); // its aftermath continues
         }
         if (!shard.hasReleasedAllData && shard.downCause == null) {
             extendStreak(shard, at, asked, failures, fault);
@@ -164,24 +165,28 @@ final class RequestImpactTracker {
     private void extendStreak(
             Shard shard, Trace.Entry at, long asked, int failures, Injection fault) {
         if (shard.failureStreak++ == 0) {
-            shard.streakFrom = asked;
-            shard.streakEntry = at.index();
-            shard.streakFailures = 0;
+            shard.failureStreakStart = asked;
+            shard.failureStreakEntry = at.index();
+            shard.failureStreakLength = 0;
         }
-        shard.streakFrom = Math.min(shard.streakFrom, asked);
-        shard.streakFailures += failures;
+        shard.failureStreakStart = Math.min(shard.failureStreakStart, asked);
+        shard.failureStreakLength += failures;
         if (shard.failureStreak == MIN_OUTAGE_STREAK) {
-            var before = shard.outage;
+            var before = shard.latestOutage;
             boolean continues =
                     before != null
-                            && shard.lastServed < before.to
-                            && shard.streakFrom - before.to <= slo;
+                            && shard.lastServedAt < before.to
+                            && shard.failureStreakStart - before.to <= sloNanos;
             var outage =
                     outages.addRetroactively(
-                            shard, shard.streakFrom, shard.streakEntry, fault, continues);
+                            shard,
+                            shard.failureStreakStart,
+                            shard.failureStreakEntry,
+                            fault,
+                            continues);
             outage.to = Math.max(outage.to, asked);
             outage.servingConfirmedAt = NOT_YET;
-            outage.failedRequests += shard.streakFailures;
+            outage.failedRequests += shard.failureStreakLength;
             shard.failureStreak = 0;
         }
     }

@@ -19,7 +19,7 @@ final class Shard {
     boolean hasReleasedAllData;
     int unservedBuckets;
     int missingEntities;
-    boolean isRefusing;
+    boolean isRefusingRequests;
     boolean hasCheckpoints;
     boolean isRestoring;
     boolean isDeclaredFailed;
@@ -31,20 +31,20 @@ final class Shard {
     boolean isDetected;
 
     /// The fault that keeps it down, or that last took it down or had it declared failed.
-    Injection fault;
+    Injection blamedFault;
 
     /// Its latest outage, which failing requests may still prolong; null before the first.
-    Downtime outage;
+    Downtime latestOutage;
 
     boolean isUnavailable;
 
     /// How many requests in a row have failed or were late while it seemed available.
     int failureStreak;
 
-    long lastServed = NOT_YET;
-    long streakFrom;
-    long streakFailures;
-    int streakEntry;
+    long lastServedAt = NOT_YET;
+    long failureStreakStart;
+    long failureStreakLength;
+    int failureStreakEntry;
 
     Shard(PartitionId id, NodeId node) {
         this.id = id;
@@ -67,6 +67,6 @@ final class Shard {
     }
 
     private boolean isStopped() {
-        return isRefusing || isRestoring || missingEntities > 0;
+        return isRefusingRequests || isRestoring || missingEntities > 0;
     }
 }

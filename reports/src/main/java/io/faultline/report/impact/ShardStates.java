@@ -53,8 +53,8 @@ final class ShardStates {
     private final BitSet changedBuckets = new BitSet();
     private final List<Injection> newlyActiveFaults = new ArrayList<>();
     private Trace.Entry firstChange;
-    private boolean arePaused;
-    private Shard recovering;
+    private boolean areOperationsPaused;
+    private Shard recoveringShard;
 
     /// A bucket's newest and previous owners, and the owner that fails to serve it, if any.
     private static final class Holding {
@@ -85,31 +85,33 @@ final class ShardStates {
     private void subscribeToNodes() {
         course.on(PartitionDown.class)
                 .then((at, it) ->
-                        change(at, it.partition(), shard -> onShardDown(shard, at, it.cause())));
+                        updateShards(
+                                at, it.partition(), shard -> onShardDown(shard, at, it.cause())));
         course.on(PartitionUp.class)
-                .then((at, it) -> change(at, it.partition(), shard -> onShardUp(shard, at)));
+                .then((at, it) -> updateShards(at, it.partition(), shard -> onShardUp(shard, at)));
         course.on(NodeCrashed.class)
-                .then((at, it) -> change(at, it.node(), shard -> onCrash(shard, at)));
+                .then((at, it) -> updateShards(at, it.node(), shard -> onCrash(shard, at)));
         course.on(FaultHealed.class)
                 .then((at, it) ->
                         attribution
-                                .of(InjectionId.of(it))
+                                .injectionOf(InjectionId.of(it))
                                 .filter(fault -> fault.shardsDown > 0)
-                                .ifPresent(_ -> changeAll(at)));
+                                .ifPresent(_ -> markAllChanged(at)));
         course.on(SelfStopped.class)
                 .then((at, it) -> {
                     if (it.reaction() == Reaction.REFUSE_ALL || it.reaction() == Reaction.PAUSE) {
-                        change(at, it.node(), shard -> shard.isRefusing = true);
+                        updateShards(at, it.node(), shard -> shard.isRefusingRequests = true);
                     }
                 });
         course.on(RefusalEased.class)
                 .then((at, it) ->
-                        change(
+                        updateShards(
                                 at,
                                 it.node(),
-                                shard -> shard.isRefusing = it.refusal() == Refusal.ALL));
+                                shard -> shard.isRefusingRequests = it.refusal() == Refusal.ALL));
         course.on(MemberReturned.class)
-                .then((at, it) -> change(at, it.node(), shard -> shard.isRefusing = false));
+                .then((at, it) ->
+                        updateShards(at, it.node(), shard -> shard.isRefusingRequests = false));
     }
 
     private void subscribeToData() {
@@ -125,23 +127,28 @@ final class ShardStates {
         } else {
             course.on(EntitiesMoved.class)
                     .then((at, it) -> {
-                        change(at, it.from(), shard -> shard.adjustOwnedCount(-it.entities()));
-                        change(at, it.to(), shard -> shard.adjustOwnedCount(it.entities()));
+                        updateShards(
+                                at, it.from(), shard -> shard.adjustOwnedCount(-it.entities()));
+                        updateShards(at, it.to(), shard -> shard.adjustOwnedCount(it.entities()));
                     });
         }
         course.on(EntitiesRestored.class)
                 .then((at, it) ->
-                        change(at, it.partition(), shard -> shard.missingEntities = it.missing()));
+                        updateShards(
+                                at, it.partition(), shard -> shard.missingEntities = it.missing()));
         course.on(CheckpointBegun.class)
-                .then((_, it) -> of(it.partition()).ifPresent(one -> one.hasCheckpoints = true));
+                .then((_, it) ->
+                        findShard(it.partition()).ifPresent(one -> one.hasCheckpoints = true));
         course.on(StateRestored.class)
                 .then((at, it) ->
-                        change(at, it.partition(), shard -> onStateRestored(shard, at, it)));
+                        updateShards(at, it.partition(), shard -> onStateRestored(shard, at, it)));
     }
 
     private void subscribeToRecoveries() {
-        course.on(LockGranted.class).then((_, it) -> recovering = of(it.partition()).orElse(null));
-        course.on(PhaseEntered.class).then((_, it) -> recovering = of(it.partition()).orElse(null));
+        course.on(LockGranted.class)
+                .then((_, it) -> recoveringShard = findShard(it.partition()).orElse(null));
+        course.on(PhaseEntered.class)
+                .then((_, it) -> recoveringShard = findShard(it.partition()).orElse(null));
         course.on(Paused.class).then((at, _) -> setPaused(at, true));
         course.on(Resumed.class).then((at, _) -> setPaused(at, false));
         // A new controller does not inherit the pause of its predecessor.
@@ -149,9 +156,9 @@ final class ShardStates {
     }
 
     private void setPaused(Trace.Entry at, boolean isPause) {
-        if (arePaused != isPause) {
-            arePaused = isPause;
-            changeAll(at);
+        if (areOperationsPaused != isPause) {
+            areOperationsPaused = isPause;
+            markAllChanged(at);
         }
     }
 
@@ -160,7 +167,7 @@ final class ShardStates {
             return;
         }
         long now = at.time().nanos();
-        var direct = attribution.cause(at).filter(Injection::isActive);
+        var direct = attribution.directCauseOf(at).filter(Injection::isActive);
         direct.ifPresent(fault -> onFaultTakesShardDown(fault, now));
         assignBlame(shard, direct.orElseGet(() -> responsibleFault(shard, now)), now);
         shard.downCause = cause;
@@ -169,22 +176,22 @@ final class ShardStates {
     }
 
     private void onFaultTakesShardDown(Injection fault, long now) {
-        fault.lastActive = now;
-        if (!fault.takesShardsDown && fault.began == now) {
+        fault.lastActiveAt = now;
+        if (!fault.takesShardsDown && fault.beganAt == now) {
             newlyActiveFaults.add(fault);
         }
         fault.takesShardsDown = true;
     }
 
     private void onCrash(Shard shard, Trace.Entry at) {
-        shard.isRefusing = false;
+        shard.isRefusingRequests = false;
         shard.isRestoring = shard.hasCheckpoints;
         if (shard.downCause == null) {
             return;
         }
         long now = at.time().nanos();
         attribution
-                .cause(at)
+                .directCauseOf(at)
                 .filter(Injection::isActive)
                 .ifPresent(fault -> {
                     onFaultTakesShardDown(fault, now);
@@ -198,13 +205,13 @@ final class ShardStates {
     /// Makes a fault responsible for a shard's being down from now on.
     private static void assignBlame(Shard shard, Injection fault, long now) {
         if (shard.downCause != null) {
-            shard.fault.shardsDown--;
+            shard.blamedFault.shardsDown--;
         }
-        shard.fault = fault;
+        shard.blamedFault = fault;
         fault.shardsDown++;
         fault.shardsTakenDown.set(shard.id.rank());
         if (shard.isUnavailable) {
-            shard.outage.transferBlame(fault, now);
+            shard.latestOutage.transferBlame(fault, now);
         }
     }
 
@@ -214,12 +221,12 @@ final class ShardStates {
         }
         long now = at.time().nanos();
         shard.downCause = null;
-        shard.fault.shardsDown--;
-        shard.fault.lastActive = now;
-        if (attribution.cause(at).isPresent()) {
-            shard.fault.repairAwaited |= shard.isDeclaredFailed;
+        shard.blamedFault.shardsDown--;
+        shard.blamedFault.lastActiveAt = now;
+        if (attribution.directCauseOf(at).isPresent()) {
+            shard.blamedFault.repairAwaited |= shard.isDeclaredFailed;
             if (shard.isUnavailable) {
-                shard.outage.faultLiftedAt = now;
+                shard.latestOutage.faultLiftedAt = now;
             }
         }
     }
@@ -230,7 +237,7 @@ final class ShardStates {
         if (!shard.isUnavailable && !shard.hasReleasedAllData && state.after().isPositive()) {
             long now = at.time().nanos();
             long from = now - state.after().toNanos();
-            boolean continues = shard.outage != null && shard.outage.to >= from;
+            boolean continues = shard.latestOutage != null && shard.latestOutage.to >= from;
             outages.addRetroactively(
                     shard, from, at.index(), responsibleFault(shard, now), continues);
             outages.close(shard, now);
@@ -243,26 +250,27 @@ final class ShardStates {
         if (epoch >= holding.epoch) {
             holding.epoch = epoch;
             if (holding.owner != null) {
-                change(at, holding.owner.id, shard -> shard.adjustOwnedCount(-1));
+                updateShards(at, holding.owner.id, shard -> shard.adjustOwnedCount(-1));
             }
-            holding.owner = of(by).orElse(null);
-            change(at, by, shard -> shard.adjustOwnedCount(1));
+            holding.owner = findShard(by).orElse(null);
+            updateShards(at, by, shard -> shard.adjustOwnedCount(1));
         }
     }
 
-    private void change(Trace.Entry at, NodeId node, Consumer<Shard> change) {
-        shardsOn(node).forEach(shard -> change(at, shard.id, change));
+    private void updateShards(Trace.Entry at, NodeId node, Consumer<Shard> change) {
+        shardsOn(node).forEach(shard -> updateShards(at, shard.id, change));
     }
 
-    private void change(Trace.Entry at, PartitionId id, Consumer<Shard> change) {
-        of(id).ifPresent(shard -> {
-            change.accept(shard);
-            changedShards.set(id.rank());
-            scheduleSettle(at);
-        });
+    private void updateShards(Trace.Entry at, PartitionId id, Consumer<Shard> change) {
+        findShard(id)
+                .ifPresent(shard -> {
+                    change.accept(shard);
+                    changedShards.set(id.rank());
+                    scheduleSettle(at);
+                });
     }
 
-    private void changeAll(Trace.Entry at) {
+    private void markAllChanged(Trace.Entry at) {
         changedShards.set(0, shards.size());
         scheduleSettle(at);
     }
@@ -270,27 +278,28 @@ final class ShardStates {
     private void scheduleSettle(Trace.Entry at) {
         if (firstChange == null) {
             firstChange = at;
-            course.afterwards(this::settle);
+            course.afterwards(this::settleAvailability);
         }
     }
 
-    private void settle() {
+    private void settleAvailability() {
         long now = firstChange.time().nanos();
-        newlyActiveFaults.forEach(fault -> supersede(fault, now));
+        newlyActiveFaults.forEach(fault -> transferBlameTo(fault, now));
         newlyActiveFaults.clear();
         changedBuckets.stream().forEach(this::settleBucket);
         changedBuckets.clear();
-        changedShards.stream().forEach(rank -> settle(shards.get(rank), now));
+        changedShards.stream().forEach(rank -> settleAvailability(shards.get(rank), now));
         changedShards.clear();
         firstChange = null;
     }
 
     /// A fault that takes shards down and up by itself, such as `flapping`, does not show when it
     /// would have let one return. So it yields its shards to a new fault that takes them down.
-    private void supersede(Injection fault, long now) {
+    private void transferBlameTo(Injection fault, long now) {
         for (var target : fault.targets) {
-            of(target)
-                    .filter(shard -> shard.downCause != null && shard.downSince > shard.fault.began)
+            findShard(target)
+                    .filter(shard ->
+                            shard.downCause != null && shard.downSince > shard.blamedFault.beganAt)
                     .ifPresent(shard -> assignBlame(shard, fault, now));
         }
     }
@@ -308,24 +317,25 @@ final class ShardStates {
         }
     }
 
-    private void settle(Shard shard, long now) {
-        if (shard.downCause != null && !shard.fault.isActive()) {
+    private void settleAvailability(Shard shard, long now) {
+        if (shard.downCause != null && !shard.blamedFault.isActive()) {
             attribution
                     .succeedingFault(shard.id)
                     .ifPresent(fault -> assignBlame(shard, fault, now));
         }
-        boolean isUnavailable = !shard.hasReleasedAllData && (arePaused || shard.isImpaired());
+        boolean isUnavailable =
+                !shard.hasReleasedAllData && (areOperationsPaused || shard.isImpaired());
         if (isUnavailable) {
             if (!shard.isUnavailable) {
                 outages.open(shard, firstChange, originatingFault(shard, now));
             }
-            shard.outage.isCertain |= shard.isCertainlyImpaired();
-            shard.outage.isRecoveryPause &= !shard.isImpaired();
+            shard.latestOutage.isCertainOutage |= shard.isCertainlyImpaired();
+            shard.latestOutage.isRecoveryPause &= !shard.isImpaired();
         } else if (shard.isUnavailable) {
             outages.close(shard, now);
         } else if (shard.hasReleasedAllData
-                && shard.outage != null
-                && shard.outage.servingConfirmedAt == Injection.NOT_YET) {
+                && shard.latestOutage != null
+                && shard.latestOutage.servingConfirmedAt == Injection.NOT_YET) {
             outages.close(shard, now);
         }
     }
@@ -333,22 +343,22 @@ final class ShardStates {
     /// A healthy shard that is paused, or hands a bucket back, suffers from another's recovery.
     private Injection originatingFault(Shard shard, long now) {
         boolean isBystander =
-                shard.downCause == null && !shard.isRefusing && !shard.isDeclaredFailed;
-        return isBystander && recovering != null && recovering.isDeclaredFailed
-                ? responsibleFault(recovering, now)
+                shard.downCause == null && !shard.isRefusingRequests && !shard.isDeclaredFailed;
+        return isBystander && recoveringShard != null && recoveringShard.isDeclaredFailed
+                ? responsibleFault(recoveringShard, now)
                 : responsibleFault(shard, now);
     }
 
     /// The fault that is charged with harm to a shard at this time.
     Injection responsibleFault(Shard shard, long now) {
         if (shard.downCause != null) {
-            return shard.fault;
+            return shard.blamedFault;
         }
         if (shard.isUnavailable) {
-            return shard.outage.fault();
+            return shard.latestOutage.fault();
         }
-        return shard.fault != null && (shard.isDeclaredFailed || shard.hasReleasedAllData)
-                ? shard.fault
+        return shard.blamedFault != null && (shard.isDeclaredFailed || shard.hasReleasedAllData)
+                ? shard.blamedFault
                 : attribution.likelyCause(shard.id, now);
     }
 
@@ -365,7 +375,7 @@ final class ShardStates {
     }
 
     /// Empty in a trace of a part of the system, which places no shards.
-    Optional<Shard> of(PartitionId id) {
+    Optional<Shard> findShard(PartitionId id) {
         return id.rank() < shards.size() ? Optional.of(shards.get(id.rank())) : Optional.empty();
     }
 
@@ -373,7 +383,7 @@ final class ShardStates {
         return shardsByNode.getOrDefault(node, List.of());
     }
 
-    List<Shard> all() {
+    List<Shard> allShards() {
         return shards;
     }
 }

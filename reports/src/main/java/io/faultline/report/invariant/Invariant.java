@@ -74,22 +74,22 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
 
     /// As [#judge(Trace, Rules)], for a run that was read once for several.
     default Judgement judge(TermInvariants mandates) {
-        var trace = mandates.trace();
+        var trace = mandates.controllerTrace();
         var violations = mandates.violations(this);
         if (violations.isEmpty()) {
-            var breaches = mandates.breaches(this);
+            var breaches = mandates.lastTermBreaches(this);
             return new Judgement(
-                    CheckKind.INVARIANT.of(key()),
+                    CheckKind.INVARIANT.idWithKey(key()),
                     breaches.defaultResult() == Answer.HELD ? Concern.SAFETY : Concern.COVERAGE,
                     breaches.defaultResult(),
                     breaches.explanation("checked " + Quantity.count(trace.size(), "observation")));
         }
         return withAnomaly(
                 new Judgement(
-                        CheckKind.INVARIANT.of(key()),
+                        CheckKind.INVARIANT.idWithKey(key()),
                         Concern.SAFETY,
                         Answer.VIOLATED,
-                        mandates.breaches(this).anomaly().isPresent()
+                        mandates.lastTermBreaches(this).anomaly().isPresent()
                                 ? anomalies(violations)
                                 : sentence(violations, trace),
                         OptionalInt.of(violations.getFirst().entry())),
@@ -104,7 +104,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     }
 
     private Judgement withAnomaly(Judgement judgement, TermInvariants mandates) {
-        return mandates.breaches(this).anomaly().map(judgement::showing).orElse(judgement);
+        return mandates.lastTermBreaches(this).anomaly().map(judgement::showing).orElse(judgement);
     }
 
     /// What is wrong, and whose belief or decision it is if several controllers judge.
@@ -122,7 +122,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
         var violations = mandates.violations(this);
         var judgement =
                 new Judgement(
-                        CheckKind.BREAKS.of(key()),
+                        CheckKind.BREAKS.idWithKey(key()),
                         Concern.COVERAGE,
                         violations.isEmpty() ? Answer.INCONCLUSIVE : Answer.HELD,
                         violations.isEmpty()
@@ -136,7 +136,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     default Judgement judgeTolerated(TermInvariants mandates) {
         var violations = mandates.violations(this);
         return new Judgement(
-                CheckKind.TOLERATES.of(key()),
+                CheckKind.TOLERATES.idWithKey(key()),
                 Concern.SAFETY,
                 Answer.HELD,
                 violations.isEmpty() ? "the guarantee held" : times(violations));

@@ -31,27 +31,27 @@ record InvariantDefinition(
         void watch(Course course, Rules rules, Breaches breaches);
     }
 
-    static InvariantDefinition law(Watcher watcher) {
+    static InvariantDefinition modelLaw(Watcher watcher) {
         return new InvariantDefinition(watcher, Optional.empty(), Optional.empty(), false, true);
     }
 
     /// A law that does not depend on the protocol's settings.
-    static InvariantDefinition law(BiConsumer<Course, Breaches> watcher) {
-        return law((course, _, breaches) -> watcher.accept(course, breaches));
+    static InvariantDefinition modelLaw(BiConsumer<Course, Breaches> watcher) {
+        return modelLaw((course, _, breaches) -> watcher.accept(course, breaches));
     }
 
-    static InvariantDefinition promise(Severity harm, Watcher watcher) {
+    static InvariantDefinition guarantee(Severity harm, Watcher watcher) {
         return new InvariantDefinition(watcher, Optional.empty(), Optional.of(harm), false, true);
     }
 
     /// A promise that does not depend on the protocol's settings.
-    static InvariantDefinition promise(Severity harm, BiConsumer<Course, Breaches> watcher) {
-        return promise(harm, (course, _, breaches) -> watcher.accept(course, breaches));
+    static InvariantDefinition guarantee(Severity harm, BiConsumer<Course, Breaches> watcher) {
+        return guarantee(harm, (course, _, breaches) -> watcher.accept(course, breaches));
     }
 
     /// A check of client histories, which applies only if a scenario names it.
     static InvariantDefinition ofClientHistory(HistoryCheck check) {
-        return promise(Severity.DATA, historyWatcher(check)).onGroundTruth().onlyIfNamed();
+        return guarantee(Severity.DATA, historyWatcher(check)).onGroundTruth().onlyIfNamed();
     }
 
     /// Applies a check of client histories once the whole run has been read.
@@ -62,7 +62,7 @@ record InvariantDefinition(
                     var outcome = check.check(course.clientHistory());
                     breaches.setDefaultResult(
                             outcome.isConclusive() ? Answer.HELD : Answer.INCONCLUSIVE,
-                            outcome.finding());
+                            outcome.summaryIfNoAnomalies());
                     outcome.anomalies().stream()
                             .findFirst()
                             .ifPresent(breaches::recordFirstAnomaly);

@@ -1,8 +1,8 @@
 package io.faultline.report.invariant;
 
-import static io.faultline.report.invariant.InvariantDefinition.law;
+import static io.faultline.report.invariant.InvariantDefinition.guarantee;
+import static io.faultline.report.invariant.InvariantDefinition.modelLaw;
 import static io.faultline.report.invariant.InvariantDefinition.ofClientHistory;
-import static io.faultline.report.invariant.InvariantDefinition.promise;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
@@ -30,166 +30,167 @@ import java.util.Optional;
 public enum Invariants implements Invariant {
     TIME_MONOTONE(
             "time never goes backwards, and no observation precedes its cause",
-            law(Invariants::timeMonotone)),
+            modelLaw(Invariants::watchTimeMonotone)),
     EPOCHS_MONOTONE(
             "node incarnations, barrier rounds and recovery attempts are numbered consecutively",
-            law(EpochsMonotone::new)),
+            modelLaw(EpochsMonotone::new)),
     LEGAL_STATUS_TRANSITIONS(
             "healthy → suspected → failed → healthy, or suspected → healthy",
-            law(ShardStatusInvariants::legalStatusTransitions)),
+            modelLaw(ShardStatusInvariants::watchLegalStatusTransitions)),
     FAILED_LEAVES_BY_RECOVERY(
             "a failed shard becomes healthy only when a recovery completes or an operator"
                     + " intervenes; a heartbeat is enough only with `healing: by-heartbeat`",
-            law(ShardStatusInvariants::failedLeavesByRecovery)),
+            modelLaw(ShardStatusInvariants::watchFailedShardsHealOnlyByRecovery)),
     ONE_RECOVERY_AT_A_TIME(
             "a shard has at most one recovery at a time, which is admitted once and gets one"
                     + " permit",
-            law(PermitInvariants::oneRecoveryAtATime)),
+            modelLaw(PermitInvariants::watchOneRecoveryPerShard)),
     MAX_CONCURRENT_RECOVERIES(
             "no more recoveries hold permits than the protocol allows",
-            law(PermitInvariants::maxConcurrentRecoveries)),
+            modelLaw(PermitInvariants::watchMaxConcurrentRecoveries)),
     RESERVATIONS_ACCOUNTED(
             "every recovery in progress either holds a permit or waits for one; an admitted"
                     + " recovery either gets a permit and releases it, or gives up",
-            law(PermitInvariants::reservationsAccounted)),
+            modelLaw(PermitInvariants::watchReservationsAccountedFor)),
     NO_LOCK_WITHOUT_QUORUM(
             "no recovery is admitted while the shards considered active do not form a quorum; a"
                     + " recovery admitted earlier may still get its permit",
-            law(PermitInvariants::noLockWithoutQuorum)),
+            modelLaw(PermitInvariants::watchNoAdmissionWithoutQuorum)),
     QUORUM_JUDGED_RIGHT(
             "active shards are counted correctly, and the quorum state (1, 2 or 3) and each loss or"
                     + " restoration of the quorum match the counts",
-            law(QuorumJudgedRight::new)),
+            modelLaw(QuorumJudgedRight::new)),
     PHASES_IN_ORDER(
             "recovery phases run in order: detecting, redistributing, rebalancing, validating,"
                 + " complete. An attempt can fail in any phase, but succeeds only after validating",
-            law(RecoveryAttemptInvariants::phasesInOrder)),
+            modelLaw(RecoveryAttemptInvariants::watchPhasesInOrder)),
     COMPLETE_MEANS_HEALTHY(
             "when a recovery completes, its shard is considered healthy and the shard's node is up",
-            law(ShardStatusInvariants::completeMeansHealthy)),
+            modelLaw(ShardStatusInvariants::watchRecoveredShardsAreHealthy)),
     ATTEMPTS_BOUNDED(
             "a recovery makes no more attempts than the protocol allows, except to replace a final"
                     + " attempt that an operator aborted",
-            law(RecoveryAttemptInvariants::attemptsBounded)),
+            modelLaw(RecoveryAttemptInvariants::watchAttemptsBounded)),
     FAILED_ATTEMPTS_FOLLOWED_UP(
             "a failed attempt is immediately followed by a scheduled retry or, if it was the last"
                     + " one allowed, by escalation to an operator",
-            law(RecoveryAttemptInvariants::failedAttemptsFollowedUp)),
+            modelLaw(RecoveryAttemptInvariants::watchFailedAttemptsRetriedOrEscalated)),
     QUEUE_WITHOUT_DUPLICATES(
             "no shard appears twice in the queue of deferred recoveries",
-            law(RecoveryQueueInvariants::queueWithoutDuplicates)),
+            modelLaw(RecoveryQueueInvariants::watchNoDuplicateEntries)),
     QUEUE_CONSERVED(
             "a queued shard stays queued until the queue is drained or the shard becomes healthy;"
                     + " the recovery of every drained shard is started",
-            law(RecoveryQueueInvariants::queueConserved)),
+            modelLaw(RecoveryQueueInvariants::watchNoLostEntries)),
     PAUSES_RESUMED(
             "every pause ends exactly once, when the last recovery ends, reports its duration"
                     + " correctly, and does not overlap the next pause",
-            law(PausesResumed::new)),
+            modelLaw(PausesResumed::new)),
     RECOVERY_WITHIN_PAUSE(
             "recoveries run within a pause (or begin within it, if the pause is a flag), after"
                     + " waiting for in-flight operations, and report whether any shard was not"
                     + " quiescent throughout",
-            law(RecoveryWithinPause::watch)),
+            modelLaw(RecoveryWithinPause::watch)),
     NO_OPERATION_WHILE_PAUSED(
             "no operation is accepted between quiescence and the end of the pause, except by shards"
                     + " that failed before or during the pause",
-            law(NoOperationWhilePaused::new).requiring(OperationCompleted.class)),
+            modelLaw(NoOperationWhilePaused::new).requiring(OperationCompleted.class)),
     ENTITIES_CONSERVED(
             "every entity has exactly one owner, which is considered healthy or awaits recovery; if"
                 + " transfers take time, the owner was healthy at some point during the transfer",
-            law(EntitiesConserved::new)),
+            modelLaw(EntitiesConserved::new)),
     BARRIER_WAITS_FOR_ALL(
             "a barrier round completes, breaks or continues only when every shard not declared"
                     + " failed has arrived or is reported missing",
-            law(BarrierWaitsForAll::new)),
+            modelLaw(BarrierWaitsForAll::new)),
     REQUESTS_END_ONCE(
             "every client request gets a response or fails, exactly once, and before the client's"
                     + " final timeout",
-            law(RequestsEndOnce::new).requiring(RequestObserved.class).onGroundTruth()),
+            modelLaw(RequestsEndOnce::new).requiring(RequestObserved.class).onGroundTruth()),
     ONE_VOTE_A_TERM(
             "a member votes for at most one candidate per term, unless its disk is lost in between"
                     + " or the vote did not have to be persisted",
-            law(LeadershipInvariants::oneVotePerTerm)
+            modelLaw(LeadershipInvariants::oneVotePerTerm)
                     .requiring(ElectionObserved.class)
                     .onGroundTruth()),
     ONE_OWNER_AN_EPOCH(
             "a bucket has only one owner in each epoch, unless a wiped shard takes it again in an"
                     + " epoch that it has forgotten",
-            law(OwnershipInvariants::oneOwnerPerEpoch).requiring(BucketObserved.class)),
+            modelLaw(OwnershipInvariants::oneOwnerPerEpoch).requiring(BucketObserved.class)),
     NO_FALSE_FAILURE(
             "no shard that is actually up is declared failed; broken by detector timeouts shorter"
                     + " than the network's delays",
-            promise(Severity.RISK, ShardStatusInvariants::noFalseFailure)),
+            guarantee(Severity.RISK, ShardStatusInvariants::watchNoFalseFailure)),
     NO_UNNECESSARY_FAILURE(
             "no shard is declared failed if it comes back on its own before a recovery helps (as"
                 + " defined for `unnecessary.failures`); broken by detector timeouts shorter than a"
                 + " stall",
-            promise(Severity.RISK, ShardStatusInvariants::noUnnecessaryFailure).onlyIfNamed()),
+            guarantee(Severity.RISK, ShardStatusInvariants::watchNoUnnecessaryFailure)
+                    .onlyIfNamed()),
     NO_PREMATURE_ESCALATION(
             "no shard is escalated for lack of a quorum while a quorum is actually up; broken by"
                     + " counting suspected shards as lost",
-            promise(Severity.SERVICE, ShardStatusInvariants::noPrematureEscalation)),
+            guarantee(Severity.SERVICE, ShardStatusInvariants::watchNoPrematureEscalation)),
     QUORUM_IN_TRUTH(
             "recoveries start only while a quorum is actually up; broken by failures that are not"
                     + " yet detected, and by recoveries admitted long before they get a permit",
-            promise(Severity.RISK, PermitInvariants::recoveryHasActualQuorum)),
+            guarantee(Severity.RISK, PermitInvariants::recoveryHasActualQuorum)),
     REDISTRIBUTION_AT_REST(
             "entities are redistributed only when no operation is in flight; broken by"
                     + " `onPauseTimeout: proceed`",
-            promise(Severity.RISK, RecoveryAttemptInvariants::redistributionWhenQuiescent)),
+            guarantee(Severity.RISK, RecoveryAttemptInvariants::redistributionWhenQuiescent)),
     LIVE_OWNERS(
             "entities are assigned only to shards that are actually up; broken by undetected"
                     + " failures of surviving shards",
-            promise(Severity.SERVICE, OwnershipInvariants::liveOwners)),
+            guarantee(Severity.SERVICE, OwnershipInvariants::watchOwnersAreUp)),
     BOUNDED_QUEUE(
             "at most five recoveries are deferred at a time; broken by failures that occur faster"
                     + " than recoveries finish",
-            promise(Severity.RISK, RecoveryQueueInvariants::boundedQueue)),
+            guarantee(Severity.RISK, RecoveryQueueInvariants::watchQueueDepthBounded)),
     NO_SPLIT_BRAIN(
             "no two handlers on different sides of a network split both act as the quorum; broken"
                 + " by counting only the shards in view, and by quorums smaller than a majority",
-            promise(Severity.RISK, LeadershipInvariants::noSplitBrain)
+            guarantee(Severity.RISK, LeadershipInvariants::watchNoSplitBrain)
                     .requiring(HandlerPlaced.class)
                     .onGroundTruth()),
     ONE_LEADER_A_TERM(
             "no two members are elected in the same term; broken by members that forget their votes"
                     + " or lose them with their disks",
-            promise(Severity.RISK, LeadershipInvariants::oneLeaderPerTerm)
+            guarantee(Severity.RISK, LeadershipInvariants::oneLeaderPerTerm)
                     .requiring(ElectionObserved.class)
                     .onGroundTruth()),
     NO_COMMIT_FORGOTTEN(
             "data that a majority of the members has stored remains on a majority; broken by"
                     + " simultaneous power failures of members that acknowledge data before it is"
                     + " durable",
-            promise(Severity.DATA, LeadershipInvariants::noCommitForgotten)
+            guarantee(Severity.DATA, LeadershipInvariants::watchNoCommitForgotten)
                     .requiring(EntryCommitted.class)
                     .onGroundTruth()),
     ONE_VIEW_A_NUMBER(
             "no two members install different views with the same number; broken by votes on a view"
                     + " that reach only some members in time",
-            promise(Severity.RISK, LeadershipInvariants::oneViewPerNumber)
+            guarantee(Severity.RISK, LeadershipInvariants::oneViewPerNumber)
                     .requiring(ViewObserved.class)
                     .onGroundTruth()),
     NO_BUCKET_LOST(
             "at least one copy of every bucket survives; broken by losing all machines that hold"
                     + " its copies at the same time",
-            promise(Severity.DATA, OwnershipInvariants::noBucketLost)
+            guarantee(Severity.DATA, OwnershipInvariants::watchNoBucketLost)
                     .requiring(BucketObserved.class)),
     NO_WRITE_LOST(
             "the new owner of a bucket has all writes to the bucket; broken by lagging replicas",
-            promise(Severity.DATA, OwnershipInvariants::noWriteLost)
+            guarantee(Severity.DATA, OwnershipInvariants::watchNoWriteLost)
                     .requiring(BucketObserved.class)),
     NO_STALE_SERVING(
             "only the newest owner of a bucket serves it; broken by old owners that are cut off or"
                     + " wrongly declared failed, and learn of the change late or never",
-            promise(Severity.DATA, OwnershipInvariants::noStaleServing)
+            guarantee(Severity.DATA, OwnershipInvariants::watchNoStaleServing)
                     .requiring(BucketObserved.class)),
     NO_STALE_READ(
             "a read of a key never returns a version older than the last write acknowledged before"
                 + " the read; broken by write and read consistency levels whose sum does not exceed"
                 + " the number of replicas",
-            promise(Severity.DATA, OwnershipInvariants::noStaleRead)
+            guarantee(Severity.DATA, OwnershipInvariants::watchNoStaleRead)
                     .requiring(ReplicaObserved.class)),
     NO_ACKNOWLEDGED_WRITE_LOST(
             "a set or queue keeps every item that it acknowledged, and stores no item more often"
@@ -241,18 +242,18 @@ public enum Invariants implements Invariant {
     ONE_OUTCOME_A_MIGRATION(
             "all shards that take part in a migration reach the same outcome; broken by owners that"
                     + " treat silence as an abort or lose their log",
-            promise(Severity.DATA, OwnershipInvariants::oneOutcomePerMigration)
+            guarantee(Severity.DATA, OwnershipInvariants::oneOutcomePerMigration)
                     .requiring(MigrationObserved.class)),
     ONE_MAJORITY_RULES(
             "no two peers exclude each other while each considers itself part of the majority;"
                     + " broken by counting exactly half as a majority",
-            promise(Severity.RISK, LeadershipInvariants::oneMajorityRules)
+            guarantee(Severity.RISK, LeadershipInvariants::watchNoPeersExcludeEachOther)
                     .requiring(PeerObserved.class)
                     .onGroundTruth()),
     NO_OPERATION_DISCARDED(
             "no peer discards an operation from its log; broken by network splits during which logs"
                     + " diverge",
-            promise(Severity.DATA, LeadershipInvariants::noOperationDiscarded)
+            guarantee(Severity.DATA, LeadershipInvariants::watchNoOperationDiscarded)
                     .requiring(PeerObserved.class)
                     .onGroundTruth());
 
@@ -298,7 +299,7 @@ public enum Invariants implements Invariant {
     }
 
     /// Time never goes back from one observation to the next, and nothing precedes its cause.
-    private static void timeMonotone(Course course, Breaches breaches) {
+    private static void watchTimeMonotone(Course course, Breaches breaches) {
         var last = new SimTime[] {SimTime.ZERO};
         course.onAll(Observation.class)
                 .then((entry, _) -> {

@@ -75,7 +75,7 @@ final class LeadershipInvariants {
     /// Data that a majority has stored remains on a majority, so that every later leader has it:
     /// Raft's *Leader Completeness*. It relies on acknowledged data being durable. A restarted
     /// member counts as caught up once a leader commits another entry.
-    static void noCommitForgotten(Course course, Breaches breaches) {
+    static void watchNoCommitForgotten(Course course, Breaches breaches) {
         var members = new HashSet<NodeId>();
         var forgetful = new HashMap<NodeId, Integer>(); // since the last entry was committed
         var hasCommitted = new boolean[1];
@@ -104,7 +104,7 @@ final class LeadershipInvariants {
                 });
     }
 
-    private record Content(int members, List<?> left, List<?> joined) {}
+    private record Content(int memberCount, List<?> left, List<?> joined) {}
 
     /// Views with the same number have the same members, so all members derive the same leader. It
     /// relies on a majority whose votes are the same for every recipient.
@@ -128,7 +128,7 @@ final class LeadershipInvariants {
     /// No two handlers that cannot reach each other both act as the quorum, each having given up a
     /// shard that the other has not. Checked at the end of each instant. Violated by quorums that
     /// count only the shards in view, and by quorums smaller than a majority.
-    static void noSplitBrain(Course course, Breaches breaches) {
+    static void watchNoSplitBrain(Course course, Breaches breaches) {
         var handlers = course.handlers();
         var split = new HashSet<Pair>();
         handlers.onChange(entry -> {
@@ -148,7 +148,7 @@ final class LeadershipInvariants {
 
     /// No two peers exclude each other, each as part of the majority. Violated if exactly half
     /// counts as a majority, and by peers that discover missing peers one at a time.
-    static void oneMajorityRules(Course course, Breaches breaches) {
+    static void watchNoPeersExcludeEachOther(Course course, Breaches breaches) {
         var separations = course.peerExclusions();
         course.on(PeersExcluded.class)
                 .then((entry, it) ->
@@ -166,7 +166,7 @@ final class LeadershipInvariants {
 
     /// No peer discards a logged operation. Violated by network partitions after which two logs
     /// differ, because a peer does not wait for others to replicate the operations that it adds.
-    static void noOperationDiscarded(Course course, Breaches breaches) {
+    static void watchNoOperationDiscarded(Course course, Breaches breaches) {
         course.on(OperationsDiscarded.class)
                 .then((entry, it) ->
                         breaches.add(

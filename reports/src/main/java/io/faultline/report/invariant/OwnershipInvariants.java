@@ -47,7 +47,7 @@ final class OwnershipInvariants {
     ///
     /// A wiped shard forgets that it has handed a bucket on. If a repeated commit then gives it
     /// that bucket again, the bucket has two lines of owners, whose epochs may coincide. That case
-    /// is left to [#noStaleServing].
+    /// is left to [#watchNoStaleServing].
     static void oneOwnerPerEpoch(Course course, Breaches breaches) {
         Map<Epoch, PartitionId> owners = new HashMap<>();
         course.on(BucketPlaced.class)
@@ -85,18 +85,18 @@ final class OwnershipInvariants {
 
     /// At least one copy of each bucket survives. Violated if all machines with a copy are lost
     /// together.
-    static void noBucketLost(Course course, Breaches breaches) {
+    static void watchNoBucketLost(Course course, Breaches breaches) {
         var buckets = course.buckets();
         course.on(BucketLost.class)
                 .then((entry, lost) -> {
-                    if (!buckets.all().isEmpty()) {
+                    if (!buckets.allBuckets().isEmpty()) {
                         breaches.add(entry, "the last copy of bucket %s is lost", lost.bucket());
                     }
                 });
     }
 
     /// A shard that takes over a bucket has all writes to it. Violated by lagging replicas.
-    static void noWriteLost(Course course, Breaches breaches) {
+    static void watchNoWriteLost(Course course, Breaches breaches) {
         var buckets = course.buckets();
         course.on(BucketTaken.class)
                 .then((entry, taken) -> {
@@ -114,7 +114,7 @@ final class OwnershipInvariants {
     /// Once a shard takes over a bucket, no other shard serves it, even after resuming from a pause
     /// or from being fenced. Violated by owners that are cut off or wrongly declared failed, and
     /// learn of the takeover late or never.
-    static void noStaleServing(Course course, Breaches breaches) {
+    static void watchNoStaleServing(Course course, Breaches breaches) {
         var buckets = course.buckets();
         buckets.onChange((entry, bucket) -> {
             switch (entry.what()) {
@@ -165,7 +165,7 @@ final class OwnershipInvariants {
 
     /// A read returns the last write acknowledged before it began, or a newer one. Violated if read
     /// and write quorums need not overlap.
-    static void noStaleRead(Course course, Breaches breaches) {
+    static void watchNoStaleRead(Course course, Breaches breaches) {
         course.on(KeyRead.class)
                 .then((entry, read) -> {
                     if (read.missed() > 0) {
@@ -190,7 +190,7 @@ final class OwnershipInvariants {
         var first = new HashMap<Migration, Outcome>();
         course.on(MigrationObserved.class)
                 .then((entry, what) ->
-                        outcome(what)
+                        migrationOutcome(what)
                                 .ifPresent(outcome -> {
                                     var before = first.putIfAbsent(outcome.migration, outcome);
                                     if (before != null && before.committed != outcome.committed) {
@@ -207,7 +207,7 @@ final class OwnershipInvariants {
                                 }));
     }
 
-    private static Optional<Outcome> outcome(MigrationObserved what) {
+    private static Optional<Outcome> migrationOutcome(MigrationObserved what) {
         return Optional.ofNullable(
                 switch (what) {
                     case MigrationCommitted(var bucket, var from, _, var number) ->
@@ -233,7 +233,7 @@ final class OwnershipInvariants {
     /// Entities are assigned only to shards that are actually up. A recovering shard may get its
     /// entities before its node is restarted, but must be up when it is marked recovered. Violated
     /// by undetected failures of surviving shards.
-    static void liveOwners(Course course, Breaches breaches) {
+    static void watchOwnersAreUp(Course course, Breaches breaches) {
         var truth = course.truth();
         var phases = new HashMap<PartitionId, RecoveryPhase>();
         var outOfReach = new HashSet<PartitionId>();

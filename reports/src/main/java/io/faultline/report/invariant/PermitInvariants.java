@@ -29,7 +29,7 @@ final class PermitInvariants {
     private PermitInvariants() {}
 
     /// A shard has at most one recovery at a time: one reservation, and one permit granted for it.
-    static void oneRecoveryAtATime(Course course, Breaches breaches) {
+    static void watchOneRecoveryPerShard(Course course, Breaches breaches) {
         var waiting = new HashSet<PartitionId>();
         var holding = new HashSet<PartitionId>();
         course.on(LockReserved.class)
@@ -59,7 +59,7 @@ final class PermitInvariants {
     }
 
     /// No more recoveries hold a permit than there are permits.
-    static void maxConcurrentRecoveries(Course course, Rules rules, Breaches breaches) {
+    static void watchMaxConcurrentRecoveries(Course course, Rules rules, Breaches breaches) {
         var holding = new TreeSet<PartitionId>();
         course.on(LockGranted.class)
                 .then((entry, granted) -> {
@@ -78,7 +78,7 @@ final class PermitInvariants {
     /// The recoveries in progress are those that hold a permit or wait for one. An admitted
     /// recovery waits, then either gets a permit and releases it, or gives up. Only a waiter gives
     /// up, only a holder releases, and only a waiter or holder is refused as already recovering.
-    static void reservationsAccounted(Course course, Rules rules, Breaches breaches) {
+    static void watchReservationsAccountedFor(Course course, Rules rules, Breaches breaches) {
         var waiting = new HashMap<PartitionId, SimTime>();
         var holding = new HashSet<PartitionId>();
         course.on(LockReserved.class)
@@ -148,7 +148,7 @@ final class PermitInvariants {
 
     /// No recovery is admitted while the shards considered active do not form a quorum. A recovery
     /// that was admitted earlier and is waiting may still get its permit.
-    static void noLockWithoutQuorum(Course course, Rules rules, Breaches breaches) {
+    static void watchNoAdmissionWithoutQuorum(Course course, Rules rules, Breaches breaches) {
         var belief = course.belief();
         course.on(LockReserved.class)
                 .then((entry, reserved) -> {

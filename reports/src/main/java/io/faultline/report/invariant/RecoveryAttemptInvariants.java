@@ -35,7 +35,7 @@ final class RecoveryAttemptInvariants {
     /// this order, may fail in any phase, and succeeds only after VALIDATING. A later attempt may
     /// abort it and start from DETECTING. If a shard is restored in batches, the intermediate
     /// phases repeat for each batch.
-    static void phasesInOrder(Course course, Breaches breaches) {
+    static void watchPhasesInOrder(Course course, Breaches breaches) {
         var current = new HashMap<PartitionId, PhaseEntered>();
         var partlyBack = new HashSet<PartitionId>(); // asked for members, never iterated
         course.on(PhaseEntered.class)
@@ -45,7 +45,11 @@ final class RecoveryAttemptInvariants {
                             partlyBack.remove(next.partition())
                                     && next.phase() == RecoveryPhase.REDISTRIBUTING;
                     if (!mayFollow(isNextPortion ? asFirstPhase(last) : last, next)) {
-                        breaches.add(entry, "%s was entered after %s", name(next), name(last));
+                        breaches.add(
+                                entry,
+                                "%s was entered after %s",
+                                describePhase(next),
+                                describePhase(last));
                     }
                 });
         course.on(EntitiesRestored.class)
@@ -63,7 +67,7 @@ final class RecoveryAttemptInvariants {
                                 "attempt %s of %s succeeded after %s",
                                 it.attempt(),
                                 it.partition(),
-                                name(last));
+                                describePhase(last));
                     }
                 });
     }
@@ -97,7 +101,7 @@ final class RecoveryAttemptInvariants {
                         || last.phase() == RecoveryPhase.COMPLETE);
     }
 
-    private static String name(PhaseEntered entered) {
+    private static String describePhase(PhaseEntered entered) {
         return entered == null
                 ? "no phase"
                 : "%s (attempt %s of %s)"
@@ -110,7 +114,7 @@ final class RecoveryAttemptInvariants {
     /// count on from it. An attempt that an operator aborts is replaced at once, which may exceed
     /// the limit by one. If the shard fails again during its last attempt, the recovery that is
     /// queued for that failure has a new count.
-    static void attemptsBounded(Course course, Rules rules, Breaches breaches) {
+    static void watchAttemptsBounded(Course course, Rules rules, Breaches breaches) {
         var finished = new HashMap<PartitionId, Integer>();
         var replacement = new HashMap<PartitionId, Integer>();
         var failedAgain = new HashSet<PartitionId>();
@@ -159,7 +163,8 @@ final class RecoveryAttemptInvariants {
     /// A failed attempt is followed, at the same instant, by a scheduled retry or, if and only if
     /// it was the last one allowed, by escalation to an operator. Nothing needs to follow if the
     /// shard is no longer considered failed.
-    static void failedAttemptsFollowedUp(Course course, Rules rules, Breaches breaches) {
+    static void watchFailedAttemptsRetriedOrEscalated(
+            Course course, Rules rules, Breaches breaches) {
         var belief = course.belief();
         var open = new TreeMap<PartitionId, AttemptFinished>();
         course.on(AttemptFinished.class)

@@ -30,7 +30,7 @@ final class RecoveryQueueInvariants {
 
     /// No shard is in the queue twice. A shard leaves the queue when the queue is drained, when its
     /// recovery is admitted in another way, or when it becomes healthy.
-    static void queueWithoutDuplicates(Course course, Breaches breaches) {
+    static void watchNoDuplicateEntries(Course course, Breaches breaches) {
         var queue = new HashSet<PartitionId>();
         course.on(Queued.class)
                 .then((entry, it) -> {
@@ -55,7 +55,7 @@ final class RecoveryQueueInvariants {
     /// the reported depth agrees. A drained shard requests the lock at that instant, waits for a
     /// failover cooldown, or is queued again. With `agreement: each-step` the request first needs a
     /// majority, which may never respond, so no request is due at that instant.
-    static void queueConserved(Course course, Rules rules, Breaches breaches) {
+    static void watchNoLostEntries(Course course, Rules rules, Breaches breaches) {
         var queue = new TreeSet<PartitionId>();
         var drained = new TreeSet<PartitionId>();
         BiConsumer<Trace.Entry, Integer> count =
@@ -110,7 +110,7 @@ final class RecoveryQueueInvariants {
 
     /// At most five recoveries are deferred at a time, the depth at which Luciferase alerts its
     /// operators. Violated if failures occur faster than recoveries finish.
-    static void boundedQueue(Course course, Breaches breaches) {
+    static void watchQueueDepthBounded(Course course, Breaches breaches) {
         course.on(Queued.class)
                 .then((entry, it) -> {
                     if (it.depth() > MAX_DEPTH) {

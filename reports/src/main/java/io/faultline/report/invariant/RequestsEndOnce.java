@@ -60,14 +60,15 @@ final class RequestsEndOnce {
     /// Reports an overdue gap. The first unfinished request began before the next finished one.
     private void reportOverdueGap(Trace.Entry entry, PartitionId partition, Requests requests) {
         int next = requests.finished.nextSetBit(requests.firstUnfinished);
-        if (next > 0 && isTooLong(entry.time().nanos() - requests.startTimes.get(next))) {
+        if (next > 0
+                && exceedsRequestTimeout(entry.time().nanos() - requests.startTimes.get(next))) {
             addViolation(entry, partition, requests.firstUnfinished, "never ended");
             requests.finished.set(requests.firstUnfinished);
             pruneFinished(requests);
         }
     }
 
-    private boolean isTooLong(long nanos) {
+    private boolean exceedsRequestTimeout(long nanos) {
         return rules.patience()
                 .filter(most -> Duration.ofNanos(nanos).compareTo(most) > 0)
                 .isPresent();

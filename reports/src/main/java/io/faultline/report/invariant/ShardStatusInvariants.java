@@ -32,7 +32,7 @@ final class ShardStatusInvariants {
 
     /// A shard's status starts as HEALTHY and goes only from HEALTHY to SUSPECTED, from SUSPECTED
     /// to FAILED or back, and from FAILED to HEALTHY; each change starts where the last one ended.
-    static void legalStatusTransitions(Course course, Breaches breaches) {
+    static void watchLegalStatusTransitions(Course course, Breaches breaches) {
         var status = new HashMap<PartitionId, PartitionStatus>();
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
@@ -46,7 +46,7 @@ final class ShardStatusInvariants {
                                 change.partition(),
                                 from,
                                 expected);
-                    } else if (!isLegal(from, change.to())) {
+                    } else if (!isLegalTransition(from, change.to())) {
                         breaches.add(
                                 entry,
                                 "%s made an illegal transition from %s to %s",
@@ -57,7 +57,7 @@ final class ShardStatusInvariants {
                 });
     }
 
-    private static boolean isLegal(PartitionStatus from, PartitionStatus to) {
+    private static boolean isLegalTransition(PartitionStatus from, PartitionStatus to) {
         return switch (from) {
             case HEALTHY -> to == PartitionStatus.SUSPECTED;
             case SUSPECTED -> to != PartitionStatus.SUSPECTED;
@@ -70,7 +70,7 @@ final class ShardStatusInvariants {
     /// the shard, it may become healthy long after the recovery. A controller that takes over may
     /// reset the status. A completed recovery heals the shard once; a failure report at the same
     /// instant counts as older than the completion.
-    static void failedLeavesByRecovery(Course course, Rules rules, Breaches breaches) {
+    static void watchFailedShardsHealOnlyByRecovery(Course course, Rules rules, Breaches breaches) {
         var completed = new HashMap<PartitionId, SimTime>();
         course.on(PhaseEntered.class)
                 .then((entry, it) -> {
@@ -114,7 +114,7 @@ final class ShardStatusInvariants {
     /// At the instant at which a recovery completes, its shard is considered healthy and its node
     /// is up, unless standbys may serve instead. `phases-in-order` checks that the recovery was
     /// validated first.
-    static void completeMeansHealthy(Course course, Rules rules, Breaches breaches) {
+    static void watchRecoveredShardsAreHealthy(Course course, Rules rules, Breaches breaches) {
         if (rules.standbysSuffice()) {
             return;
         }
@@ -176,7 +176,7 @@ final class ShardStatusInvariants {
 
     /// A shard is declared failed only if it is actually unreachable, or if the scenario's script
     /// imitates that. Violated by detector timeouts shorter than the network's delays.
-    static void noFalseFailure(Course course, Breaches breaches) {
+    static void watchNoFalseFailure(Course course, Breaches breaches) {
         var truth = course.truth();
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
@@ -195,9 +195,9 @@ final class ShardStatusInvariants {
     ///
     /// How long to wait for a stall is the scenario's choice, so this invariant is checked only if
     /// the scenario names it.
-    static void noUnnecessaryFailure(Course course, Breaches breaches) {
+    static void watchNoUnnecessaryFailure(Course course, Breaches breaches) {
         course.unnecessaryFailures()
-                .onUnnecessary((back, declared) ->
+                .onUnnecessaryFailure((back, declared) ->
                         breaches.add(
                                 declared,
                                 "%s was declared failed, but came back on its own %s later, before"
@@ -209,7 +209,7 @@ final class ShardStatusInvariants {
     /// A shard is escalated to an operator for lack of a quorum only if there actually is none.
     /// Violated by counting live shards as lost: merely suspected ones, or ones that are up but
     /// that the protocol never restored.
-    static void noPrematureEscalation(Course course, Rules rules, Breaches breaches) {
+    static void watchNoPrematureEscalation(Course course, Rules rules, Breaches breaches) {
         var truth = course.truth();
         course.on(Escalated.class)
                 .then((entry, escalated) -> {

@@ -23,15 +23,15 @@ import java.util.Map;
 /// per term; invariants about the ground truth are checked once over the whole run.
 public final class TermInvariants {
 
-    private final Trace trace;
+    private final Trace controllerTrace;
     // By the name of the invariant.
     private final Map<String, List<Watched>> checksByInvariant = new HashMap<>();
 
-    /// @param begin the first entry of the term
-    private record Watched(int begin, Breaches breaches) {}
+    /// @param termStartEntry the first entry of the term
+    private record Watched(int termStartEntry, Breaches breaches) {}
 
-    private TermInvariants(Trace trace) {
-        this.trace = trace;
+    private TermInvariants(Trace controllerTrace) {
+        this.controllerTrace = controllerTrace;
     }
 
     /// Checks invariants over a trace.
@@ -91,8 +91,8 @@ public final class TermInvariants {
     }
 
     /// The trace from the controller's viewpoint.
-    public Trace trace() {
-        return trace;
+    public Trace controllerTrace() {
+        return controllerTrace;
     }
 
     /// Whether one of the invariants holds.
@@ -105,7 +105,7 @@ public final class TermInvariants {
         var violations = new ArrayList<Violation>();
         for (var its : checksByInvariant.getOrDefault(invariant.key(), List.of())) {
             for (var violation : its.breaches.violations()) {
-                if (violation.entry() >= its.begin) {
+                if (violation.entry() >= its.termStartEntry) {
                     violations.add(violation);
                 }
             }
@@ -114,7 +114,7 @@ public final class TermInvariants {
     }
 
     /// An invariant's result in the last term.
-    Breaches breaches(Invariant invariant) {
+    Breaches lastTermBreaches(Invariant invariant) {
         return checksByInvariant.get(invariant.key()).getLast().breaches;
     }
 
@@ -122,7 +122,7 @@ public final class TermInvariants {
     private Trace traceBetween(int begin, int end) {
         var told = new Retelling();
         for (int i = 0; i < end; i++) {
-            var entry = trace.get(i);
+            var entry = controllerTrace.get(i);
             boolean isOver = i < begin && isControllerWork(entry.what());
             told.add(entry, isOver ? new Aside(entry.what()) : entry.what());
         }

@@ -41,8 +41,8 @@ public final class RecordJson {
     private RecordJson() {}
 
     /// The name of a record's kind.
-    public static SerializableString kind(Object record) {
-        return SHAPES.get(record.getClass()).kind();
+    public static SerializableString kindName(Object record) {
+        return SHAPES.get(record.getClass()).kindName();
     }
 
     /// Writes an observation, or part of one, in the trace format.
@@ -127,7 +127,7 @@ public final class RecordJson {
     }
 
     /// The cached kind name and components of a record class.
-    private record Shape(SerializableString kind, List<Component> components) {
+    private record Shape(SerializableString kindName, List<Component> components) {
         static Shape of(Class<?> type) {
             return new Shape(
                     new SerializedString(Kind.name(type)),

@@ -64,7 +64,7 @@ final class AvailabilityMetrics {
     /// Toueg and Aguilera, 2002), from the first observation to the last. False suspicions that are
     /// still open count up to the end of the run. A shard that is up again but still awaits its
     /// recovery also counts as a mistake of the coordinator.
-    static Supplier<Ratio> accuracy(Sieve sieve) {
+    static Supplier<Ratio> measureQueryAccuracy(Sieve sieve) {
         var accuracy = new Accuracy(sieve);
         var course = sieve.course();
         course.on(PartitionPlaced.class).then(accuracy::placed);
@@ -129,17 +129,20 @@ final class AvailabilityMetrics {
         course.on(PartitionPlaced.class)
                 .then((entry, it) -> {
                     if (sieve.isAt(entry, it.partition())) {
-                        out.change(entry, out.placed, it.partition(), true);
+                        out.updateMembership(entry, out.placedShards, it.partition(), true);
                     }
                 });
         course.on(PartitionDown.class)
-                .then((at, it) -> out.change(at, out.down, it.partition(), true));
+                .then((at, it) -> out.updateMembership(at, out.down, it.partition(), true));
         course.on(PartitionUp.class)
-                .then((at, it) -> out.change(at, out.down, it.partition(), false));
+                .then((at, it) -> out.updateMembership(at, out.down, it.partition(), false));
         course.on(StatusChanged.class)
                 .then((at, it) ->
-                        out.change(
-                                at, out.failed, it.partition(), it.to() == PartitionStatus.FAILED));
+                        out.updateMembership(
+                                at,
+                                out.failedShards,
+                                it.partition(),
+                                it.to() == PartitionStatus.FAILED));
         course.on(Paused.class).then((entry, _) -> out.setPaused(entry, true));
         course.on(Resumed.class).then((entry, _) -> out.setPaused(entry, false));
         return out.time::share;
@@ -147,31 +150,35 @@ final class AvailabilityMetrics {
 
     /// Tracks the shards that currently serve no client.
     private static final class Out {
-        private final Set<PartitionId> placed = new HashSet<>();
+        private final Set<PartitionId> placedShards = new HashSet<>();
         private final Set<PartitionId> down = new HashSet<>();
-        private final Set<PartitionId> failed = new HashSet<>();
+        private final Set<PartitionId> failedShards = new HashSet<>();
         private final Set<PartitionId> downOrFailed = new HashSet<>();
         private final WeightedTime time;
-        private boolean arePaused;
+        private boolean areOperationsPaused;
 
         Out(Sieve sieve) {
             time = new WeightedTime(sieve);
         }
 
-        void change(Trace.Entry at, Set<PartitionId> set, PartitionId partition, boolean isIn) {
+        void updateMembership(
+                Trace.Entry at, Set<PartitionId> set, PartitionId partition, boolean isIn) {
             setMembership(set, partition, isIn);
-            boolean isOut = down.contains(partition) || failed.contains(partition);
-            setMembership(downOrFailed, partition, isOut && placed.contains(partition));
+            boolean isOut = down.contains(partition) || failedShards.contains(partition);
+            setMembership(downOrFailed, partition, isOut && placedShards.contains(partition));
             recordLevel(at);
         }
 
         void setPaused(Trace.Entry at, boolean isPause) {
-            arePaused = isPause;
+            areOperationsPaused = isPause;
             recordLevel(at);
         }
 
         private void recordLevel(Trace.Entry at) {
-            time.be(at, arePaused ? placed.size() : downOrFailed.size(), placed.size());
+            time.be(
+                    at,
+                    areOperationsPaused ? placedShards.size() : downOrFailed.size(),
+                    placedShards.size());
         }
     }
 

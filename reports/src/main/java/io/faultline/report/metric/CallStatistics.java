@@ -36,21 +36,21 @@ final class CallStatistics {
         return selectedCalls(sieve).filter(call -> sieve.takes(call.from()));
     }
 
-    Samples latency(Sieve sieve) {
+    Samples latencySamples(Sieve sieve) {
         var samples = new Samples();
         callsInvokedInPhase(sieve)
                 .forEach(call -> samples.add(call.until().nanos() - call.from().nanos()));
         return samples;
     }
 
-    Tally count(Sieve sieve, Ending ending) {
+    Tally countCalls(Sieve sieve, Ending ending) {
         return new Tally(
                 callsInvokedInPhase(sieve).filter(call -> call.ending() == ending).count());
     }
 
     Ratio errorRate(Sieve sieve) {
-        long failed = count(sieve, Ending.FAILED).count();
-        return new Ratio(failed, failed + count(sieve, Ending.ANSWERED).count());
+        long failed = countCalls(sieve, Ending.FAILED).count();
+        return new Ratio(failed, failed + countCalls(sieve, Ending.ANSWERED).count());
     }
 
     /// The periods in which any call is waiting, divided at each response.
@@ -77,13 +77,13 @@ final class CallStatistics {
             long from, long until, Iterable<Long> responses, Sieve sieve, Samples gaps) {
         long start = from;
         for (long response : responses) {
-            add(sieve.overlap(start, response), gaps);
+            addIfPositive(sieve.overlap(start, response), gaps);
             start = response;
         }
-        add(sieve.overlap(start, until), gaps);
+        addIfPositive(sieve.overlap(start, until), gaps);
     }
 
-    private static void add(long nanos, Samples gaps) {
+    private static void addIfPositive(long nanos, Samples gaps) {
         if (nanos > 0) {
             gaps.add(nanos);
         }

@@ -11,30 +11,30 @@ import java.util.OptionalLong;
 /// statistics low, so the mean and the percentiles use survival analysis.
 public final class CensoredDurations {
 
-    private final List<Spell> all = new ArrayList<>();
+    private final List<Spell> durations = new ArrayList<>();
 
     private record Spell(long nanos, boolean isComplete) {}
 
     void addComplete(long nanos) {
-        all.add(new Spell(nanos, true));
+        durations.add(new Spell(nanos, true));
     }
 
     void cut(long nanos) {
-        all.add(new Spell(nanos, false));
+        durations.add(new Spell(nanos, false));
     }
 
     void add(CensoredDurations others) {
-        all.addAll(others.all);
+        durations.addAll(others.durations);
     }
 
     /// The number of complete durations.
     public long completeCount() {
-        return all.stream().filter(Spell::isComplete).count();
+        return durations.stream().filter(Spell::isComplete).count();
     }
 
     /// The number of censored durations.
     public long cut() {
-        return all.size() - completeCount();
+        return durations.size() - completeCount();
     }
 
     /// Returns the total time divided by the number of complete durations, or empty if there are
@@ -43,15 +43,15 @@ public final class CensoredDurations {
         long whole = completeCount();
         return whole == 0
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(all.stream().mapToDouble(Spell::nanos).sum() / whole);
+                : OptionalDouble.of(durations.stream().mapToDouble(Spell::nanos).sum() / whole);
     }
 
     /// Returns the Kaplan-Meier percentile, or empty if too many durations were censored before it.
     ///
     /// Source: Kaplan & Meier, _Nonparametric estimation from incomplete observations_, JASA 53,
     /// 1958. Without censoring it equals the nearest-rank percentile.
-    public OptionalLong percentile(double percent) {
-        var sorted = new ArrayList<>(all);
+    public OptionalLong kaplanMeierPercentile(double percent) {
+        var sorted = new ArrayList<>(durations);
         sorted.sort(
                 Comparator.comparingLong(Spell::nanos)
                         .thenComparing(Spell::isComplete, Comparator.reverseOrder()));

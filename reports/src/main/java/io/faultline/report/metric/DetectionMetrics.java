@@ -23,14 +23,15 @@ final class DetectionMetrics {
     private DetectionMetrics() {}
 
     static Supplier<Samples> suspicionLatency(Sieve sieve) {
-        return latency(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
+        return measureDetectionLatency(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
     }
 
     static Supplier<Samples> failureLatency(Sieve sieve) {
-        return latency(PartitionStatus.FAILED, Tag.FAILURE, sieve);
+        return measureDetectionLatency(PartitionStatus.FAILED, Tag.FAILURE, sieve);
     }
 
-    private static Supplier<Samples> latency(PartitionStatus to, Tag reason, Sieve sieve) {
+    private static Supplier<Samples> measureDetectionLatency(
+            PartitionStatus to, Tag reason, Sieve sieve) {
         var samples = new Samples();
         var truth = sieve.course().truth();
         onTransitionTo(
@@ -45,11 +46,11 @@ final class DetectionMetrics {
         return () -> samples;
     }
 
-    static Supplier<Tally> falseSuspicions(Sieve sieve) {
+    static Supplier<Tally> countFalseSuspicions(Sieve sieve) {
         return falseTransitions(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
     }
 
-    static Supplier<Tally> falseFailures(Sieve sieve) {
+    static Supplier<Tally> countFalseFailures(Sieve sieve) {
         return falseTransitions(PartitionStatus.FAILED, Tag.FAILURE, sieve);
     }
 
@@ -176,16 +177,16 @@ final class DetectionMetrics {
                 });
         sieve.course()
                 .unnecessaryFailures()
-                .onUnnecessary(
+                .onUnnecessaryFailure(
                         (_, declared) -> count[0] += taken.contains(declared.index()) ? 1 : 0);
         return () -> new Tally(count[0]);
     }
 
     /// Measures false suspicions per day of shard uptime (λ_M of Chen, Toueg and Aguilera, 2002).
     /// Even a count of zero gives an upper bound, which tightens with the uptime.
-    static Supplier<Frequency> mistakeRate(Sieve sieve) {
-        var mistakes = falseSuspicions(sieve);
-        var accuracy = AvailabilityMetrics.accuracy(sieve);
+    static Supplier<Frequency> measureMistakeRate(Sieve sieve) {
+        var mistakes = countFalseSuspicions(sieve);
+        var accuracy = AvailabilityMetrics.measureQueryAccuracy(sieve);
         return () -> new Frequency(mistakes.get().count(), accuracy.get().of());
     }
 }

@@ -40,13 +40,13 @@ public final class DetectorQuality {
         course.on(PartitionPlaced.class)
                 .then((at, it) -> pairs.put(it.partition(), new Pair(at.time().nanos())));
         course.on(PartitionDown.class)
-                .then((at, it) -> pair(pairs, it.partition()).onShardDown(at.time().nanos()));
+                .then((at, it) -> pairFor(pairs, it.partition()).onShardDown(at.time().nanos()));
         course.on(PartitionUp.class)
-                .then((at, it) -> pair(pairs, it.partition()).onShardUp(at.time().nanos()));
+                .then((at, it) -> pairFor(pairs, it.partition()).onShardUp(at.time().nanos()));
         course.on(StatusChanged.class)
                 .then((at, change) -> {
                     long now = at.time().nanos();
-                    pair(pairs, change.partition())
+                    pairFor(pairs, change.partition())
                             .onStatusChanged(change, now, truth.onset(change).orElse(now));
                 });
         course.read();
@@ -55,7 +55,7 @@ public final class DetectorQuality {
         return qualities;
     }
 
-    private static Pair pair(SortedMap<PartitionId, Pair> pairs, PartitionId partition) {
+    private static Pair pairFor(SortedMap<PartitionId, Pair> pairs, PartitionId partition) {
         return pairs.computeIfAbsent(partition, _ -> new Pair(0));
     }
 
@@ -98,7 +98,7 @@ public final class DetectorQuality {
     }
 
     /// P_A: the fraction of the uptime in which shards were considered healthy.
-    public double accuracy() {
+    public double queryAccuracy() {
         return uptimeNanos == 0 ? 1 : (double) trustedNanos / uptimeNanos;
     }
 
@@ -116,7 +116,7 @@ public final class DetectorQuality {
         private long since;
         private boolean isDown;
         private boolean isSuspected;
-        private long onset = NEVER;
+        private long faultOnsetNanos = NEVER;
         private long detectionNanos = NEVER;
         private long mistakeSince = NEVER;
 
@@ -142,7 +142,7 @@ public final class DetectorQuality {
                 quality.mistakeDurations.cut(now - mistakeSince);
                 mistakeSince = NEVER;
             }
-            onset = now;
+            faultOnsetNanos = now;
             detectionNanos = isSuspected ? 0 : NEVER;
         }
 
@@ -153,13 +153,13 @@ public final class DetectorQuality {
         }
 
         private void recordDetection(long now) {
-            if (onset != NEVER) {
+            if (faultOnsetNanos != NEVER) {
                 if (detectionNanos == NEVER) {
-                    quality.detectionTimes.cut(now - onset);
+                    quality.detectionTimes.cut(now - faultOnsetNanos);
                 } else {
                     quality.detectionTimes.addComplete(detectionNanos);
                 }
-                onset = NEVER;
+                faultOnsetNanos = NEVER;
                 detectionNanos = NEVER;
             }
         }
@@ -177,10 +177,10 @@ public final class DetectorQuality {
 
         private void onSuspected(long now, long began) {
             if (isDown) {
-                detectionNanos = now - onset;
+                detectionNanos = now - faultOnsetNanos;
             } else if (began < now) {
                 // A scripted fault.
-                onset = began;
+                faultOnsetNanos = began;
                 detectionNanos = now - began;
             } else {
                 mistakeSince = now;
@@ -197,7 +197,7 @@ public final class DetectorQuality {
             } else if (change.reason() == StatusReason.RECOVERED
                     || change.reason() == StatusReason.OPERATOR) {
                 recordDetection(now);
-                onset = now;
+                faultOnsetNanos = now;
             } else {
                 detectionNanos = NEVER;
             }

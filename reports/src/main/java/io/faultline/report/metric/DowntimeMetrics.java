@@ -73,7 +73,7 @@ final class DowntimeMetrics {
                     if (sample.level() != HealthLevel.HEALTHY) {
                         spell.update(entry.time(), sample.level());
                     } else if (spell.since != null) {
-                        if (sieve.takes(entry) && sieve.is(Tag.LEVEL, spell.worst)) {
+                        if (sieve.takes(entry) && sieve.is(Tag.LEVEL, spell.worstLevel)) {
                             samples.add(entry.time().since(spell.since).toNanos());
                         }
                         spell.since = null;
@@ -85,12 +85,12 @@ final class DowntimeMetrics {
     /// The current unhealthy period; `since` is null while the system is healthy.
     private static final class Spell {
         SimTime since;
-        HealthLevel worst;
+        HealthLevel worstLevel;
 
         void update(SimTime now, HealthLevel level) {
             boolean isNew = since == null;
             since = isNew ? now : since;
-            worst = isNew || level.compareTo(worst) > 0 ? level : worst;
+            worstLevel = isNew || level.compareTo(worstLevel) > 0 ? level : worstLevel;
         }
     }
 }

@@ -17,9 +17,9 @@ import java.util.function.ToLongFunction;
 /// entries of [Metrics] are defined with it.
 final class EventMetricBuilder<T> {
 
-    private final Class<T> kind;
+    private final Class<T> observationType;
     private final List<Tag> tags;
-    private final List<Test<T>> tests = new ArrayList<>();
+    private final List<Test<T>> filters = new ArrayList<>();
     private Predicate<T> filter; // null if all count
 
     @FunctionalInterface
@@ -27,19 +27,19 @@ final class EventMetricBuilder<T> {
         boolean matches(Sieve sieve, Trace.Entry entry, T seen);
     }
 
-    private EventMetricBuilder(Class<T> kind, List<Tag> tags, Test<T> test) {
-        this.kind = kind;
+    private EventMetricBuilder(Class<T> observationType, List<Tag> tags, Test<T> test) {
+        this.observationType = observationType;
         this.tags = new ArrayList<>(tags);
-        tests.add(test);
+        filters.add(test);
     }
 
     /// Selects observations that concern the run as a whole.
-    static <T> EventMetricBuilder<T> each(Class<T> kind) {
+    static <T> EventMetricBuilder<T> selectAll(Class<T> kind) {
         return new EventMetricBuilder<>(kind, Tag.OF_RUN, (sieve, entry, _) -> sieve.takes(entry));
     }
 
     /// Selects observations that concern one shard.
-    static <T> EventMetricBuilder<T> each(Class<T> kind, Function<T, PartitionId> partition) {
+    static <T> EventMetricBuilder<T> selectAll(Class<T> kind, Function<T, PartitionId> partition) {
         return new EventMetricBuilder<>(
                 kind,
                 Tag.OF_PARTITION,
@@ -47,7 +47,7 @@ final class EventMetricBuilder<T> {
     }
 
     /// Keeps only the observations that match the predicate.
-    EventMetricBuilder<T> when(Predicate<T> counts) {
+    EventMetricBuilder<T> where(Predicate<T> counts) {
         this.filter = counts;
         return this;
     }
@@ -60,13 +60,13 @@ final class EventMetricBuilder<T> {
 
     /// Declares a tag whose value is read from the observation.
     EventMetricBuilder<T> taggedBy(Tag tag, Function<T, ?> value) {
-        tests.add((sieve, _, seen) -> sieve.is(tag, value.apply(seen)));
+        filters.add((sieve, _, seen) -> sieve.is(tag, value.apply(seen)));
         return taggedBy(tag);
     }
 
     /// Counts the observations.
     MetricDefinition<Tally> count() {
-        return tally(sum -> _ -> sum[0]++);
+        return tallyWith(sum -> _ -> sum[0]++);
     }
 
     /// Starts [#count] on one run.
@@ -76,34 +76,34 @@ final class EventMetricBuilder<T> {
 
     /// Sums a number over the observations.
     MetricDefinition<Tally> sum(ToLongFunction<T> times) {
-        return tally(sum -> seen -> sum[0] += times.applyAsLong(seen));
+        return tallyWith(sum -> seen -> sum[0] += times.applyAsLong(seen));
     }
 
-    private MetricDefinition<Tally> tally(Function<long[], Consumer<T>> adding) {
-        return MetricDefinition.count(
+    private MetricDefinition<Tally> tallyWith(Function<long[], Consumer<T>> adding) {
+        return MetricDefinition.ofCount(
                         List.copyOf(tags),
                         sieve -> {
                             var sum = new long[1];
                             subscribe(sieve, adding.apply(sum));
                             return () -> new Tally(sum[0]);
                         })
-                .requiring(kind);
+                .requiring(observationType);
     }
 
     /// Samples a duration from each observation.
     MetricDefinition<Samples> sampleDuration(Function<T, Duration> span) {
-        return MetricDefinition.latency(
+        return MetricDefinition.ofLatency(
                         List.copyOf(tags),
                         sieve -> {
                             var samples = new Samples();
                             subscribe(sieve, seen -> samples.add(span.apply(seen).toNanos()));
                             return () -> samples;
                         })
-                .requiring(kind);
+                .requiring(observationType);
     }
 
     private void subscribe(Sieve sieve, Consumer<T> reader) {
-        var all = sieve.course().on(kind);
+        var all = sieve.course().on(observationType);
         if (sieve.isWhole() && filter == null) {
             all.then((_, seen) -> reader.accept(seen)); // of most there are many
             return;
@@ -111,7 +111,7 @@ final class EventMetricBuilder<T> {
         all.then((entry, seen) -> {
             if ((filter == null || filter.test(seen))
                     && (sieve.isWhole()
-                            || tests.stream().allMatch(it -> it.matches(sieve, entry, seen)))) {
+                            || filters.stream().allMatch(it -> it.matches(sieve, entry, seen)))) {
                 reader.accept(seen);
             }
         });

@@ -21,15 +21,15 @@ public record Frequency(long count, long micros) implements Measurement {
 
     /// Returns the lower 95% confidence bound per day, assuming a constant rate.
     public double lowerBoundPerDay() {
-        return count == 0 ? 0 : perDay(quantile(2.0 * count, 1 - CONFIDENCE));
+        return count == 0 ? 0 : perDay(halfChiSquaredQuantile(2.0 * count, 1 - CONFIDENCE));
     }
 
     /// Returns the upper 95% confidence bound per day; with no events, this is the rule of three.
     public double upperBoundPerDay() {
-        return perDay(quantile(2.0 * count + 2, CONFIDENCE));
+        return perDay(halfChiSquaredQuantile(2.0 * count + 2, CONFIDENCE));
     }
 
-    private static double quantile(double degrees, double share) {
+    private static double halfChiSquaredQuantile(double degrees, double share) {
         return new ChiSquaredDistribution(degrees).inverseCumulativeProbability(share) / 2;
     }
 

@@ -41,7 +41,7 @@ final class IntervalTracker<K> implements Supplier<Samples> {
         } else {
             var since = openSince.remove(of);
             if (since != null) {
-                add(closedIntervals, of, since, entry.time());
+                addIntervalSample(closedIntervals, of, since, entry.time());
             }
         }
     }
@@ -50,11 +50,11 @@ final class IntervalTracker<K> implements Supplier<Samples> {
     @Override
     public Samples get() {
         var all = Samples.merge(List.of(closedIntervals));
-        openSince.forEach((of, since) -> add(all, of, since, sieve.now()));
+        openSince.forEach((of, since) -> addIntervalSample(all, of, since, sieve.now()));
         return all;
     }
 
-    private void add(Samples to, K of, Trace.Entry since, SimTime until) {
+    private void addIntervalSample(Samples to, K of, Trace.Entry since, SimTime until) {
         if (sieve.takes(until)
                 && filter.test(of, since)
                 && (includesZeroLength || until.isAfter(since.time()))) {

@@ -22,7 +22,7 @@ final class LeadershipMetrics {
     private LeadershipMetrics() {}
 
     /// Counts candidacies. In protocols without voting, each new leader counts.
-    static Supplier<Tally> elections(Sieve sieve) {
+    static Supplier<Tally> countElections(Sieve sieve) {
         var count = new long[1];
         var stood = new HashMap<NodeId, Long>(); // in which term last; never iterated
         BiConsumer<Trace.Entry, NodeId> counted =
@@ -65,7 +65,7 @@ final class LeadershipMetrics {
     }
 
     /// Counts the terms that had a leader or a candidate.
-    static Supplier<Tally> terms(Sieve sieve) {
+    static Supplier<Tally> countTerms(Sieve sieve) {
         var count = new long[1];
         var begun = new HashSet<Long>();
         BiConsumer<Trace.Entry, Long> began =
@@ -84,7 +84,7 @@ final class LeadershipMetrics {
     static Supplier<Samples> leaderlessTime(Sieve sieve) {
         var gap = new Gap(sieve);
         var leaders = sieve.course().leaders();
-        leaders.onChange(entry -> gap.update(entry, leaders.leader().isPresent()));
+        leaders.onChange(entry -> gap.update(entry, leaders.majorityLeader().isPresent()));
         return gap::snapshot;
     }
 
@@ -102,7 +102,7 @@ final class LeadershipMetrics {
         void update(Trace.Entry entry, boolean isLed) {
             isCounted |= since != null && entry.what() instanceof ElectionObserved;
             if (isLed && since != null) {
-                add(samples, entry.time());
+                addGapSample(samples, entry.time());
                 since = null;
                 isCounted = false;
             } else if (!isLed && since == null) {
@@ -114,12 +114,12 @@ final class LeadershipMetrics {
         Samples snapshot() {
             var all = Samples.merge(List.of(samples));
             if (isCounted) {
-                add(all, sieve.now());
+                addGapSample(all, sieve.now());
             }
             return all;
         }
 
-        private void add(Samples to, SimTime until) {
+        private void addGapSample(Samples to, SimTime until) {
             if (until.isAfter(since) && sieve.takes(until)) {
                 to.add(until.since(since).toNanos());
             }
@@ -127,7 +127,7 @@ final class LeadershipMetrics {
     }
 
     /// Measures the time between commits, under any leader.
-    static Supplier<Samples> commitGaps(Sieve sieve) {
+    static Supplier<Samples> measureCommitGaps(Sieve sieve) {
         var gaps = new IntervalTracker<Class<?>>(sieve, (_, _) -> true);
         var course = sieve.course();
         course.on(EntryCommitted.class)
@@ -146,11 +146,11 @@ final class LeadershipMetrics {
         var course = sieve.course();
         course.on(ViewInstalled.class)
                 .then((entry, installed) -> {
-                    if (installed.view() > last.number) {
+                    if (installed.view() > last.viewNumber) {
                         if (sieve.takes(entry)) {
                             samples.add(entry.time().since(last.since).toNanos());
                         }
-                        last.number = installed.view();
+                        last.viewNumber = installed.view();
                         last.since = entry.time();
                     }
                 });
@@ -159,7 +159,7 @@ final class LeadershipMetrics {
 
     /// The newest view so far.
     private static final class Newest {
-        private long number = 1;
+        private long viewNumber = 1;
         private SimTime since = SimTime.ZERO;
     }
 }

@@ -13,14 +13,14 @@ final class MessageMetrics {
 
     private MessageMetrics() {}
 
-    static Supplier<Tally> delivered(Sieve sieve) {
+    static Supplier<Tally> countDelivered(Sieve sieve) {
         var count = new long[1];
         onDelivery(sieve, (many, _) -> count[0] += many);
         return () -> new Tally(count[0]);
     }
 
     /// Samples message delays. Each aggregated message counts with the mean delay of its second.
-    static Supplier<Samples> delays(Sieve sieve) {
+    static Supplier<Samples> measureDelays(Sieve sieve) {
         var samples = new Samples();
         onDelivery(
                 sieve,

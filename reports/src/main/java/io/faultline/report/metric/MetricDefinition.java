@@ -25,16 +25,16 @@ record MetricDefinition<M extends Measurement>(
         this(family, tags, Observation.class, begin, true);
     }
 
-    static MetricDefinition<Samples> latency(
+    static MetricDefinition<Samples> ofLatency(
             List<Tag> tags, Function<Sieve, Supplier<Samples>> begin) {
         return new MetricDefinition<>(Family.LATENCY, tags, begin);
     }
 
-    static MetricDefinition<Tally> count(List<Tag> tags, Function<Sieve, Supplier<Tally>> begin) {
+    static MetricDefinition<Tally> ofCount(List<Tag> tags, Function<Sieve, Supplier<Tally>> begin) {
         return new MetricDefinition<>(Family.COUNT, tags, begin);
     }
 
-    static MetricDefinition<Most> peak(List<Tag> tags, Function<Sieve, Supplier<Most>> begin) {
+    static MetricDefinition<Most> ofPeak(List<Tag> tags, Function<Sieve, Supplier<Most>> begin) {
         return new MetricDefinition<>(Family.PEAK, tags, begin);
     }
 
@@ -43,7 +43,7 @@ record MetricDefinition<M extends Measurement>(
         return new MetricDefinition<>(Family.SHARE, tags, begin);
     }
 
-    static MetricDefinition<Frequency> rate(
+    static MetricDefinition<Frequency> ofRate(
             List<Tag> tags, Function<Sieve, Supplier<Frequency>> begin) {
         return new MetricDefinition<>(Family.RATE, tags, begin);
     }

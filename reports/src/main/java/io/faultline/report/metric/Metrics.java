@@ -1,11 +1,11 @@
 package io.faultline.report.metric;
 
-import static io.faultline.report.metric.EventMetricBuilder.each;
-import static io.faultline.report.metric.MetricDefinition.count;
+import static io.faultline.report.metric.EventMetricBuilder.selectAll;
 import static io.faultline.report.metric.MetricDefinition.fraction;
-import static io.faultline.report.metric.MetricDefinition.latency;
-import static io.faultline.report.metric.MetricDefinition.peak;
-import static io.faultline.report.metric.MetricDefinition.rate;
+import static io.faultline.report.metric.MetricDefinition.ofCount;
+import static io.faultline.report.metric.MetricDefinition.ofLatency;
+import static io.faultline.report.metric.MetricDefinition.ofPeak;
+import static io.faultline.report.metric.MetricDefinition.ofRate;
 import static io.faultline.report.metric.Tag.ABORT;
 import static io.faultline.report.metric.Tag.BRAKE;
 import static io.faultline.report.metric.Tag.BY;
@@ -107,41 +107,42 @@ public enum Metrics implements Metric {
     SUSPICION_LATENCY(
             "time from the actual start of a fault to SUSPECTED; excludes false suspicions, which"
                     + " false.suspicions counts",
-            latency(Tag.and(OF_FAULT, SUSPICION, BY), DetectionMetrics::suspicionLatency)),
+            ofLatency(Tag.and(OF_FAULT, SUSPICION, BY), DetectionMetrics::suspicionLatency)),
     PERMANENT_SUSPICION_LATENCY(
             "time from the actual start of a fault to the last SUSPECTED before the shard is up"
                     + " again or restored (0 if it was already suspected); excludes suspicions"
                     + " withdrawn during the outage",
-            latency(Tag.and(OF_FAULT, SUSPICION, BY), PermanentSuspicion::subscribe)
+            ofLatency(Tag.and(OF_FAULT, SUSPICION, BY), PermanentSuspicion::subscribe)
                     .withoutChart()),
     CONFIRMATION_LATENCY(
             "time from SUSPECTED to FAILED, including false positives; excludes withdrawn"
                     + " suspicions",
-            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::confirmationLatency)
+            ofLatency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::confirmationLatency)
                     .withoutChart()),
     DETECTION_LATENCY(
             "time from the actual start of a fault to FAILED; excludes false positives, which"
                     + " false.failures counts",
-            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::failureLatency)),
+            ofLatency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::failureLatency)),
     MISTAKE_DURATION(
             "time from a false suspicion until the shard is considered healthy again or actually"
                     + " goes down; excludes false suspicions still open at the end of the run",
-            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakeDurations)),
+            ofLatency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakeDurations)),
     MISTAKE_RECURRENCE(
             "time between the starts of consecutive false suspicions of the same shard; excludes"
                     + " the time before the first and after the last",
-            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakeRecurrence)
+            ofLatency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakeRecurrence)
                     .withoutChart()),
     RECOVERY_LATENCY(
             "time from FAILED to HEALTHY, through a recovery or an operator, including all waits,"
                 + " pauses and failed attempts; excludes shards still failed at the end of the run."
                 + " It includes any wait for the fault to end, so it is not the time until service"
                 + " is restored",
-            latency(Tag.and(OF_FAULT, PHASE, HEALING, BY), RecoveryMetrics::latency)),
+            ofLatency(
+                    Tag.and(OF_FAULT, PHASE, HEALING, BY), RecoveryMetrics::measureTimeToRecover)),
     LOCK_WAIT(
             "time from the admission of a recovery until it acquires a permit; excludes recoveries"
                     + " that give up waiting",
-            each(LockGranted.class, LockGranted::partition)
+            selectAll(LockGranted.class, LockGranted::partition)
                     .taggedBy(FAULT, BY)
                     .sampleDuration(LockGranted::waited)),
     PHASE_DETECTING(
@@ -159,366 +160,372 @@ public enum Metrics implements Metric {
     DRAIN_TIME(
             "time from pausing operations until none is in flight; excludes pauses that time out"
                     + " first",
-            each(Quiesced.class).taggedBy(BY).sampleDuration(Quiesced::waited).withoutChart()),
+            selectAll(Quiesced.class).taggedBy(BY).sampleDuration(Quiesced::waited).withoutChart()),
     PAUSE_DURATION(
             "time from pausing operations until they resume (overlapping recoveries share one"
                     + " pause); excludes a pause still in progress at the end of the run",
-            each(Resumed.class).taggedBy(BY).sampleDuration(Resumed::paused)),
+            selectAll(Resumed.class).taggedBy(BY).sampleDuration(Resumed::paused)),
     BARRIER_COMPLETION(
             "time from the first to the last arrival in a barrier round or, with a polling barrier,"
                 + " to the poll that sees the last arrival; excludes rounds that break or continue"
                 + " without a shard",
-            each(RoundCompleted.class, RoundCompleted::last).sampleDuration(RoundCompleted::took)),
+            selectAll(RoundCompleted.class, RoundCompleted::last)
+                    .sampleDuration(RoundCompleted::took)),
     MESSAGE_DELAY(
             "time from sending a message until it arrives; excludes lost messages",
-            latency(OF_MESSAGE, MessageMetrics::delays)),
+            ofLatency(OF_MESSAGE, MessageMetrics::measureDelays)),
     OPERATION_LATENCY(
             "time from an operation's arrival at its shard until it completes, including queueing;"
                     + " excludes rejected and lost operations",
-            each(OperationCompleted.class, OperationCompleted::partition)
+            selectAll(OperationCompleted.class, OperationCompleted::partition)
                     .sampleDuration(OperationCompleted::latency)),
     UNHEALTHY_DURATION(
             "time from a monitor poll that finds a problem to the next poll that finds none;"
                     + " excludes problems that last until the end of the run",
-            latency(Tag.and(OF_RUN, LEVEL), DowntimeMetrics::unhealthyDurations)
+            ofLatency(Tag.and(OF_RUN, LEVEL), DowntimeMetrics::unhealthyDurations)
                     .requiring(HealthSampled.class)),
     DUAL_PRIMARY(
             "time during which two handlers that cannot reach each other both have a quorum and"
                 + " each has given up on a shard that the other has not, up to the end of the run;"
                 + " excludes handlers on nodes that are down",
-            latency(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::dualPrimary)
+            ofLatency(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::measureDualPrimaryTime)
                     .requiring(HandlerPlaced.class)),
     LEADERLESS_DURATION(
             "time from the start of the run, or from when the leader actually goes down or loses"
                     + " its majority, until a majority follows a live leader or the run ends; not"
                     + " measured in runs without elections",
-            latency(OF_RUN, LeadershipMetrics::leaderlessTime).requiring(ElectionObserved.class)),
+            ofLatency(OF_RUN, LeadershipMetrics::leaderlessTime).requiring(ElectionObserved.class)),
     HANDOVER_DURATION(
             "time from a member's election until it has the state it needs to act as leader;"
                     + " excludes leaders that step down first",
-            each(LeaderReady.class)
+            selectAll(LeaderReady.class)
                     .taggedBy(NODE, LeaderReady::node)
                     .sampleDuration(LeaderReady::took)),
     VIEW_DURATION(
             "time from the first installation of a membership view, or the start of the run, to the"
                     + " first installation of the next view; excludes the last view",
-            latency(OF_RUN, LeadershipMetrics::viewLifetimes)
+            ofLatency(OF_RUN, LeadershipMetrics::viewLifetimes)
                     .requiring(ViewObserved.class)
                     .withoutChart()),
     ABSENCE_DURATION(
             "time from when a member starts rejecting all operations, pauses itself or exits until"
                     + " it returns or the run ends",
-            latency(Tag.and(OF_RUN, NODE), DowntimeMetrics::selfStopDowntime)
+            ofLatency(Tag.and(OF_RUN, NODE), DowntimeMetrics::selfStopDowntime)
                     .requiring(MemberObserved.class)),
     REQUEST_LATENCY(
             "time from when a client is ready to send a request until it receives the response,"
                     + " including all retries; excludes failed requests",
-            each(RequestAnswered.class, RequestAnswered::partition)
+            selectAll(RequestAnswered.class, RequestAnswered::partition)
                     .sampleDuration(RequestAnswered::latency)),
     BREAKER_DURATION(
             "time from when a client circuit breaker opens until it closes or the run ends,"
                     + " including trial requests in between",
-            latency(OF_PARTITION, RequestMetrics::breakerOpenTime)
+            ofLatency(OF_PARTITION, RequestMetrics::breakerOpenTime)
                     .requiring(RequestObserved.class)
                     .withoutChart()),
     ORPHANED_TIME(
             "time from when a bucket's owner becomes unavailable until an available shard serves"
                 + " the bucket under the latest assignment, or the run ends; excludes zero-length"
                 + " gaps",
-            latency(OF_RUN, OwnershipMetrics::unservedTime).requiring(BucketObserved.class)),
+            ofLatency(OF_RUN, OwnershipMetrics::unservedTime).requiring(BucketObserved.class)),
     STALE_TIME(
             "time from when a shard takes over a bucket that another still serves until the old"
                     + " owner stops serving it or the run ends; excludes owners that are down or"
                     + " paused",
-            latency(OF_RUN, OwnershipMetrics::staleServingTime).requiring(BucketObserved.class)),
+            ofLatency(OF_RUN, OwnershipMetrics::staleServingTime).requiring(BucketObserved.class)),
     UNDER_REPLICATED_TIME(
             "time from when a controller gives up on a replica of a bucket until the bucket has its"
                     + " initial number of replicas again or the run ends",
-            latency(Tag.and(OF_RUN, BY), OwnershipMetrics::underReplicatedTime)
+            ofLatency(Tag.and(OF_RUN, BY), OwnershipMetrics::underReplicatedTime)
                     .requiring(BucketObserved.class)),
     WRITES_LOST(
             "time from the last write that a bucket's new owner has to the last write before the"
                 + " takeover, assuming that clients write continuously; excludes owners that have"
                 + " every write",
-            latency(OF_RUN, OwnershipMetrics::lostWriteWindow)
+            ofLatency(OF_RUN, OwnershipMetrics::lostWriteWindow)
                     .requiring(BucketObserved.class)
                     .withoutChart()),
     STATE_LOST(
             "recovery point: time from the capture of the checkpoint that a shard restores, or from"
                 + " its previous restore of that checkpoint, to the crash; excludes shards whose"
                 + " state is never restored",
-            each(StateRestored.class, StateRestored::partition)
+            selectAll(StateRestored.class, StateRestored::partition)
                     .sampleDuration(StateRestored::lost)
                     .withoutChart()),
     RESTORE_TIME(
             "recovery time: time from a crash until the shard's state is restored; excludes shards"
                     + " whose state is never restored",
-            each(StateRestored.class, StateRestored::partition)
+            selectAll(StateRestored.class, StateRestored::partition)
                     .sampleDuration(StateRestored::after)
                     .withoutChart()),
     CHECKPOINT_DURATION(
             "time from capturing a checkpoint until it is durable; excludes checkpoints that never"
                     + " become durable",
-            each(CheckpointWritten.class, CheckpointWritten::partition)
+            selectAll(CheckpointWritten.class, CheckpointWritten::partition)
                     .sampleDuration(CheckpointWritten::took)
                     .withoutChart()),
     MIGRATION_LATENCY(
             "time from when a shard is asked to hand over a bucket until it knows that all"
                     + " participants have completed the handover; excludes aborted and unfinished"
                     + " migrations",
-            each(MigrationFinished.class, MigrationFinished::from)
+            selectAll(MigrationFinished.class, MigrationFinished::from)
                     .sampleDuration(MigrationFinished::took)),
     IN_DOUBT_TIME(
             "time from when a shard promises to take part in a migration until it learns the"
                     + " outcome or the run ends",
-            latency(OF_PARTITION, OwnershipMetrics::inDoubtTime)
+            ofLatency(OF_PARTITION, OwnershipMetrics::inDoubtTime)
                     .requiring(MigrationObserved.class)),
     WRITE_LATENCY(
             "time from when a client writes a key until enough replicas have acknowledged the"
                     + " write; excludes failed writes",
-            each(KeyWritten.class).sampleDuration(KeyWritten::latency).withoutChart()),
+            selectAll(KeyWritten.class).sampleDuration(KeyWritten::latency).withoutChart()),
     READ_LATENCY(
             "time from when a client reads a key until enough replicas have responded; excludes"
                     + " failed reads",
-            each(KeyRead.class).sampleDuration(KeyRead::latency).withoutChart()),
+            selectAll(KeyRead.class).sampleDuration(KeyRead::latency).withoutChart()),
     REPLICATION_LAG(
             "time from writing a key until a replica has the write, per replica; excludes replicas"
                     + " that never receive it or receive a newer write first",
-            each(VersionStored.class, VersionStored::partition)
+            selectAll(VersionStored.class, VersionStored::partition)
                     .sampleDuration(VersionStored::lag)
                     .withoutChart()),
     READ_STALENESS(
             "time from the acknowledgement of a write to the start of a read that returns an older"
                     + " one; excludes reads that return the latest write",
-            each(KeyRead.class)
-                    .when(read -> read.missed() > 0)
+            selectAll(KeyRead.class)
+                    .where(read -> read.missed() > 0)
                     .sampleDuration(KeyRead::stale)
                     .withoutChart()),
     SLICE_WAIT(
             "time from when a shard finishes a slice until it starts the next; excludes slices"
                     + " after which it does not have to wait",
-            each(SliceAwaited.class, SliceAwaited::partition).sampleDuration(SliceAwaited::waited)),
+            selectAll(SliceAwaited.class, SliceAwaited::partition)
+                    .sampleDuration(SliceAwaited::waited)),
     INCIDENT_DURATION(
             "time from when a peer detects a problem with other peers until it sees that a remedy"
                     + " has worked; excludes abandoned and unfinished incidents",
-            each(IncidentSolved.class)
+            selectAll(IncidentSolved.class)
                     .taggedBy(NODE, IncidentSolved::peer)
                     .taggedBy(REMEDY, IncidentSolved::remedy)
                     .sampleDuration(IncidentSolved::took)),
     JOB_DOWNTIME(
             "time from when no shard is running a job until one runs it again or the run ends",
-            latency(OF_RUN, DowntimeMetrics::jobDowntime)
+            ofLatency(OF_RUN, DowntimeMetrics::jobDowntime)
                     .requiring(JobObserved.class)
                     .withoutChart()),
     SEPARATION_DURATION(
             "time from when a peer continues without other peers, as part of the majority, until it"
                 + " has heard from all of them or the run ends; excludes peers that wait for the"
                 + " others, which incident.duration covers",
-            latency(Tag.and(OF_RUN, NODE), PeerMetrics::exclusionTime)
+            ofLatency(Tag.and(OF_RUN, NODE), PeerMetrics::exclusionTime)
                     .requiring(PeerObserved.class)),
     RIVAL_MAJORITIES(
             "time from when two peers continue without each other, each as part of a majority,"
                     + " until no such pair remains or the run ends",
-            latency(OF_RUN, PeerMetrics::splitBrainTime).requiring(PeerObserved.class)),
+            ofLatency(OF_RUN, PeerMetrics::splitBrainTime).requiring(PeerObserved.class)),
     CATCH_UP_DURATION(
             "time from when a peer notices that other peers may have a different log until it has"
                     + " their log; excludes peers that already have it",
-            each(LogCaughtUp.class)
+            selectAll(LogCaughtUp.class)
                     .taggedBy(NODE, LogCaughtUp::peer)
                     .sampleDuration(LogCaughtUp::took)),
     COMMIT_LATENCY(
             "time from when a leader appends a log entry until a majority has stored it; excludes"
                     + " entries that are never committed",
-            each(EntryCommitted.class).sampleDuration(EntryCommitted::latency).withoutChart()),
+            selectAll(EntryCommitted.class).sampleDuration(EntryCommitted::latency).withoutChart()),
     COMMIT_GAP(
             "time from one log commit, under any leader, until the next commit or the end of the"
                     + " run",
-            latency(OF_RUN, LeadershipMetrics::commitGaps)
+            ofLatency(OF_RUN, LeadershipMetrics::measureCommitGaps)
                     .requiring(ElectionObserved.class)
                     .withoutChart()),
     PREDICTION_LEAD(
             "time from when a node starts moving off a machine that is predicted to fail until the"
                     + " machine fails; excludes moves that are not followed by a failure",
-            latency(Tag.and(OF_RUN, NODE), PredictionStatistics::leadTime)
+            ofLatency(Tag.and(OF_RUN, NODE), PredictionStatistics::leadTime)
                     .requiring(PredictionObserved.class)
                     .withoutChart()),
     FAILURES(
             "times a shard was declared FAILED, including false positives",
-            each(StatusChanged.class, StatusChanged::partition)
-                    .when(change -> change.to() == PartitionStatus.FAILED)
+            selectAll(StatusChanged.class, StatusChanged::partition)
+                    .where(change -> change.to() == PartitionStatus.FAILED)
                     .taggedBy(FAULT)
                     .taggedBy(FAILURE, StatusChanged::reason)
                     .taggedBy(BY)),
     ATTEMPTS(
             "recovery attempts; an attempt that fails before its first phase is counted when it"
                     + " ends",
-            count(Tag.and(OF_FAULT, BY), RecoveryMetrics::attempts)),
+            ofCount(Tag.and(OF_FAULT, BY), RecoveryMetrics::countAttempts)),
     SUCCESSES(
             "recovery attempts that succeeded",
-            each(AttemptFinished.class, AttemptFinished::partition)
-                    .when(AttemptFinished::succeeded)
+            selectAll(AttemptFinished.class, AttemptFinished::partition)
+                    .where(AttemptFinished::succeeded)
                     .taggedBy(FAULT, BY)),
     RETRIES(
             "failed recovery attempts that were followed by a backoff before a retry",
-            each(RetryScheduled.class, RetryScheduled::partition).taggedBy(FAULT, BY)),
+            selectAll(RetryScheduled.class, RetryScheduled::partition).taggedBy(FAULT, BY)),
     INCONSISTENT_RECOVERIES(
             "recovery attempts that succeeded although operations were in flight",
-            each(AttemptFinished.class, AttemptFinished::partition)
-                    .when(attempt -> attempt.succeeded() && attempt.inconsistent())
+            selectAll(AttemptFinished.class, AttemptFinished::partition)
+                    .where(attempt -> attempt.succeeded() && attempt.inconsistent())
                     .taggedBy(FAULT, BY)),
     QUEUED(
             "recoveries deferred until there is a quorum (quorum state 2)",
-            each(Observed.Queued.class, Observed.Queued::partition).taggedBy(FAULT, BY)),
+            selectAll(Observed.Queued.class, Observed.Queued::partition).taggedBy(FAULT, BY)),
     ESCALATIONS(
             "shards escalated to an operator",
-            each(Escalated.class, Escalated::partition)
+            selectAll(Escalated.class, Escalated::partition)
                     .taggedBy(FAULT)
                     .taggedBy(ESCALATION, Escalated::cause)
                     .taggedBy(BY)),
     QUORUM_LOSSES(
             "failures in quorum state 3, in which even the recoveries in progress would not restore"
                     + " a quorum",
-            each(QuorumJudged.class, QuorumJudged::partition)
-                    .when(judged -> judged.state() == 3)
+            selectAll(QuorumJudged.class, QuorumJudged::partition)
+                    .where(judged -> judged.state() == 3)
                     .taggedBy(FAULT, BY)),
     FALSE_SUSPICIONS(
             "times a shard was suspected although it was up and had no scripted fault",
-            count(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::falseSuspicions)),
+            ofCount(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::countFalseSuspicions)),
     FALSE_FAILURES(
             "times a shard was declared failed although it was up and had no scripted fault",
-            count(Tag.and(OF_PARTITION, FAILURE, BY), DetectionMetrics::falseFailures)),
+            ofCount(Tag.and(OF_PARTITION, FAILURE, BY), DetectionMetrics::countFalseFailures)),
     UNNECESSARY_FAILURES(
             "times an unavailable shard was declared failed but came back by itself before a"
                     + " recovery restored it",
-            count(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::unnecessaryFailures)),
+            ofCount(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::unnecessaryFailures)),
     LATE_HEARTBEATS(
             "heartbeats from shards that had been declared failed",
-            each(LateHeartbeat.class, LateHeartbeat::partition).taggedBy(FAULT)),
-    PAUSES("times operations were paused for a recovery", each(Paused.class).taggedBy(BY)),
+            selectAll(LateHeartbeat.class, LateHeartbeat::partition).taggedBy(FAULT)),
+    PAUSES("times operations were paused for a recovery", selectAll(Paused.class).taggedBy(BY)),
     PAUSE_TIMEOUTS(
             "pauses that timed out before in-flight operations had drained",
-            each(PauseTimedOut.class).taggedBy(BY)),
+            selectAll(PauseTimedOut.class).taggedBy(BY)),
     ROUNDS_COMPLETED(
             "barrier rounds that all shards reached in time; attributed to the shard that arrived"
                     + " last",
-            each(RoundCompleted.class, RoundCompleted::last)),
-    ROUNDS_BROKEN("barrier rounds that a shard missed", each(RoundBroken.class)),
-    MESSAGES_DELIVERED("messages that arrived", count(OF_MESSAGE, MessageMetrics::delivered)),
+            selectAll(RoundCompleted.class, RoundCompleted::last)),
+    ROUNDS_BROKEN("barrier rounds that a shard missed", selectAll(RoundBroken.class)),
+    MESSAGES_DELIVERED(
+            "messages that arrived", ofCount(OF_MESSAGE, MessageMetrics::countDelivered)),
     MESSAGES_DROPPED(
             "messages that were lost",
-            each(MessageDropped.class)
+            selectAll(MessageDropped.class)
                     .taggedBy(MESSAGE, MessageDropped::message)
                     .taggedBy(FROM, MessageDropped::from)
                     .taggedBy(TO, MessageDropped::to)
                     .taggedBy(LOSS, MessageDropped::cause)),
     OPERATIONS_COMPLETED(
-            "completed operations", each(OperationCompleted.class, OperationCompleted::partition)),
+            "completed operations",
+            selectAll(OperationCompleted.class, OperationCompleted::partition)),
     OPERATIONS_REJECTED(
             "operations that were rejected or dropped because of a pause or overload",
-            count(OF_PARTITION, RequestMetrics::rejectedOperations)),
+            ofCount(OF_PARTITION, RequestMetrics::rejectedOperations)),
     OPERATIONS_LOST(
             "operations that were lost because the node was down or the client was unreachable",
-            each(OperationLost.class, OperationLost::partition)),
+            selectAll(OperationLost.class, OperationLost::partition)),
     ALERTS(
             "exceeded limits, counted at every monitor poll",
-            each(AlertFired.class).taggedBy(RULE, AlertFired::rule)),
+            selectAll(AlertFired.class).taggedBy(RULE, AlertFired::rule)),
     ALERTS_RAISED(
             "monitor alerts, each counted once",
-            each(AlertRaised.class).taggedBy(RULE, AlertRaised::rule)),
+            selectAll(AlertRaised.class).taggedBy(RULE, AlertRaised::rule)),
     REJOINS(
             "times a shard was asked to rejoin",
-            each(RejoinAsked.class, RejoinAsked::partition).taggedBy(FAULT)),
+            selectAll(RejoinAsked.class, RejoinAsked::partition).taggedBy(FAULT)),
     CONFLICTING_RECOVERIES(
             "recoveries that a handler would start (quorum state 1) for a shard that is up and that"
                     + " another, unreachable handler has not given up on",
-            count(Tag.and(OF_PARTITION, HANDLER), SplitBrainMetrics::conflicts)
+            ofCount(Tag.and(OF_PARTITION, HANDLER), SplitBrainMetrics::countConflictingRecoveries)
                     .requiring(HandlerPlaced.class)),
     VIEW_DISAGREEMENT(
             "times two handlers' views of the shards diverged",
-            count(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::disagreements)
+            ofCount(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::countViewDisagreements)
                     .requiring(HandlerPlaced.class)),
     ELECTIONS(
             "times a member stood for election or, in protocols without voting, became leader",
-            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::elections)
+            ofCount(Tag.and(OF_RUN, NODE), LeadershipMetrics::countElections)
                     .requiring(ElectionObserved.class)),
     FAILED_ELECTIONS(
             "candidacies that timed out with too few votes",
-            each(ElectionFailed.class).taggedBy(NODE, ElectionFailed::node)),
+            selectAll(ElectionFailed.class).taggedBy(NODE, ElectionFailed::node)),
     LEADER_CHANGES(
             "times leadership passed to a different member",
-            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::leaderChanges)
+            ofCount(Tag.and(OF_RUN, NODE), LeadershipMetrics::leaderChanges)
                     .requiring(ElectionObserved.class)),
     TERMS(
             "terms in which a member was leader or candidate",
-            count(OF_RUN, LeadershipMetrics::terms).requiring(ElectionObserved.class)),
+            ofCount(OF_RUN, LeadershipMetrics::countTerms).requiring(ElectionObserved.class)),
     SELF_STOPS(
             "times a member stopped itself because it was declared failed, saw no quorum or lost"
                     + " its lease",
-            each(SelfStopped.class)
+            selectAll(SelfStopped.class)
                     .taggedBy(NODE, SelfStopped::node)
                     .taggedBy(SELF_STOP, SelfStopped::cause)),
     HELD_RECOVERIES(
             "recoveries delayed by throttling",
-            each(RecoveryHeldBack.class, RecoveryHeldBack::partition)
+            selectAll(RecoveryHeldBack.class, RecoveryHeldBack::partition)
                     .taggedBy(FAULT)
                     .taggedBy(BRAKE, RecoveryHeldBack::brake)
                     .taggedBy(BY)),
     REQUESTS_ANSWERED(
             "requests that received a response in time",
-            each(RequestAnswered.class, RequestAnswered::partition).taggedBy(Tag.OPERATION)),
+            selectAll(RequestAnswered.class, RequestAnswered::partition).taggedBy(Tag.OPERATION)),
     REQUESTS_FAILED(
             "requests that failed",
-            each(RequestFailed.class, RequestFailed::partition)
+            selectAll(RequestFailed.class, RequestFailed::partition)
                     .taggedBy(GIVING_UP, RequestFailed::cause)
                     .taggedBy(Tag.OPERATION)),
     REQUESTS_SENT(
             "client attempts including retries (the offered load), counted when the request ends",
-            count(OF_PARTITION, RequestMetrics::attemptCount).requiring(RequestObserved.class)),
+            ofCount(OF_PARTITION, RequestMetrics::attemptCount).requiring(RequestObserved.class)),
     BREAKER_OPENINGS(
             "times a client circuit breaker opened, including reopening after a trial request",
-            each(BreakerChanged.class, BreakerChanged::partition)
-                    .when(change -> change.to() == BreakerState.OPEN)),
-    BUCKETS_LOST("buckets with no remaining copy", each(BucketLost.class)),
+            selectAll(BreakerChanged.class, BreakerChanged::partition)
+                    .where(change -> change.to() == BreakerState.OPEN)),
+    BUCKETS_LOST("buckets with no remaining copy", selectAll(BucketLost.class)),
     CHECKPOINTS(
             "checkpoints that became durable",
-            each(CheckpointWritten.class, CheckpointWritten::partition)),
+            selectAll(CheckpointWritten.class, CheckpointWritten::partition)),
     CHECKPOINTS_ABORTED(
             "checkpoints that were started but never became durable",
-            each(CheckpointAborted.class, CheckpointAborted::partition)),
-    WRITES_FAILED("key writes that too few replicas acknowledged in time", each(WriteFailed.class)),
-    READS_FAILED("key reads to which too few replicas responded in time", each(ReadFailed.class)),
+            selectAll(CheckpointAborted.class, CheckpointAborted::partition)),
+    WRITES_FAILED(
+            "key writes that too few replicas acknowledged in time", selectAll(WriteFailed.class)),
+    READS_FAILED(
+            "key reads to which too few replicas responded in time", selectAll(ReadFailed.class)),
     READS_STALE(
             "reads that returned a value older than a previously acknowledged write",
-            each(KeyRead.class).when(read -> read.missed() > 0)),
-    KEYS_LOST("keys with no remaining replica", each(KeyLost.class)),
+            selectAll(KeyRead.class).where(read -> read.missed() > 0)),
+    KEYS_LOST("keys with no remaining replica", selectAll(KeyLost.class)),
     BUCKETS_DUPLICATED(
             "times two shards started serving the same bucket at once",
-            count(OF_RUN, OwnershipMetrics::dualOwnershipCount).requiring(BucketObserved.class)),
+            ofCount(OF_RUN, OwnershipMetrics::dualOwnershipCount).requiring(BucketObserved.class)),
     MIGRATIONS_COMPLETED(
             "completed bucket handovers; attributed to the former owner",
-            each(MigrationFinished.class, MigrationFinished::from)),
+            selectAll(MigrationFinished.class, MigrationFinished::from)),
     MIGRATIONS_ABORTED(
             "bucket handovers that were aborted, so that the owner kept the bucket",
-            each(MigrationAborted.class, MigrationAborted::from)
+            selectAll(MigrationAborted.class, MigrationAborted::from)
                     .taggedBy(ABORT, MigrationAborted::cause)),
     SLICES_INCOMPLETE(
             "times a shard started the next slice without one of its neighbours",
-            each(SliceAwaited.class, SliceAwaited::partition)
-                    .when(slice -> !slice.missing().isEmpty())),
+            selectAll(SliceAwaited.class, SliceAwaited::partition)
+                    .where(slice -> !slice.missing().isEmpty())),
     INCIDENTS(
             "times a peer detected, or was notified of, a problem with other peers",
-            each(IncidentFound.class).taggedBy(NODE, IncidentFound::peer)),
+            selectAll(IncidentFound.class).taggedBy(NODE, IncidentFound::peer)),
     INCIDENTS_GIVEN_UP(
             "incidents that a peer abandoned",
-            each(IncidentGivenUp.class).taggedBy(NODE, IncidentGivenUp::peer)),
+            selectAll(IncidentGivenUp.class).taggedBy(NODE, IncidentGivenUp::peer)),
     REMEDIES_FAILED(
             "remedies that a peer tried without success",
-            each(RemedyFailed.class)
+            selectAll(RemedyFailed.class)
                     .taggedBy(NODE, RemedyFailed::peer)
                     .taggedBy(REMEDY, RemedyFailed::remedy)),
     FAILURES_AVOIDED(
             "machine failures that were avoided because the node had moved away in time",
-            count(
+            ofCount(
                             Tag.and(OF_RUN, NODE),
                             sieve ->
                                     PredictionStatistics.subscribe(
@@ -526,7 +533,7 @@ public enum Metrics implements Metric {
                     .requiring(PredictionObserved.class)),
     WASTED_MOVES(
             "times a node moved off a machine that did not fail",
-            count(
+            ofCount(
                             Tag.and(OF_RUN, NODE),
                             sieve ->
                                     PredictionStatistics.subscribe(
@@ -535,21 +542,21 @@ public enum Metrics implements Metric {
     FALSE_INCIDENTS(
             "times a peer detected a problem with other peers although both it and they were"
                     + " available",
-            count(Tag.and(OF_RUN, NODE), PeerMetrics::falseIncidents)
+            ofCount(Tag.and(OF_RUN, NODE), PeerMetrics::countFalseIncidents)
                     .requiring(PeerObserved.class)),
     OPERATIONS_DISCARDED(
             "operations that peers rolled back because another log was chosen; each counts once,"
                     + " even if several peers had it",
-            count(OF_RUN, PeerMetrics::discardedOperations).requiring(PeerObserved.class)),
+            ofCount(OF_RUN, PeerMetrics::discardedOperations).requiring(PeerObserved.class)),
     ANSWERS_FORGOTTEN(
             "votes, log entries and writes that a node acknowledged and then lost in a crash",
-            each(AnswersForgotten.class).sum(AnswersForgotten::answers)),
+            selectAll(AnswersForgotten.class).sum(AnswersForgotten::answers)),
     PEAK_QUEUE_DEPTH(
             "maximum number of recoveries deferred at the same time",
-            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::peakQueued)),
+            ofPeak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::peakQueued)),
     PEAK_UNHEALTHY(
             "maximum number of shards suspected or failed at the same time",
-            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::peakUnhealthy)),
+            ofPeak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::peakUnhealthy)),
     RECOVERY_SUCCESS_RATE(
             "fraction of finished recovery attempts that succeeded",
             fraction(Tag.and(OF_FAULT, BY), RecoveryMetrics::successRate)),
@@ -558,7 +565,7 @@ public enum Metrics implements Metric {
             fraction(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::healthyFraction)),
     QUERY_ACCURACY(
             "fraction of shard uptime during which the shard was considered healthy",
-            fraction(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::accuracy)),
+            fraction(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::measureQueryAccuracy)),
     UNAVAILABILITY(
             "fraction of time during which shards were down, cut off, declared failed or paused for"
                     + " a recovery",
@@ -588,7 +595,7 @@ public enum Metrics implements Metric {
                     .requiring(PeerObserved.class)),
     MISTAKE_RATE(
             "false suspicions per day of shard uptime",
-            rate(Tag.and(OF_PARTITION, BY), DetectionMetrics::mistakeRate));
+            ofRate(Tag.and(OF_PARTITION, BY), DetectionMetrics::measureMistakeRate));
 
     private final String key = Kind.name(this).replace('-', '.');
     private final String description;
@@ -604,7 +611,7 @@ public enum Metrics implements Metric {
     }
 
     private static MetricDefinition<Samples> phaseLatency(RecoveryPhase phase) {
-        return latency(
+        return ofLatency(
                         Tag.and(OF_FAULT, OUTCOME, BY),
                         sieve -> RecoveryMetrics.phaseLatency(phase, sieve))
                 .withoutChart();
@@ -650,10 +657,10 @@ public enum Metrics implements Metric {
     @Override
     public Supplier<? extends Measurement> measure(Sieve sieve) {
         if (sieve.isOfPrograms() && this == REQUESTS_ANSWERED) {
-            return () -> sieve.calls().count(sieve, TimedCall.Ending.ANSWERED);
+            return () -> sieve.calls().countCalls(sieve, TimedCall.Ending.ANSWERED);
         }
         if (sieve.isOfPrograms() && this == REQUESTS_FAILED) {
-            return () -> sieve.calls().count(sieve, TimedCall.Ending.FAILED);
+            return () -> sieve.calls().countCalls(sieve, TimedCall.Ending.FAILED);
         }
         return sieve.course().has(measure.kind())
                 ? measure.begin().apply(sieve)

@@ -1,6 +1,6 @@
 package io.faultline.report.metric;
 
-import static io.faultline.report.metric.EventMetricBuilder.each;
+import static io.faultline.report.metric.EventMetricBuilder.selectAll;
 
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
@@ -43,7 +43,7 @@ final class PeerMetrics {
     }
 
     /// Counts incidents that a peer raised although neither it nor the accused peers were down.
-    static Supplier<Tally> falseIncidents(Sieve sieve) {
+    static Supplier<Tally> countFalseIncidents(Sieve sieve) {
         var places = new HashMap<PartitionId, NodeId>(); // never iterated
         var down = new HashSet<NodeId>(); // never iterated
         var count = new long[1];
@@ -84,12 +84,12 @@ final class PeerMetrics {
 
     static Supplier<Ratio> remedySuccessRate(Sieve sieve) {
         var failed =
-                each(RemedyFailed.class)
+                selectAll(RemedyFailed.class)
                         .taggedBy(Tag.NODE, RemedyFailed::peer)
                         .taggedBy(Tag.REMEDY, RemedyFailed::remedy)
                         .in(sieve);
         var helped =
-                each(IncidentSolved.class)
+                selectAll(IncidentSolved.class)
                         .taggedBy(Tag.NODE, IncidentSolved::peer)
                         .taggedBy(Tag.REMEDY, IncidentSolved::remedy)
                         .in(sieve);

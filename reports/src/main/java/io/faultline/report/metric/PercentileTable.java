@@ -25,7 +25,7 @@ public final class PercentileTable {
     private static final int SUB_BUCKET_BITS = 11;
 
     /// The percentiles that get a row. Extended on demand and shared by all tables.
-    private final List<Level> levels = new ArrayList<>(List.of(Level.of(0)));
+    private final List<Level> percentileLevels = new ArrayList<>(List.of(Level.of(0)));
 
     /// @param percent the percentile
     /// @param fractionText the percentile as a formatted fraction
@@ -54,7 +54,7 @@ public final class PercentileTable {
     private record Count(long value, long count) {}
 
     /// Formats the table. There must be at least one sample.
-    public String of(Samples samples) {
+    public String formatTable(Samples samples) {
         var counts = new ArrayList<Count>();
         samples.forEach((nanos, count) -> {
             long value = ROUNDING_HISTOGRAM.highestEquivalentValue(nanos);
@@ -82,7 +82,7 @@ public final class PercentileTable {
                                 mean / NANOS_PER_MILLI,
                                 Math.sqrt(squares / samples.count()) / NANOS_PER_MILLI))
                 .append("#[Max     = ")
-                .append(padded(12, millis(most)))
+                .append(padded(12, formatMillis(most)))
                 .append(", Total count    = ")
                 .append(padded(12, Long.toString(samples.count())))
                 .append("]\n#[Buckets = ")
@@ -98,10 +98,10 @@ public final class PercentileTable {
         long count = 0;
         for (var it : counts) {
             count += it.count;
-            while (HUNDRED_PERCENT * count / all >= level(due).percent) {
-                var begin = padded(12, millis(it.value));
+            while (HUNDRED_PERCENT * count / all >= levelAt(due).percent) {
+                var begin = padded(12, formatMillis(it.value));
                 var counted = padded(10, Long.toString(count));
-                var level = level(due++);
+                var level = levelAt(due++);
                 table.append(begin)
                         .append(level.fractionText)
                         .append(counted)
@@ -114,11 +114,11 @@ public final class PercentileTable {
         }
     }
 
-    private Level level(int index) {
-        if (index == levels.size()) {
-            levels.add(levels.getLast().next());
+    private Level levelAt(int index) {
+        if (index == percentileLevels.size()) {
+            percentileLevels.add(percentileLevels.getLast().next());
         }
-        return levels.get(index);
+        return percentileLevels.get(index);
     }
 
     /// Returns the number of power-of-two buckets needed to cover a value.
@@ -126,7 +126,7 @@ public final class PercentileTable {
         return Math.max(1, Long.SIZE - Long.numberOfLeadingZeros(value) - SUB_BUCKET_BITS + 1);
     }
 
-    private static String millis(long nanos) {
+    private static String formatMillis(long nanos) {
         if (nanos >= MAX_EXACT_NANOS) {
             return String.format(Locale.US, "%.3f", nanos / NANOS_PER_MILLI);
         }

@@ -26,7 +26,7 @@ final class PredictionStatistics {
     private final Sieve sieve;
 
     // Per node, the moves that no failure has followed yet, and whether the filter selects each.
-    private final SortedMap<String, Deque<Boolean>> moves = new TreeMap<>();
+    private final SortedMap<String, Deque<Boolean>> movesByNode = new TreeMap<>();
     private int avoidedFailures;
     private int missedFailures;
 
@@ -70,7 +70,7 @@ final class PredictionStatistics {
     }
 
     private Deque<Boolean> movesOf(NodeId node) {
-        return moves.computeIfAbsent(node.name(), _ -> new ArrayDeque<>());
+        return movesByNode.computeIfAbsent(node.name(), _ -> new ArrayDeque<>());
     }
 
     private boolean isSelected(Trace.Entry entry, NodeId node) {
@@ -89,6 +89,6 @@ final class PredictionStatistics {
 
     /// Moves that no failure has followed yet.
     int wastedMoves() {
-        return (int) moves.values().stream().flatMap(Deque::stream).filter(it -> it).count();
+        return (int) movesByNode.values().stream().flatMap(Deque::stream).filter(it -> it).count();
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.report.metric;
 
-import static io.faultline.report.metric.MetricDefinition.count;
 import static io.faultline.report.metric.MetricDefinition.fraction;
-import static io.faultline.report.metric.MetricDefinition.latency;
+import static io.faultline.report.metric.MetricDefinition.ofCount;
+import static io.faultline.report.metric.MetricDefinition.ofLatency;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
@@ -24,11 +24,11 @@ public enum ProgramMetrics implements Metric {
             "time from a program's call until its response. A failed call counts as if it were"
                     + " retried: until the client's next call of that operation succeeds. A call"
                     + " that never returns counts until its client or the run ends",
-            latency(Tag.OF_CALL, sieve -> () -> sieve.calls().latency(sieve))),
+            ofLatency(Tag.OF_CALL, sieve -> () -> sieve.calls().latencySamples(sieve))),
     SUCCESS_GAP(
             "time during which programs wait for a response, or retry failed calls, and no call"
                     + " succeeds; its maximum is the longest outage. Excludes idle time",
-            latency(Tag.OF_CALL, sieve -> () -> sieve.calls().responseGaps(sieve))),
+            ofLatency(Tag.OF_CALL, sieve -> () -> sieve.calls().responseGaps(sieve))),
     ERROR_RATE(
             "fraction of programs' calls that were refused, had no answer, or had been pending for"
                     + " 10 s or more when their client or the run ended",
@@ -37,12 +37,12 @@ public enum ProgramMetrics implements Metric {
             "time from a request that a program or client writes to a TCP connection until the"
                 + " first byte of the response, or until the connection ends. Each retry is another"
                 + " attempt. Excludes the traffic among replicas",
-            latency(
+            ofLatency(
                     List.of(Tag.DURING, Tag.FROM, Tag.TO, Tag.ATTEMPT),
                     sieve -> () -> attempts(sieve))),
     LINES_PRINTED(
             "lines that programs printed; measured only if a threshold, goal or cost names it",
-            count(List.of(Tag.DURING, Tag.NODE, Tag.LINE), ProgramMetrics::printedLines));
+            ofCount(List.of(Tag.DURING, Tag.NODE, Tag.LINE), ProgramMetrics::printedLines));
 
     private final String key = Kind.name(this).replace('-', '.');
     private final String description;
@@ -64,7 +64,7 @@ public enum ProgramMetrics implements Metric {
     }
 
     /// All metrics that describe what programs do.
-    public static List<Metric> available() {
+    public static List<Metric> availableMetrics() {
         return Stream.concat(callMetrics().stream(), Stream.of(ATTEMPT_LATENCY, LINES_PRINTED))
                 .toList();
     }
@@ -81,13 +81,14 @@ public enum ProgramMetrics implements Metric {
         sieve.course().clientHistory().requests().dependencies().stream()
                 .filter(it -> !it.isAmongReplicas())
                 .filter(it ->
-                        sieve.is(Tag.FROM, it.caller()) || sieve.is(Tag.FROM, it.series().from()))
-                .filter(it -> sieve.is(Tag.TO, it.callee()) || sieve.is(Tag.TO, it.series().to()))
+                        sieve.is(Tag.FROM, it.caller()) || sieve.is(Tag.FROM, it.series().caller()))
+                .filter(it ->
+                        sieve.is(Tag.TO, it.callee()) || sieve.is(Tag.TO, it.series().callee()))
                 .flatMap(it -> it.series().attempts(sieve.end().nanos()))
                 .filter(it ->
                         sieve.is(Tag.ATTEMPT, it.outcome())
                                 && sieve.takes(new SimTime(it.sentAt())))
-                .forEach(it -> samples.add(it.latency()));
+                .forEach(it -> samples.add(it.latencyNanos()));
         return samples;
     }
 

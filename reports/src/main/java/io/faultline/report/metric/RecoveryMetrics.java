@@ -19,7 +19,7 @@ final class RecoveryMetrics {
 
     /// Measures how long shards stay failed, including lock waits, pauses and failed attempts.
     /// Shards that are still failed when the run ends are omitted.
-    static Supplier<Samples> latency(Sieve sieve) {
+    static Supplier<Samples> measureTimeToRecover(Sieve sieve) {
         if (sieve.phase().isPresent()) {
             return phaseLatency(sieve.phase().get(), sieve);
         }
@@ -67,7 +67,7 @@ final class RecoveryMetrics {
 
     /// Counts attempts when they enter their first phase. An attempt that fails earlier, because
     /// in-flight operations did not drain, is counted when it ends.
-    static Supplier<Tally> attempts(Sieve sieve) {
+    static Supplier<Tally> countAttempts(Sieve sieve) {
         var count = new long[1];
         var open = new HashSet<PartitionId>();
         var course = sieve.course();

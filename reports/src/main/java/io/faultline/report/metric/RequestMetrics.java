@@ -85,7 +85,7 @@ final class RequestMetrics {
     }
 
     /// Identifies the circuit breaker that the clients on one node keep for one shard.
-    private record Breaker(PartitionId partition, NodeId clients) {}
+    private record Breaker(PartitionId partition, NodeId clientNode) {}
 
     /// Measures how long circuit breakers took to close again, including half-open trials.
     static Supplier<Samples> breakerOpenTime(Sieve sieve) {

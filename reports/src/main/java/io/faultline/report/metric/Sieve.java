@@ -165,7 +165,8 @@ public final class Sieve {
     /// @param entry an entry that concerns it
     public boolean isAt(Trace.Entry entry, PartitionId partition) {
         return tags.isEmpty()
-                || is(Tag.PARTITION, partition) && isOn(whereabouts.of(partition).orElse(null));
+                || is(Tag.PARTITION, partition)
+                        && isOn(whereabouts.placementOf(partition).orElse(null));
     }
 
     private boolean isOn(PartitionPlaced place) {

@@ -14,7 +14,7 @@ final class SplitBrainMetrics {
 
     /// Measures how long two mutually unreachable handlers both believed they had a quorum, each
     /// having given up on a shard that the other had not.
-    static Supplier<Samples> dualPrimary(Sieve sieve) {
+    static Supplier<Samples> measureDualPrimaryTime(Sieve sieve) {
         var both = new IntervalTracker<Pair>(sieve, (pair, _) -> sieve.is(Tag.HANDLERS, pair));
         var handlers = sieve.course().handlers();
         handlers.onChange(entry ->
@@ -24,7 +24,7 @@ final class SplitBrainMetrics {
     }
 
     /// Counts how often two handlers' views of the shards diverged.
-    static Supplier<Tally> disagreements(Sieve sieve) {
+    static Supplier<Tally> countViewDisagreements(Sieve sieve) {
         var count = new long[1];
         var disagreeing = new HashSet<Pair>();
         var handlers = sieve.course().handlers();
@@ -44,7 +44,7 @@ final class SplitBrainMetrics {
 
     /// Counts how often a handler would have recovered a shard that was up and that an unreachable
     /// handler had not given up on.
-    static Supplier<Tally> conflicts(Sieve sieve) {
+    static Supplier<Tally> countConflictingRecoveries(Sieve sieve) {
         var count = new long[1];
         var course = sieve.course();
         var handlers = course.handlers();

@@ -47,8 +47,9 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
     /// One client's calls of one operation, which stand in for each other's retries.
     private static final class Series {
 
-        private final NavigableMap<Integer, SimTime> responses = new TreeMap<>(); // by invocation
-        private SimTime lastAttempt = SimTime.ZERO;
+        private final NavigableMap<Integer, SimTime> responseTimes =
+                new TreeMap<>(); // by invocation
+        private SimTime lastAttemptAt = SimTime.ZERO;
     }
 
     private static final class CallTimer {
@@ -57,7 +58,7 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
         private final SimTime now;
         private final boolean isRunOver;
         private final Map<List<String>, Series> series = new HashMap<>(); // never iterated
-        private SimTime lastResponse = SimTime.ZERO;
+        private SimTime lastResponseAt = SimTime.ZERO;
 
         CallTimer(Trace trace, SimTime now, boolean isRunOver) {
             this.trace = trace;
@@ -67,32 +68,32 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
 
         void add(ClientCall call) {
             var own = series(call);
-            own.lastAttempt = later(own.lastAttempt, end(call));
+            own.lastAttemptAt = later(own.lastAttemptAt, endTime(call));
             if (call.status() == Status.OK) {
-                own.responses.put(call.begin(), end(call));
-                lastResponse = later(lastResponse, end(call));
+                own.responseTimes.put(call.invocationIndex(), endTime(call));
+                lastResponseAt = later(lastResponseAt, endTime(call));
             }
         }
 
         TimedCall toTimedCall(ClientCall call) {
-            var from = trace.get(call.begin()).time();
-            var until = end(call);
+            var from = trace.get(call.invocationIndex()).time();
+            var until = endTime(call);
             var ending = Ending.ANSWERED;
             if (call.status() != Status.OK) {
                 ending = Ending.FAILED;
                 if (!isCutOff(call)) {
                     until = endOfRetries(call);
                 } else if (until.isBefore(from.plus(HANG_THRESHOLD))
-                        || call.end().isEmpty() && !isRunOver) {
+                        || call.endIndex().isEmpty() && !isRunOver) {
                     ending = Ending.CUT_OFF;
                 }
             }
-            return new TimedCall(call.client(), call.operation(), from, until, ending);
+            return new TimedCall(call.client(), call.operationName(), from, until, ending);
         }
 
         /// A client that exits with an error during a call has given up on it.
         private boolean isCutOff(ClientCall call) {
-            return call.end()
+            return call.endIndex()
                     .map(entry -> trace.get(entry).what())
                     .map(what ->
                             what instanceof NodeCrashed
@@ -104,21 +105,22 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
         /// worked earlier and the client merely stopped calling it while the service went on.
         private SimTime endOfRetries(ClientCall failed) {
             var own = series(failed);
-            var retry = own.responses.higherEntry(failed.end().orElseThrow());
+            var retry = own.responseTimes.higherEntry(failed.endIndex().orElseThrow());
             if (retry != null) {
                 return retry.getValue();
             }
-            boolean hasStopped = !own.responses.isEmpty() && lastResponse.isAfter(own.lastAttempt);
-            return hasStopped || !isRunOver ? own.lastAttempt : now;
+            boolean hasStopped =
+                    !own.responseTimes.isEmpty() && lastResponseAt.isAfter(own.lastAttemptAt);
+            return hasStopped || !isRunOver ? own.lastAttemptAt : now;
         }
 
         private Series series(ClientCall call) {
             return series.computeIfAbsent(
-                    List.of(call.client(), call.operation()), _ -> new Series());
+                    List.of(call.client(), call.operationName()), _ -> new Series());
         }
 
-        private SimTime end(ClientCall call) {
-            return call.end().map(entry -> trace.get(entry).time()).orElse(now);
+        private SimTime endTime(ClientCall call) {
+            return call.endIndex().map(entry -> trace.get(entry).time()).orElse(now);
         }
 
         private static SimTime later(SimTime one, SimTime other) {

@@ -32,32 +32,32 @@ final class BlockedThreads {
 
     private final Trace trace;
     private final SimTime time;
-    private final Optional<Integer> witness;
+    private final Optional<Integer> witnessIndex;
     private final List<Blocked> blocked = new ArrayList<>();
 
-    BlockedThreads(Trace trace, SimTime time, Optional<Integer> witness) {
+    BlockedThreads(Trace trace, SimTime time, Optional<Integer> witnessIndex) {
         this.trace = trace;
         this.time = time;
-        this.witness = witness;
+        this.witnessIndex = witnessIndex;
     }
 
     void read(LogLine line) {
         if (line.source() != Source.EVENT || line.time().isAfter(time)) {
             return;
         }
-        boolean isWitness = witness.equals(Optional.of(line.entry()));
-        switch (trace.get(line.entry()).what()) {
-            case ThreadDeadlock it -> add(line, it.stacks(), "");
-            case ProgramHung _ -> add(line, "", "");
-            case ThreadStuck it -> add(line, "", it.thread());
-            case UncaughtException it when isWitness -> add(line, it.stack(), "");
-            case AssertionFailed it when isWitness -> add(line, it.stack(), "");
+        boolean isWitness = witnessIndex.equals(Optional.of(line.entryIndex()));
+        switch (trace.get(line.entryIndex()).what()) {
+            case ThreadDeadlock it -> addBlocked(line, it.stacks(), "");
+            case ProgramHung _ -> addBlocked(line, "", "");
+            case ThreadStuck it -> addBlocked(line, "", it.thread());
+            case UncaughtException it when isWitness -> addBlocked(line, it.stack(), "");
+            case AssertionFailed it when isWitness -> addBlocked(line, it.stack(), "");
             case ThreadFreed(var thread) ->
                     blocked.removeIf(it -> isOnSameHost(it, line) && it.thread().equals(thread));
             case NodeCrashed _, ProgramExited _ ->
                     blocked.removeIf(it ->
                             isOnSameHost(it, line)
-                                    && !witness.equals(Optional.of(it.line().entry())));
+                                    && !witnessIndex.equals(Optional.of(it.line().entry())));
             default -> {}
         }
     }
@@ -66,7 +66,7 @@ final class BlockedThreads {
         return thread.line().host().equals(event.host());
     }
 
-    private void add(LogLine line, String stack, String thread) {
+    private void addBlocked(LogLine line, String stack, String thread) {
         var frames = stack.lines().limit(MAX_FRAMES + 1).collect(Collectors.toList());
         if (frames.size() > MAX_FRAMES) {
             frames.set(MAX_FRAMES, "\t…");
@@ -75,10 +75,11 @@ final class BlockedThreads {
                 Stream.concat(Stream.of(line.text()), frames.stream())
                         .map(Excerpts::truncateLine)
                         .collect(Collectors.joining("\n"));
-        blocked.add(new Blocked(new Line(line.entry(), line.time(), line.host(), text), thread));
+        blocked.add(
+                new Blocked(new Line(line.entryIndex(), line.time(), line.host(), text), thread));
     }
 
-    Lines lines() {
+    Lines evidenceLines() {
         var nearest = new NearestInTime<Line>(time, MAX_THREADS);
         blocked.forEach(it -> nearest.add(it.line().time(), it.line()));
         return new Lines(nearest.inInsertionOrder(), nearest.omittedCount());

@@ -42,7 +42,7 @@ final class ClientImpact {
             boolean hasRecovered,
             List<SimTime> failureTimes) {
 
-        long nanos() {
+        long durationNanos() {
             return to.since(from).toNanos();
         }
     }
@@ -59,14 +59,16 @@ final class ClientImpact {
         // a queue may block.
         calls =
                 run.calls().stream()
-                        .filter(it -> !run.end(it).isBefore(faults.getFirst().from()))
+                        .filter(it -> !run.endTime(it).isBefore(faults.getFirst().from()))
                         .filter(it ->
-                                it.status() == Status.OK || it.end().isPresent() || !mayBlock(it))
+                                it.status() == Status.OK
+                                        || it.endIndex().isPresent()
+                                        || !mayBlock(it))
                         .toList();
         var latencies =
                 run.calls().stream()
                         .filter(it -> it.status() == Status.OK)
-                        .mapToLong(this::length)
+                        .mapToLong(this::durationNanos)
                         .sorted()
                         .toArray();
         long slow =
@@ -78,7 +80,7 @@ final class ClientImpact {
         calls.stream()
                 .collect(
                         Collectors.groupingBy(
-                                it -> List.of(it.client(), it.writes()),
+                                it -> List.of(it.client(), it.requestsChange()),
                                 LinkedHashMap::new,
                                 Collectors.toList()))
                 .values()
@@ -92,7 +94,7 @@ final class ClientImpact {
                 ? Optional.empty()
                 : Optional.of(new ClientImpact(run, faults))
                         .filter(it -> !it.calls.isEmpty())
-                        .map(ClientImpact::table);
+                        .map(ClientImpact::buildTable);
     }
 
     private static boolean mayBlock(ClientCall call) {
@@ -100,20 +102,20 @@ final class ClientImpact {
     }
 
     private static boolean hasFailed(ClientCall call) {
-        return call.status() != Status.OK && call.end().isPresent();
+        return call.status() != Status.OK && call.endIndex().isPresent();
     }
 
-    private long length(ClientCall call) {
-        return run.end(call).nanos() - run.time(call.begin()).nanos();
+    private long durationNanos(ClientCall call) {
+        return run.endTime(call).nanos() - run.timeOfEntry(call.invocationIndex()).nanos();
     }
 
     private void addOutages(List<ClientCall> series, long slow) {
-        var byEnd = series.stream().sorted(Comparator.comparing(run::end)).toList();
+        var byEnd = series.stream().sorted(Comparator.comparing(run::endTime)).toList();
         var lastSuccess = SimTime.ZERO;
         int first = 0;
         for (int i = 0; i < byEnd.size(); i++) {
             if (byEnd.get(i).status() == Status.OK) {
-                var success = run.end(byEnd.get(i));
+                var success = run.endTime(byEnd.get(i));
                 if (i == first && success.since(lastSuccess).toNanos() < slow) {
                     lastSuccess = success;
                     first++;
@@ -122,16 +124,16 @@ final class ClientImpact {
                 // Calls that were held up together return together, in any order.
                 int last = i;
                 while (last + 1 < byEnd.size()
-                        && run.end(byEnd.get(last + 1)).nanos() - success.nanos() < slow) {
+                        && run.endTime(byEnd.get(last + 1)).nanos() - success.nanos() < slow) {
                     last++;
                 }
                 var from =
                         Collections.max(
                                 List.of(
                                         lastSuccess,
-                                        firstBegin(byEnd.subList(first, last + 1))
+                                        firstInvocationTime(byEnd.subList(first, last + 1))
                                                 .orElse(success)));
-                add(
+                addIfFailedOrSlow(
                         new Outage(
                                 series.getFirst().client(),
                                 from,
@@ -145,35 +147,35 @@ final class ClientImpact {
         }
         var rest = byEnd.subList(first, byEnd.size());
         var since = lastSuccess;
-        firstBegin(rest)
+        firstInvocationTime(rest)
                 .map(begin ->
                         new Outage(
                                 series.getFirst().client(),
                                 Collections.max(List.of(since, begin)),
-                                run.end(rest.getLast()),
+                                run.endTime(rest.getLast()),
                                 false,
                                 failureTimes(rest)))
-                .ifPresent(it -> add(it, slow));
+                .ifPresent(it -> addIfFailedOrSlow(it, slow));
     }
 
-    private Optional<SimTime> firstBegin(List<ClientCall> some) {
+    private Optional<SimTime> firstInvocationTime(List<ClientCall> some) {
         return some.stream()
                 .filter(it -> hasFailed(it) || !mayBlock(it))
-                .map(it -> run.time(it.begin()))
+                .map(it -> run.timeOfEntry(it.invocationIndex()))
                 .min(Comparator.naturalOrder());
     }
 
     private List<SimTime> failureTimes(List<ClientCall> some) {
-        return some.stream().filter(ClientImpact::hasFailed).map(run::end).toList();
+        return some.stream().filter(ClientImpact::hasFailed).map(run::endTime).toList();
     }
 
-    private void add(Outage wait, long slow) {
+    private void addIfFailedOrSlow(Outage wait, long slow) {
         if (!wait.failureTimes.isEmpty() || wait.to.since(wait.from).toNanos() >= slow) {
             outages.add(wait);
         }
     }
 
-    private ImpactTable table() {
+    private ImpactTable buildTable() {
         long succeeded = calls.stream().filter(it -> it.status() == Status.OK).count();
         long ended = succeeded + calls.stream().filter(ClientImpact::hasFailed).count();
         var availability =
@@ -190,36 +192,37 @@ final class ClientImpact {
                         .map(it ->
                                 "longest outage "
                                         + (it.hasRecovered ? "" : "at least ")
-                                        + Quantity.time(it.nanos())
-                                        + (faults.stream().anyMatch(fault -> explains(fault, it))
+                                        + Quantity.time(it.durationNanos())
+                                        + (faults.stream().anyMatch(fault -> isBlamedFor(fault, it))
                                                 ? ""
                                                 : ", at "
                                                         + Timestamps.formatInstant(it.from)
                                                         + " while no fault was active"))
                         .orElse("no outage");
         return new ImpactTable(
-                faults.stream().map(this::row).toList(), List.of(availability + "; " + longest));
+                faults.stream().map(this::buildRow).toList(),
+                List.of(availability + "; " + longest));
     }
 
-    private boolean explains(InjectedFault fault, Outage outage) {
+    private boolean isBlamedFor(InjectedFault fault, Outage outage) {
         return fault.distanceNanos(outage.from, outage.to) == 0
                 || faults.stream()
                                 .noneMatch(
                                         other -> other.distanceNanos(outage.from, outage.to) == 0)
                         && isLatestFault(fault, outage.from)
                         && (fault.distanceNanos(outage.from, outage.to) <= FAULT_GRACE_NANOS
-                                || !hasRecovered(
+                                || !hasSuccessBetween(
                                         outage.client, fault.to().orElseThrow(), outage.from));
     }
 
     /// Whether a client made a successful call within a period.
-    private boolean hasRecovered(String client, SimTime from, SimTime to) {
+    private boolean hasSuccessBetween(String client, SimTime from, SimTime to) {
         return calls.stream()
                 .anyMatch(it ->
                         it.client().equals(client)
                                 && it.status() == Status.OK
-                                && !run.time(it.begin()).isBefore(from)
-                                && !run.end(it).isAfter(to));
+                                && !run.timeOfEntry(it.invocationIndex()).isBefore(from)
+                                && !run.endTime(it).isAfter(to));
     }
 
     /// The nanoseconds of an outage that count for a fault: all for the first that explains it, and
@@ -228,14 +231,14 @@ final class ClientImpact {
         boolean isFirst =
                 faults.stream()
                         .takeWhile(it -> !it.equals(fault))
-                        .noneMatch(it -> explains(it, outage));
+                        .noneMatch(it -> isBlamedFor(it, outage));
         return isFirst
-                ? outage.nanos()
-                : Math.min(outage.nanos(), outage.to.since(fault.from()).toNanos());
+                ? outage.durationNanos()
+                : Math.min(outage.durationNanos(), outage.to.since(fault.from()).toNanos());
     }
 
-    private ImpactTable.Row row(InjectedFault fault) {
-        var own = outages.stream().filter(it -> explains(fault, it)).toList();
+    private ImpactTable.Row buildRow(InjectedFault fault) {
+        var own = outages.stream().filter(it -> isBlamedFor(fault, it)).toList();
         long failed =
                 own.stream()
                         .flatMap(outage ->
@@ -250,8 +253,8 @@ final class ClientImpact {
                                 .max(Comparator.naturalOrder())
                                 .map(it -> Quantity.time(it))
                                 .orElse("no outage");
-        return ImpactTable.Row.ofClients(
-                Integer.toString(fault.entry()),
+        return ImpactTable.Row.ofClientView(
+                Integer.toString(fault.entryIndex()),
                 fault.summary() + " at " + Timestamps.formatInstant(fault.from()),
                 back,
                 Quantity.count(failed));

@@ -21,8 +21,8 @@ final class ClientLanes {
     private static final int BAR_HEIGHT = 10;
     private static final int CHART_HEIGHT = 76;
     private static final int TOP_MARGIN = 14;
-    private static final int INTERVALS = 120;
-    private static final double SECOND = 1e9;
+    private static final int CHART_INTERVAL_COUNT = 120;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final ProgramRun run;
 
@@ -43,7 +43,7 @@ final class ClientLanes {
     }
 
     /// Throughput and latency; empty if there are no operations.
-    static List<Lane> charts(ProgramRun run) {
+    static List<Lane> throughputAndLatencyCharts(ProgramRun run) {
         var clients = new ClientLanes(run);
         return run.calls().isEmpty()
                 ? List.of()
@@ -70,8 +70,8 @@ final class ClientLanes {
         var rows = new RowLayout(MAX_ROWS);
         var marks = new ArrayList<Mark>();
         for (var call : calls) {
-            var from = run.time(call.begin());
-            var to = run.end(call);
+            var from = run.timeOfEntry(call.invocationIndex());
+            var to = run.endTime(call);
             int y = 4 + rows.assignRow(from, to) * (BAR_HEIGHT + 4);
             // A failed call is taller, so that it stands out without colour.
             int extra = call.status() == Status.OK ? 0 : 3;
@@ -83,36 +83,39 @@ final class ClientLanes {
                             BAR_HEIGHT + 2 * extra,
                             cssClass(call.status()),
                             "",
-                            () -> Excerpts.truncateLine(call.toString()) + "; " + outcome(call)));
+                            () ->
+                                    Excerpts.truncateLine(call.toString())
+                                            + "; "
+                                            + describeOutcome(call)));
         }
         var lane = new Lane(client + " calls", 4 + rows.rowCount() * (BAR_HEIGHT + 4));
         marks.forEach(lane::add);
         return lane;
     }
 
-    private String outcome(ClientCall call) {
-        var from = run.time(call.begin());
+    private String describeOutcome(ClientCall call) {
+        var from = run.timeOfEntry(call.invocationIndex());
         return "at %s, %s, %s"
                 .formatted(
                         Timestamps.formatInstant(from),
                         label(call.status()),
-                        Timestamps.formatInterval(from, run.end(call)));
+                        Timestamps.formatInterval(from, run.endTime(call)));
     }
 
     /// Successful operations per second, counted at their response.
     private Lane throughputLane() {
-        long interval = TimeAxis.tickInterval(run.end().nanos(), INTERVALS);
-        var counts = new int[(int) (run.end().nanos() / interval) + 1];
+        long interval = TimeAxis.tickInterval(run.endTime().nanos(), CHART_INTERVAL_COUNT);
+        var counts = new int[(int) (run.endTime().nanos() / interval) + 1];
         run.calls().stream()
                 .filter(call -> call.status() == Status.OK)
-                .forEach(call -> counts[(int) (run.end(call).nanos() / interval)]++);
+                .forEach(call -> counts[(int) (run.endTime(call).nanos() / interval)]++);
         int peak = Math.max(1, Arrays.stream(counts).max().orElseThrow());
         var lane = new Lane("throughput", CHART_HEIGHT);
         lane.addGridLine(TOP_MARGIN, formatRate(peak, interval));
         for (int i = 0; i < counts.length; i++) {
             int count = counts[i];
             var from = new SimTime(i * interval);
-            var to = new SimTime(Math.min(run.end().nanos(), (i + 1) * interval));
+            var to = new SimTime(Math.min(run.endTime().nanos(), (i + 1) * interval));
             int height = (int) Math.ceil((double) count / peak * (CHART_HEIGHT - TOP_MARGIN));
             if (count > 0) {
                 lane.add(
@@ -135,7 +138,7 @@ final class ClientLanes {
     }
 
     private static String formatRate(int count, long interval) {
-        double rate = Math.round(count * SECOND / interval * 100) / 100.0;
+        double rate = Math.round(count * NANOS_PER_SECOND / interval * 100) / 100.0;
         return (rate >= 10 || rate == Math.rint(rate)
                         ? Quantity.count(Math.round(rate))
                         : Double.toString(rate))
@@ -144,8 +147,8 @@ final class ClientLanes {
 
     /// One dot for each finished operation, at its invocation, on a logarithmic scale.
     private Lane latencyLane() {
-        var finished = run.calls().stream().filter(call -> call.end().isPresent()).toList();
-        var range = finished.stream().mapToLong(this::nanos).summaryStatistics();
+        var finished = run.calls().stream().filter(call -> call.endIndex().isPresent()).toList();
+        var range = finished.stream().mapToLong(this::latencyNanos).summaryStatistics();
         var lane = new Lane("latency", CHART_HEIGHT + TOP_MARGIN);
         if (finished.isEmpty()) {
             return lane;
@@ -156,29 +159,30 @@ final class ClientLanes {
         LongStream.iterate(high, decade -> decade >= low, decade -> decade - stride)
                 .forEach(decade ->
                         lane.addGridLine(
-                                y(decade, low, high),
+                                logScaleY(decade, low, high),
                                 Quantity.time(Math.round(Math.pow(10, decade)))
                                         .replace(".000", "")));
         for (var call : finished) {
-            var from = run.time(call.begin());
+            var from = run.timeOfEntry(call.invocationIndex());
             lane.add(
                     new Mark(
                             from,
                             from,
-                            y(Math.log10(nanos(call)), low, high),
+                            logScaleY(Math.log10(latencyNanos(call)), low, high),
                             0,
                             cssClass(call.status()),
                             "",
-                            () -> call.operation() + " " + outcome(call)));
+                            () -> call.operationName() + " " + describeOutcome(call)));
         }
         return lane;
     }
 
-    private static int y(double exponent, long low, long high) {
+    private static int logScaleY(double exponent, long low, long high) {
         return TOP_MARGIN + (int) Math.round((high - exponent) / (high - low) * (CHART_HEIGHT - 4));
     }
 
-    private long nanos(ClientCall call) {
-        return Math.max(1, run.end(call).nanos() - run.time(call.begin()).nanos());
+    private long latencyNanos(ClientCall call) {
+        return Math.max(
+                1, run.endTime(call).nanos() - run.timeOfEntry(call.invocationIndex()).nanos());
     }
 }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 final class ConnectionLanes {
 
     private static final int HEIGHT = 22;
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private final SortedMap<String, Lane> lanes = new TreeMap<>();
     private final SortedMap<String, Traffic> traffic = new TreeMap<>();
@@ -40,7 +40,7 @@ final class ConnectionLanes {
         for (var entry : run.trace().only(MessagesArrived.class)) {
             pairs.onPacketsArrived(entry.time(), (MessagesArrived) entry.what());
         }
-        pairs.traffic.forEach(pairs::draw);
+        pairs.traffic.forEach(pairs::drawTraffic);
         LinkCut.in(run).forEach(pairs::onLinkCut);
         run.trace()
                 .only(MessageDropped.class, ConnectionFailed.class)
@@ -62,24 +62,24 @@ final class ConnectionLanes {
         return one.compareTo(other) < 0 ? one + " ↔ " + other : other + " ↔ " + one;
     }
 
-    private Lane lane(String pair) {
+    private Lane laneFor(String pair) {
         return lanes.computeIfAbsent(pair, _ -> new Lane(pair, HEIGHT));
     }
 
     private void onPacketsArrived(SimTime time, MessagesArrived packets) {
         var pair = pairName(packets.from(), packets.to());
-        var from = new SimTime(Math.max(0, time.nanos() - SECOND));
+        var from = new SimTime(Math.max(0, time.nanos() - NANOS_PER_SECOND));
         var before = traffic.get(pair);
         if (before != null && before.to().isBefore(from)) {
-            draw(pair, before);
+            drawTraffic(pair, before);
         } else if (before != null) {
             from = before.from();
         }
         traffic.put(pair, new Traffic(from, time));
     }
 
-    private void draw(String pair, Traffic period) {
-        lane(pair)
+    private void drawTraffic(String pair, Traffic period) {
+        laneFor(pair)
                 .add(
                         new Mark(
                                 period.from(),
@@ -96,7 +96,7 @@ final class ConnectionLanes {
     }
 
     private void onLinkCut(LinkCut cut) {
-        for (var peer : cut.peers()) {
+        for (var peer : cut.unreachablePeers()) {
             var lane = lanes.get(pairName(cut.host(), peer));
             if (lane != null) {
                 var title = cut.host() + " cannot reach " + peer;
@@ -114,7 +114,7 @@ final class ConnectionLanes {
                                 hit.node(),
                                 MergedLog.describe(hit));
         failingPairs.add(pair);
-        lane(pair).add(new Mark(time, time, 1, HEIGHT - 2, "f-fault", "", () -> title));
+        laneFor(pair).add(new Mark(time, time, 1, HEIGHT - 2, "f-fault", "", () -> title));
     }
 
     private void onConnectionFailed(Trace.Entry entry) {
@@ -122,7 +122,7 @@ final class ConnectionLanes {
         if (entry.what() instanceof ConnectionFailed it) {
             var pair = pairName(it.node(), it.peer());
             failingPairs.add(pair);
-            lane(pair)
+            laneFor(pair)
                     .add(
                             new Mark(
                                     time,
@@ -138,7 +138,7 @@ final class ConnectionLanes {
                                                             it.node(),
                                                             MergedLog.describe(it))));
         } else if (entry.what() instanceof MessageDropped it) {
-            lane(pairName(it.from(), it.to()))
+            laneFor(pairName(it.from(), it.to()))
                     .add(
                             new Mark(
                                     time,

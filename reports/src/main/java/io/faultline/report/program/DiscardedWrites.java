@@ -26,7 +26,7 @@ final class DiscardedWrites {
     private static final int MAX_CHANGES_PER_CRASH = 3;
 
     /// The escapes in [LostWrite#data], which would otherwise be part of the next word.
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|.)");
+    private static final Pattern ESCAPE_SEQUENCE = Pattern.compile("\\\\(x\\p{XDigit}{2}|.)");
 
     /// How a discarded change relates to the violation, most relevant first.
     private enum Relation {
@@ -39,7 +39,7 @@ final class DiscardedWrites {
 
     /// @param shownChanges the changes to show
     private record Crash(DiskLoss loss, List<Related> shownChanges) {
-        Relation relation() {
+        Relation closestRelation() {
             return shownChanges.isEmpty() ? Relation.NONE : shownChanges.getFirst().relation();
         }
     }
@@ -60,21 +60,21 @@ final class DiscardedWrites {
         var losses = run.diskLosses().stream().filter(it -> !it.time().isAfter(failure)).toList();
         var shown =
                 losses.stream()
-                        .map(this::crash)
+                        .map(this::classifyChanges)
                         .sorted(
-                                Comparator.comparing(Crash::relation)
+                                Comparator.comparing(Crash::closestRelation)
                                         .thenComparing(it -> it.loss().changes().isEmpty())
                                         .thenComparingLong(it ->
                                                 Math.abs(it.loss().time().nanos() - focus.nanos())))
                         .limit(MAX_CRASHES)
-                        .map(this::line)
+                        .map(this::describeCrash)
                         .sorted(Comparator.comparing(Line::time))
                         .toList();
         return Optional.of(new Lines(shown, losses.size() - shown.size()))
                 .filter(_ -> !shown.isEmpty());
     }
 
-    private Crash crash(DiskLoss loss) {
+    private Crash classifyChanges(DiskLoss loss) {
         var all = loss.changes().stream().map(this::classify).toList();
         var best = all.stream().map(Related::relation).min(Comparator.naturalOrder());
         return new Crash(
@@ -86,12 +86,12 @@ final class DiscardedWrites {
     }
 
     private Related classify(Change change) {
-        var call = change.madeAt().flatMap(this::writeAt);
+        var call = change.madeAt().flatMap(this::writeInProgressAt);
         if (change instanceof LostWrite write) {
-            var data = ESCAPE.matcher(write.data()).replaceAll(" ");
+            var data = ESCAPE_SEQUENCE.matcher(write.data()).replaceAll(" ");
             // A short value can occur by coincidence, unless its write was in progress.
             var value =
-                    mentions.valueIn(data)
+                    mentions.firstValueIn(data)
                             .or(() ->
                                     call.flatMap(ClientCall::writtenValue)
                                             .filter(it -> Mentions.indexOfWord(data, it, 0) >= 0));
@@ -103,14 +103,15 @@ final class DiscardedWrites {
                 .orElseGet(() -> new Related(change, Relation.NONE, ""));
     }
 
-    private Optional<ClientCall> writeAt(SimTime time) {
+    private Optional<ClientCall> writeInProgressAt(SimTime time) {
         return writes.stream()
                 .filter(call ->
-                        !time.isBefore(run.time(call.begin())) && !time.isAfter(run.end(call)))
+                        !time.isBefore(run.timeOfEntry(call.invocationIndex()))
+                                && !time.isAfter(run.endTime(call)))
                 .findFirst();
     }
 
-    private Line line(Crash crash) {
+    private Line describeCrash(Crash crash) {
         var loss = crash.loss();
         var text = new ArrayList<String>();
         var file = "; see hosts/%s/crash-%s.txt".formatted(loss.host(), loss.crash());

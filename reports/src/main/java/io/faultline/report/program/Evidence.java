@@ -69,7 +69,7 @@ public record Evidence(
     public record Line(int entry, SimTime time, String host, String text) {
 
         /// Appends the number of similar lines that this one represents.
-        Line withSimilar(int others) {
+        Line withSimilarCount(int others) {
             return others == 0
                     ? this
                     : withText(text + " (and " + Quantity.count(others) + " similar)");
@@ -111,12 +111,12 @@ public record Evidence(
     }
 
     /// The words to highlight.
-    List<String> keywords() {
+    List<String> wordsToHighlight() {
         return Stream.concat(values.stream(), identifier.stream()).toList();
     }
 
     /// The lists that are not empty, in reading order.
-    List<Section> sections() {
+    List<Section> nonEmptySections() {
         return List.of(
                         new Section(WriteTrail.TITLE, requests.orElse(Lines.NONE)),
                         new Section("Last read of each server", replicas.orElse(Lines.NONE)),

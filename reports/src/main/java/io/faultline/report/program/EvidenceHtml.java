@@ -13,17 +13,17 @@ import java.util.function.IntPredicate;
 public final class EvidenceHtml {
 
     /// The bytes for all thread dumps together.
-    private static final int DUMP_BYTES = 1_000_000;
+    private static final int MAX_DUMP_BYTES = 1_000_000;
 
     /// The bytes for one list of lines.
-    private static final int LIST_BYTES = 30_000;
+    private static final int MAX_LIST_BYTES = 30_000;
 
-    private final List<String> values;
+    private final List<String> highlightedValues;
     private final IntPredicate isInLog;
     private final Html html;
 
-    private EvidenceHtml(List<String> values, IntPredicate isInLog, Html html) {
-        this.values = values;
+    private EvidenceHtml(List<String> highlightedValues, IntPredicate isInLog, Html html) {
+        this.highlightedValues = highlightedValues;
         this.isInLog = isInLog;
         this.html = html;
     }
@@ -43,9 +43,10 @@ public final class EvidenceHtml {
                     i == 0 ? " open" : "",
                     evidence.check(),
                     Timestamps.formatInstant(evidence.time()));
-            new EvidenceHtml(evidence.keywords(), isInLog, html).write(evidence);
-            evidence.dump().ifPresent(dump -> HostStacksHtml.write(dump, DUMP_BYTES / dumps, html));
-            html.raw("</details>\n");
+            new EvidenceHtml(evidence.wordsToHighlight(), isInLog, html).write(evidence);
+            evidence.dump()
+                    .ifPresent(dump -> HostStacksHtml.write(dump, MAX_DUMP_BYTES / dumps, html));
+            html.appendRaw("</details>\n");
         }
     }
 
@@ -58,21 +59,22 @@ public final class EvidenceHtml {
         evidence.witness()
                 .ifPresentOrElse(
                         line -> writeLines("quote", List.of(line)),
-                        () -> html.element("p", Html.capitalise(evidence.finding()) + "."));
+                        () -> html.appendElement("p", Html.capitalise(evidence.finding()) + "."));
         evidence.causesSection().ifPresent(it -> writeSection(it.title(), it.content()));
         evidence.suspectsSection().ifPresent(it -> writeSection(it.title(), it.content()));
         if (!evidence.operations().isEmpty()) {
-            html.raw("<h3>Operations <small>bars show order, not duration</small></h3>\n");
+            html.appendRaw("<h3>Operations <small>bars show order, not duration</small></h3>\n");
             new OperationDiagram(evidence).write(html);
         }
-        evidence.sections().forEach(section -> writeSection(section.title(), section.content()));
+        evidence.nonEmptySections()
+                .forEach(section -> writeSection(section.title(), section.content()));
         if (evidence.faults().lines().isEmpty()) {
-            html.raw("<p class=\"note\">No fault took effect before the failure.</p>\n");
+            html.appendRaw("<p class=\"note\">No fault took effect before the failure.</p>\n");
         }
     }
 
     private void writeSection(String title, Lines content) {
-        html.element("h3", title);
+        html.appendElement("h3", title);
         int omitted = content.omitted() + writeLines("plain", content.lines());
         if (omitted > 0) {
             html.write("<p class=\"note\">… and %s more.</p>\n", Quantity.count(omitted));
@@ -82,33 +84,33 @@ public final class EvidenceHtml {
     /// @return the number of lines that did not fit
     private int writeLines(String style, List<Line> lines) {
         html.write("<div class=\"lines %s\">\n", style);
-        int left = LIST_BYTES;
+        int left = MAX_LIST_BYTES;
         int omitted = 0;
         for (var line : lines) {
             var text = Html.fragment();
-            highlight(line.text(), values, text);
+            writeHighlighted(line.text(), highlightedValues, text);
             if (Excerpts.utf8Length(text) > left) {
                 omitted++;
                 continue;
             }
             left -= Excerpts.utf8Length(text);
-            html.raw("<div><time>");
+            html.appendRaw("<div><time>");
             if (isInLog.test(line.entry())) {
                 html.write(
                         "<a href=\"#l%s\">%s</a>",
                         line.entry(), Timestamps.formatInstant(line.time()));
             } else {
-                html.text(Timestamps.formatInstant(line.time()));
+                html.appendText(Timestamps.formatInstant(line.time()));
             }
             html.write("</time><b>%s</b>", line.host());
-            html.raw("<span>" + text + "</span></div>\n");
+            html.appendRaw("<span>" + text + "</span></div>\n");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
         return omitted;
     }
 
     /// Writes text in which the values are marked.
-    static void highlight(String text, List<String> values, Html html) {
+    static void writeHighlighted(String text, List<String> values, Html html) {
         int from = 0;
         while (true) {
             int first = text.length();
@@ -120,11 +122,11 @@ public final class EvidenceHtml {
                     found = value;
                 }
             }
-            html.text(text.substring(from, first));
+            html.appendText(text.substring(from, first));
             if (found.isEmpty()) {
                 return;
             }
-            html.element("mark", found);
+            html.appendElement("mark", found);
             from = first + found.length();
         }
     }

@@ -54,7 +54,7 @@ final class EvidenceSearch {
 
     private static final double EXONERATED_WEIGHT = 0.25;
 
-    private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.of("programs-up");
+    private static final CheckId PROGRAMS_UP_CHECK = CheckKind.EVENTUALLY.idWithKey("programs-up");
 
     /// A word that begins with a letter and contains a digit, such as `order-15`.
     private static final Pattern IDENTIFIER =
@@ -65,11 +65,11 @@ final class EvidenceSearch {
     private final Optional<Anomaly> anomaly;
     private final Set<String> implicatedHosts;
     private final Optional<Trace.Entry> witness;
-    private final Optional<HostStacks> dump;
-    private final SimTime time;
+    private final Optional<HostStacks> hangDump;
+    private final SimTime failureTime;
     private final List<ClientCall> calls;
     private final Mentions mentions;
-    private final SimTime focus;
+    private final SimTime likelyCauseTime;
     private final MentioningLines mentioningLines;
     private final WarningSummary warnings;
     private final BlockedThreads threads;
@@ -91,29 +91,33 @@ final class EvidenceSearch {
                 anomaly.map(Anomaly::entry)
                         .or(() -> check.witness().stream().boxed().findFirst())
                         .map(run.trace()::get);
-        dump = dump();
-        time =
+        hangDump = hangDump();
+        failureTime =
                 witness.map(Trace.Entry::time)
-                        .or(() -> dump.map(HostStacks::time))
-                        .orElse(run.end());
-        calls = anomaly.map(this::callsOf).orElseGet(this::writesInLine);
+                        .or(() -> hangDump.map(HostStacks::time))
+                        .orElse(run.endTime());
+        calls = anomaly.map(this::callsOf).orElseGet(this::writesMentionedInForbiddenLine);
         mentions = mentions();
-        focus = focus();
-        mentioningLines = new MentioningLines(mentions, focus, detectionTime());
-        warnings = new WarningSummary(firstFault(), time, focus, implicatedHosts);
-        threads = new BlockedThreads(run.trace(), time, witness.map(Trace.Entry::index));
+        likelyCauseTime = likelyCauseTime();
+        mentioningLines = new MentioningLines(mentions, likelyCauseTime, detectionTime());
+        warnings =
+                new WarningSummary(firstFaultTime(), failureTime, likelyCauseTime, implicatedHosts);
+        threads = new BlockedThreads(run.trace(), failureTime, witness.map(Trace.Entry::index));
         lostWrites = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
         replicas = ReplicaComparison.of(lostWrites, run);
-        var operation = calls.isEmpty() ? firstFault() : run.time(calls.getFirst().begin());
+        var operation =
+                calls.isEmpty()
+                        ? firstFaultTime()
+                        : run.timeOfEntry(calls.getFirst().invocationIndex());
         writeTrail = anomaly.flatMap(it -> WriteTrail.of(it, run));
         suspects =
                 new SuspectSearch(
-                        new Period(firstFault(), operation, completionTime()), hostWeights());
+                        new Period(firstFaultTime(), operation, completionTime()), hostWeights());
         banners =
                 new StartupBanners(
                         run.trace(),
-                        earlierFaults().map(InjectedFault::from).findFirst().orElse(time));
-        silentHosts = new SilentHosts(run, time);
+                        earlierFaults().map(InjectedFault::from).findFirst().orElse(failureTime));
+        silentHosts = new SilentHosts(run, failureTime);
     }
 
     /// When the failure was complete. A request that was sent again has caused its duplicate long
@@ -123,31 +127,36 @@ final class EvidenceSearch {
                 lostWrites.isEmpty()
                         && calls.stream()
                                 .anyMatch(it ->
-                                        run.history().attempts(it).size() > 1 && isDuplicated(it));
+                                        run.clientHistory().attempts(it).size() > 1
+                                                && isDuplicated(it));
         return writeTrail
                 .filter(it -> isResent && it.omitted() == 0)
                 .map(it -> it.lines().getLast().time())
-                .orElse(time);
+                .orElse(failureTime);
     }
 
     private boolean isDuplicated(ClientCall write) {
         return calls.stream()
                 .anyMatch(read ->
-                        Collections.frequency(read.items(), write.writtenValue().orElse("")) > 1);
+                        Collections.frequency(read.listedItems(), write.writtenValue().orElse(""))
+                                > 1);
     }
 
-    private Optional<Lines> causes() {
+    private Optional<Lines> directCauses() {
         var direct =
                 witness.map(it -> new PossibleCauses(run, it)).stream()
                         .flatMap(it ->
-                                Stream.of(it.eventsDuringCall(), it.valueOrigin(), it.crashes())
+                                Stream.of(
+                                                it.eventsDuringCall(),
+                                                it.valueOrigin(),
+                                                it.programCrashes())
                                         .flatMap(lines -> lines));
         var lines =
                 Stream.concat(
                                 direct,
                                 lostWrites.isEmpty() && anomaly.isPresent()
                                         ? Stream.empty()
-                                        : silentHosts.lines())
+                                        : silentHosts.silenceLines())
                         .toList();
         return Optional.of(new Lines(lines, 0)).filter(_ -> !lines.isEmpty());
     }
@@ -165,18 +174,19 @@ final class EvidenceSearch {
             }
             return lostWrites.isEmpty()
                     ? BYSTANDER_WEIGHT
-                    : replicas.diverged() ? EXONERATED_WEIGHT : 1;
+                    : replicas.haveReplicasDiverged() ? EXONERATED_WEIGHT : 1;
         };
     }
 
     /// The suspects for the earliest violation.
     static List<SuspectLine> suspects(ProgramRun run, Verdict verdict) {
-        return searches(run, verdict, 1).stream()
+        return searchesForFailedChecks(run, verdict, 1).stream()
                 .flatMap(it -> it.suspects.suspects(true).stream())
                 .toList();
     }
 
-    private static List<EvidenceSearch> searches(ProgramRun run, Verdict verdict, int limit) {
+    private static List<EvidenceSearch> searchesForFailedChecks(
+            ProgramRun run, Verdict verdict, int limit) {
         var searches =
                 verdict.judgements().stream()
                         .filter(EvidenceSearch::hasEvidence)
@@ -190,7 +200,8 @@ final class EvidenceSearch {
                         .toList();
         if (!searches.isEmpty()) {
             var records = new LogRecords(record -> searches.forEach(it -> it.read(record)));
-            MergedLog.read(run, records.andThen(line -> searches.forEach(it -> it.read(line))));
+            MergedLog.forEachLine(
+                    run, records.andThen(line -> searches.forEach(it -> it.read(line))));
             records.flush();
         }
         return searches;
@@ -199,8 +210,8 @@ final class EvidenceSearch {
     static List<Evidence> in(ProgramRun run, Verdict verdict) {
         var evidence = new ArrayList<Evidence>();
         var dumped = new HashSet<SimTime>();
-        for (var search : searches(run, verdict, MAX_CHECKS)) {
-            evidence.add(search.evidence(search.dump.filter(it -> dumped.add(it.time()))));
+        for (var search : searchesForFailedChecks(run, verdict, MAX_CHECKS)) {
+            evidence.add(search.buildEvidence(search.hangDump.filter(it -> dumped.add(it.time()))));
         }
         return List.copyOf(evidence);
     }
@@ -214,8 +225,8 @@ final class EvidenceSearch {
     }
 
     /// The thread dump for a check that a hang can fail.
-    private Optional<HostStacks> dump() {
-        var dumps = run.dumps();
+    private Optional<HostStacks> hangDump() {
+        var dumps = run.hangDumps();
         if (witness.isPresent()) {
             return switch (witness.get().what()) {
                 case ThreadDeadlock _ -> dumps.atDeadlock();
@@ -223,7 +234,7 @@ final class EvidenceSearch {
                 default -> Optional.empty();
             };
         }
-        if (check.check().equals(PROGRAMS_UP)) {
+        if (check.check().equals(PROGRAMS_UP_CHECK)) {
             return dumps.atDeadline().or(dumps::atEnd);
         }
         return dumps.atEnd().filter(_ -> check.concern() != Concern.THRESHOLD);
@@ -234,46 +245,49 @@ final class EvidenceSearch {
         boolean isBanner =
                 banners.isBanner(message)
                         && record.rootCause().isEmpty()
-                        && mentions.valueIn(message.text()).isEmpty();
-        if (!isWitness(message.entry()) && !isBanner) {
+                        && mentions.firstValueIn(message.text()).isEmpty();
+        if (!isWitness(message.entryIndex()) && !isBanner) {
             suspects.read(record);
         }
     }
 
     private void read(LogLine line) {
-        if (anomaly.isEmpty() && isWitness(line.entry())) {
-            witnessLine = Optional.of(line.excerpt(0));
+        if (anomaly.isEmpty() && isWitness(line.entryIndex())) {
+            witnessLine = Optional.of(line.excerptAround(0));
         } else {
             warnings.read(line);
         }
         silentHosts.read(line);
-        mentioningLines.read(line);
+        mentioningLines.addIfMentioning(line);
         threads.read(line);
     }
 
-    private Evidence evidence(Optional<HostStacks> shownDump) {
+    private Evidence buildEvidence(Optional<HostStacks> shownDump) {
         // If another server has the writes, no crash of a third one explains their absence here.
 
         Predicate<String> suspect =
                 host ->
-                        !replicas.diverged()
+                        !replicas.haveReplicasDiverged()
                                 || implicatedHosts.isEmpty()
                                 || implicatedHosts.contains(host);
         var related =
                 RelatedLines.of(
                         run,
                         warnings.warningsWithId(),
-                        lostWrites.isEmpty() ? firstFault() : run.end(lostWrites.getFirst()));
+                        lostWrites.isEmpty()
+                                ? firstFaultTime()
+                                : run.endTime(lostWrites.getFirst()));
         return new Evidence(
                 check.name(),
                 Quantity.inMilliseconds(Excerpts.truncateSentence(check.remark())),
-                time,
-                focus,
+                failureTime,
+                likelyCauseTime,
                 witnessLine,
-                causes(),
-                Optional.of(suspects.lines(run.passingRuns())).filter(it -> !it.lines().isEmpty()),
+                directCauses(),
+                Optional.of(suspects.topSuspectLines(run.passingRuns()))
+                        .filter(it -> !it.lines().isEmpty()),
                 Optional.of(run.passingRuns().runCount()).filter(it -> it > 0),
-                calls.stream().map(this::operation).toList(),
+                calls.stream().map(this::toOperation).toList(),
                 concurrentFaults(),
                 mentions.values().stream().map(Excerpts::truncateLine).toList(),
                 writeTrail,
@@ -281,11 +295,11 @@ final class EvidenceSearch {
                 anomaly.map(it -> LostWrites.correlatedFaults(lostWrites, it, suspect, run))
                         .orElse(Lines.NONE),
                 replicas.lines(),
-                faults(),
-                warnings.lines(threads.lines()),
-                threads.lines(),
-                new DiscardedWrites(run, mentions, calls).linesUntil(time, focus),
-                roles(),
+                faultLines(),
+                warnings.linesExcluding(threads.evidenceLines()),
+                threads.evidenceLines(),
+                new DiscardedWrites(run, mentions, calls).linesUntil(failureTime, likelyCauseTime),
+                roleLines(),
                 related.map(it -> it.withMissingCountRemark(lostWrites.size()).lines()),
                 related.map(RelatedLines::identifier),
                 shownDump);
@@ -298,23 +312,26 @@ final class EvidenceSearch {
     /// When the operation began that revealed the failure, or else the time of the failure.
     private SimTime detectionTime() {
         return calls.stream()
-                .map(this::operation)
+                .map(this::toOperation)
                 .filter(Operation::witness)
                 .map(Operation::from)
                 .findFirst()
-                .orElse(time);
+                .orElse(failureTime);
     }
 
     private List<ClientCall> callsOf(Anomaly found) {
-        return run.calls().stream().filter(call -> found.calls().contains(call.begin())).toList();
+        return run.calls().stream()
+                .filter(call -> found.calls().contains(call.invocationIndex()))
+                .toList();
     }
 
     /// The writes of the values that a forbidden line contains.
-    private List<ClientCall> writesInLine() {
+    private List<ClientCall> writesMentionedInForbiddenLine() {
         return offendingText()
                 .map(line ->
                         run.calls().stream()
-                                .filter(call -> call.begin() < witness.orElseThrow().index())
+                                .filter(call ->
+                                        call.invocationIndex() < witness.orElseThrow().index())
                                 .filter(call -> writesValueIn(line, call))
                                 .limit(MAX_OPERATIONS)
                                 .toList())
@@ -324,7 +341,7 @@ final class EvidenceSearch {
     private static boolean writesValueIn(String line, ClientCall call) {
         return call.writtenValue()
                 .filter(value ->
-                        new Mentions(List.of(value), call.object()).valueIn(line).isPresent())
+                        new Mentions(List.of(value), call.object()).firstValueIn(line).isPresent())
                 .isPresent();
     }
 
@@ -333,15 +350,15 @@ final class EvidenceSearch {
         return witness.map(entry ->
                         switch (entry.what()) {
                             case Printed it -> it.line();
-                            case UncaughtException it -> message(it.exception());
-                            case AssertionFailed it -> message(it.exception());
+                            case UncaughtException it -> exceptionMessage(it.exception());
+                            case AssertionFailed it -> exceptionMessage(it.exception());
                             default -> "";
                         })
                 .map(Excerpts::truncateLine)
                 .filter(text -> !text.isEmpty());
     }
 
-    private static String message(String exception) {
+    private static String exceptionMessage(String exception) {
         int colon = exception.indexOf(':');
         return colon < 0 ? "" : exception.substring(colon + 1);
     }
@@ -369,33 +386,34 @@ final class EvidenceSearch {
 
     /// The end of the last write that is involved, or else the failure itself. If no event shows
     /// the failure, it is the last fault.
-    private SimTime focus() {
+    private SimTime likelyCauseTime() {
         if (witness.isEmpty()) {
             return earlierFaults()
                     .map(InjectedFault::from)
                     .reduce((_, later) -> later)
-                    .orElse(time);
+                    .orElse(failureTime);
         }
         return calls.stream()
                 .filter(call -> call.writtenValue().isPresent())
-                .map(run::end)
-                .filter(end -> !end.isAfter(time))
+                .map(run::endTime)
+                .filter(end -> !end.isAfter(failureTime))
                 .max(Comparator.naturalOrder())
-                .orElse(time);
+                .orElse(failureTime);
     }
 
-    private Operation operation(ClientCall call) {
+    private Operation toOperation(ClientCall call) {
         return new Operation(
                 call.client(),
                 Excerpts.truncateLine(call.toString()),
-                run.time(call.begin()),
-                run.end(call),
+                run.timeOfEntry(call.invocationIndex()),
+                run.endTime(call),
                 call.status(),
-                anomaly.isPresent() && call.end().filter(this::isWitness).isPresent());
+                anomaly.isPresent() && call.endIndex().filter(this::isWitness).isPresent());
     }
 
     private Stream<InjectedFault> earlierFaults() {
-        return run.faults().stream().filter(it -> it.tookEffect() && !it.from().isAfter(time));
+        return run.faults().stream()
+                .filter(it -> it.tookEffect() && !it.from().isAfter(failureTime));
     }
 
     /// Of the faults that overlap the span of the calls, those closest to a write.
@@ -403,46 +421,49 @@ final class EvidenceSearch {
         if (calls.isEmpty()) {
             return List.of();
         }
-        var from = run.time(calls.getFirst().begin());
-        var to = calls.stream().map(run::end).max(Comparator.naturalOrder()).orElseThrow();
+        var from = run.timeOfEntry(calls.getFirst().invocationIndex());
+        var to = calls.stream().map(run::endTime).max(Comparator.naturalOrder()).orElseThrow();
         return earlierFaults()
                 .filter(fault -> fault.distanceNanos(from, to) == 0)
-                .sorted(Comparator.comparingLong(this::distance))
+                .sorted(Comparator.comparingLong(this::nanosToNearestWrite))
                 .limit(MAX_CONCURRENT_FAULTS)
-                .map(it -> new Fault(it.toString(), it.from(), it.to().orElse(run.end())))
+                .map(it -> new Fault(it.toString(), it.from(), it.to().orElse(run.endTime())))
                 .toList();
     }
 
-    private long distance(InjectedFault fault) {
+    private long nanosToNearestWrite(InjectedFault fault) {
         return calls.stream()
                 .filter(call -> call.writtenValue().isPresent())
-                .mapToLong(call -> fault.distanceNanos(run.time(call.begin()), run.end(call)))
+                .mapToLong(call ->
+                        fault.distanceNanos(
+                                run.timeOfEntry(call.invocationIndex()), run.endTime(call)))
                 .min()
                 .orElse(0);
     }
 
-    private SimTime firstFault() {
+    private SimTime firstFaultTime() {
         return earlierFaults().map(InjectedFault::from).findFirst().orElse(SimTime.ZERO);
     }
 
-    private Optional<Lines> roles() {
-        var roles = new NearestInTime<Line>(focus, MAX_ROLE_LINES);
+    private Optional<Lines> roleLines() {
+        var roles = new NearestInTime<Line>(likelyCauseTime, MAX_ROLE_LINES);
         for (var it : run.rolePeriods()) {
-            if (!it.from().isAfter(time)) {
+            if (!it.from().isAfter(failureTime)) {
                 var until =
-                        it.to().equals(run.end())
+                        it.to().equals(run.endTime())
                                 ? ""
                                 : ", until " + Timestamps.formatInstant(it.to());
                 roles.add(
-                        it.from(), new Line(it.entry(), it.from(), it.host(), it.roles() + until));
+                        it.from(),
+                        new Line(it.entryIndex(), it.from(), it.host(), it.roles() + until));
             }
         }
         return Optional.of(new Lines(roles.inInsertionOrder(), roles.omittedCount()))
                 .filter(it -> !it.lines().isEmpty());
     }
 
-    private Lines faults() {
-        var faults = new NearestInTime<Line>(focus, MAX_FAULTS);
+    private Lines faultLines() {
+        var faults = new NearestInTime<Line>(likelyCauseTime, MAX_FAULTS);
         earlierFaults()
                 .forEach(fault -> {
                     var until =
@@ -450,7 +471,8 @@ final class EvidenceSearch {
                                     .map(to -> ", until " + Timestamps.formatInstant(to))
                                     .orElse("");
                     faults.add(
-                            fault.from(), new Line(fault.entry(), fault.from(), "", fault + until));
+                            fault.from(),
+                            new Line(fault.entryIndex(), fault.from(), "", fault + until));
                 });
         return new Lines(faults.inInsertionOrder(), faults.omittedCount());
     }

@@ -20,39 +20,41 @@ public final class EvidenceText {
     private EvidenceText() {}
 
     /// @param limit the maximum number of entries in each list
-    public static List<String> lines(Evidence evidence, int limit) {
+    public static List<String> terminalLines(Evidence evidence, int limit) {
         var text = new ArrayList<String>();
         evidence.witness()
                 .ifPresent(line ->
                         text.addAll(
-                                section(
+                                formatSection(
                                         "Witness",
                                         new Lines(List.of(line), 0),
                                         evidence.focus(),
                                         limit)));
         evidence.causesSection()
                 .ifPresent(it ->
-                        text.addAll(section(it.title(), it.content(), evidence.focus(), limit)));
+                        text.addAll(
+                                formatSection(it.title(), it.content(), evidence.focus(), limit)));
         evidence.suspectsSection()
                 .ifPresent(it -> {
                     var best = it.content().lines().stream().limit(limit).toList();
-                    text.addAll(section(it.title(), new Lines(best, 0), evidence.focus(), limit));
+                    text.addAll(
+                            formatSection(it.title(), new Lines(best, 0), evidence.focus(), limit));
                 });
         if (!evidence.operations().isEmpty()) {
             text.addAll(List.of("", "Operations"));
-            text.addAll(new OperationDiagram(evidence).text());
+            text.addAll(new OperationDiagram(evidence).terminalLines());
         }
-        for (var section : evidence.sections()) {
-            text.addAll(section(section.title(), section.content(), evidence.focus(), limit));
+        for (var section : evidence.nonEmptySections()) {
+            text.addAll(formatSection(section.title(), section.content(), evidence.focus(), limit));
         }
         if (evidence.faults().lines().isEmpty()) {
             text.addAll(List.of("", "No fault took effect before the failure."));
         }
-        evidence.dump().ifPresent(dump -> add(dump, limit, text));
+        evidence.dump().ifPresent(dump -> appendDump(dump, limit, text));
         return text;
     }
 
-    private static void add(HostStacks dump, int limit, List<String> text) {
+    private static void appendDump(HostStacks dump, int limit, List<String> text) {
         text.addAll(
                 List.of(
                         "",
@@ -83,14 +85,14 @@ public final class EvidenceText {
     }
 
     /// An empty line, the title, and the lines that are closest to the focus.
-    static List<String> section(String title, Lines lines, SimTime focus, int limit) {
+    static List<String> formatSection(String title, Lines lines, SimTime focus, int limit) {
         var text = new ArrayList<>(List.of("", title));
         var shown = new NearestInTime<Line>(focus, limit);
         lines.lines().forEach(line -> shown.add(line.time(), line));
         int width = lines.lines().stream().mapToInt(it -> it.host().length()).max().orElse(0);
         for (var line : shown.inInsertionOrder()) {
             var parts = line.text().replace("\t", "    ").split("\n", -1);
-            text.add(row(line.time(), line.host(), width, parts[0]));
+            text.add(formatRow(line.time(), line.host(), width, parts[0]));
             for (int i = 1; i < parts.length; i++) {
                 text.add(" ".repeat(TIME_COLUMN_WIDTH + 2) + parts[i]);
             }
@@ -106,7 +108,7 @@ public final class EvidenceText {
         return text;
     }
 
-    static String row(SimTime time, String host, int width, String text) {
+    static String formatRow(SimTime time, String host, int width, String text) {
         var at = Timestamps.formatInstant(time);
         return " ".repeat(Math.max(0, TIME_COLUMN_WIDTH - at.length()))
                 + at

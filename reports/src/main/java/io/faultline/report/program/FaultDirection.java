@@ -10,7 +10,7 @@ public final class FaultDirection {
     private FaultDirection() {}
 
     /// The kind of a fault, as in `crash`, `one-way network-split` or `outbound isolation`.
-    public static String kind(FaultInjected fault) {
+    public static String kindWithDirection(FaultInjected fault) {
         var detail = fault.detail();
         var direction =
                 switch (fault.kind()) {

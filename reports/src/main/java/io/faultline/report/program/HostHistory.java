@@ -19,37 +19,38 @@ final class HostHistory {
 
     private static final int MAX_TRACKED_IDENTIFIERS = 6;
 
-    private final Line target;
+    private final Line suspiciousLine;
     private final String identifier;
     private final String template;
     private final List<String> trackedIdentifiers;
     private final Set<String> seen = new HashSet<>(); // looked up, never iterated
     private final List<Line> firstOccurrences = new ArrayList<>();
-    private Optional<Line> restart = Optional.empty();
-    private Optional<Line> last = Optional.empty();
+    private Optional<Line> restartLine = Optional.empty();
+    private Optional<Line> lastLine = Optional.empty();
 
-    HostHistory(Line target, String identifier) {
-        this.target = target;
+    HostHistory(Line suspiciousLine, String identifier) {
+        this.suspiciousLine = suspiciousLine;
         this.identifier = identifier;
-        template = LogTemplate.of(target.text());
+        template = LogTemplate.of(suspiciousLine.text());
         trackedIdentifiers =
-                Identifiers.similarTo(identifier, target.text()).stream()
+                Identifiers.similarTo(identifier, suspiciousLine.text()).stream()
                         .limit(MAX_TRACKED_IDENTIFIERS)
                         .toList();
     }
 
     void read(LogLine line) {
-        if (line.entry() >= target.entry() || !line.host().equals(target.host())) {
+        if (line.entryIndex() >= suspiciousLine.entry()
+                || !line.host().equals(suspiciousLine.host())) {
             return;
         }
         if (line.source() == Source.EVENT && line.text().equals(MergedLog.RESTARTED)) {
-            restart = Optional.of(line.excerpt(0));
-            last = Optional.empty();
+            restartLine = Optional.of(line.excerptAround(0));
+            lastLine = Optional.empty();
             seen.clear();
             firstOccurrences.clear();
         } else if (line.source() == Source.OUTPUT
-                && line.text().contains(Identifiers.prefix(identifier))) {
-            add(line.message(0));
+                && line.text().contains(Identifiers.firstTwoCharacters(identifier))) {
+            add(line.messageExcerptAround(0));
         }
     }
 
@@ -60,7 +61,7 @@ final class HostHistory {
         }
         boolean isNew = seen.addAll(words.stream().filter(trackedIdentifiers::contains).toList());
         if (!LogTemplate.of(line.text()).equals(template)) {
-            last = Optional.of(line);
+            lastLine = Optional.of(line);
         } else if (words.contains(identifier)) {
             isNew |= seen.add(template);
         }
@@ -71,11 +72,11 @@ final class HostHistory {
 
     /// The trace index of the last restart, or 0.
     int start() {
-        return restart.map(Line::entry).orElse(0);
+        return restartLine.map(Line::entry).orElse(0);
     }
 
     Stream<Line> lines() {
-        return Stream.of(restart.stream(), firstOccurrences.stream(), last.stream())
+        return Stream.of(restartLine.stream(), firstOccurrences.stream(), lastLine.stream())
                 .flatMap(it -> it);
     }
 }

@@ -32,11 +32,11 @@ final class HostLanes {
     private record Period(SimTime from, String label, String cssClass) {}
 
     private final ProgramRun run;
-    private final Map<String, List<Mark>> marks = new LinkedHashMap<>();
+    private final Map<String, List<Mark>> marksByHost = new LinkedHashMap<>();
 
     private HostLanes(ProgramRun run) {
         this.run = run;
-        run.hosts().forEach(host -> marks.put(host, new ArrayList<>()));
+        run.hosts().forEach(host -> marksByHost.put(host, new ArrayList<>()));
     }
 
     static List<Lane> of(ProgramRun run, List<Evidence> evidence) {
@@ -50,7 +50,7 @@ final class HostLanes {
         if (!run.faults().isEmpty()) {
             lanes.add(hosts.faultLane());
         }
-        hosts.marks.forEach((host, marks) -> lanes.add(lane(host, marks)));
+        hosts.marksByHost.forEach((host, marks) -> lanes.add(lane(host, marks)));
         return lanes;
     }
 
@@ -68,7 +68,7 @@ final class HostLanes {
         var rows = new RowLayout(MAX_FAULT_ROWS);
         var bars = new ArrayList<Mark>();
         for (var fault : run.faults()) {
-            var to = fault.to().orElse(run.end());
+            var to = fault.to().orElse(run.endTime());
             int y = 2 + rows.assignRow(fault.from(), to) * (BAR_HEIGHT + 2);
             var ink = fault.tookEffect() ? "f-fault" : "f-phase";
             var label = fault.tookEffect() ? fault.summary() : "no effect";
@@ -94,8 +94,8 @@ final class HostLanes {
                                 + Timestamps.formatInstant(to));
     }
 
-    private void add(String host, Mark mark) {
-        marks.computeIfPresent(
+    private void addMark(String host, Mark mark) {
+        marksByHost.computeIfPresent(
                 host,
                 (_, list) -> {
                     list.add(mark);
@@ -119,7 +119,7 @@ final class HostLanes {
                                 NodeResumed.class)) {
             var host = LogLine.host(entry);
             var ended = current.remove(host);
-            draw(host, ended, entry.time(), TICK_HEIGHT, BAR_HEIGHT);
+            drawPeriod(host, ended, entry.time(), TICK_HEIGHT, BAR_HEIGHT);
             if (entry.what() instanceof NodeResumed) {
                 var resumed = beforePause.containsKey(host) ? beforePause.remove(host) : ended;
                 if (resumed != null) {
@@ -133,14 +133,16 @@ final class HostLanes {
                 beforePause.put(host, ended);
             }
             if (!(entry.what() instanceof NodeRestarted)) {
-                current.put(host, period(entry));
+                current.put(host, periodStartingAt(entry));
             }
         }
         run.hosts()
-                .forEach(host -> draw(host, current.get(host), run.end(), TICK_HEIGHT, BAR_HEIGHT));
+                .forEach(host ->
+                        drawPeriod(
+                                host, current.get(host), run.endTime(), TICK_HEIGHT, BAR_HEIGHT));
     }
 
-    private Period period(Trace.Entry entry) {
+    private Period periodStartingAt(Trace.Entry entry) {
         var state =
                 switch (entry.what()) {
                     case ProgramExited _ -> HostState.EXITED;
@@ -154,10 +156,10 @@ final class HostLanes {
         return new Period(entry.time(), state.description() + code, state.cssClass());
     }
 
-    private void draw(String host, Period period, SimTime to, int y, int height) {
+    private void drawPeriod(String host, Period period, SimTime to, int y, int height) {
         if (period != null) {
             var label = period.label();
-            add(
+            addMark(
                     host,
                     bar(
                             period.from(),
@@ -173,7 +175,7 @@ final class HostLanes {
     /// The top of the next free strip below a host's bar.
     private Map<String, Integer> nextStripTops() {
         var tops = new HashMap<String, Integer>(); // looked up, never iterated
-        marks.forEach((host, list) ->
+        marksByHost.forEach((host, list) ->
                 tops.put(
                         host,
                         list.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR_HEIGHT)
@@ -185,7 +187,7 @@ final class HostLanes {
         var tops = nextStripTops();
         for (var it : run.rolePeriods()) {
             var period = new Period(it.from(), it.roles(), "f-detecting");
-            draw(it.host(), period, it.to(), tops.getOrDefault(it.host(), 0), STRIP_HEIGHT);
+            drawPeriod(it.host(), period, it.to(), tops.getOrDefault(it.host(), 0), STRIP_HEIGHT);
         }
     }
 
@@ -193,13 +195,13 @@ final class HostLanes {
     private void drawFaults() {
         var tops = nextStripTops();
         for (var fault : run.faults()) {
-            var to = fault.to().orElse(run.end());
+            var to = fault.to().orElse(run.endTime());
             if (fault.hasChangedHosts() || !fault.tookEffect()) {
                 continue;
             }
             for (var host : fault.hosts()) {
                 int y = tops.get(host);
-                add(
+                addMark(
                         host,
                         bar(
                                 fault.from(),
@@ -213,10 +215,10 @@ final class HostLanes {
         }
         var below = nextStripTops();
         for (var cut : LinkCut.in(run)) {
-            var peers = Excerpts.abbreviatedList(cut.peers());
+            var peers = Excerpts.abbreviatedList(cut.unreachablePeers());
             var label = "cut from " + peers;
             int y = below.get(cut.host());
-            add(
+            addMark(
                     cut.host(),
                     bar(
                             cut.from(),
@@ -231,18 +233,19 @@ final class HostLanes {
 
     private void drawWarnings() {
         var last = new HashMap<String, Long>(); // looked up, never iterated
-        long gap = run.end().nanos() / TICKS_PER_RUN;
-        MergedLog.read(
+        long gap = run.endTime().nanos() / TICKS_PER_RUN;
+        MergedLog.forEachLine(
                 run,
                 line -> {
                     long now = line.time().nanos();
-                    if (line.isProblem() && now - last.getOrDefault(line.host(), -gap) >= gap) {
+                    if (line.beginsWarningOrError()
+                            && now - last.getOrDefault(line.host(), -gap) >= gap) {
                         last.put(line.host(), now);
                         var title =
                                 Timestamps.formatInstant(line.time())
                                         + " "
                                         + Excerpts.truncateLine(line.text());
-                        add(
+                        addMark(
                                 line.host(),
                                 new Mark(
                                         line.time(),
@@ -258,7 +261,7 @@ final class HostLanes {
 
     private void drawMentions(Evidence evidence) {
         for (var line : evidence.mentions().lines()) {
-            add(
+            addMark(
                     line.host(),
                     new Mark(
                             line.time(),

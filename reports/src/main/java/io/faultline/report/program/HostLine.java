@@ -10,7 +10,7 @@ import io.faultline.kernel.SimTime;
 /// @param text the text, without colour codes or control characters
 public record HostLine(SimTime time, String host, int start, Origin origin, String text) {
 
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final int SECONDS_WIDTH = 4;
     private static final int HOST_WIDTH = 10;
 
@@ -21,18 +21,19 @@ public record HostLine(SimTime time, String host, int start, Origin origin, Stri
         /// Faultline's own line about a fault, or a change of a host's state.
         EVENT("event ");
 
-        private final String column;
+        private final String columnText;
 
-        Origin(String column) {
-            this.column = column;
+        Origin(String columnText) {
+            this.columnText = columnText;
         }
     }
 
     /// Formats a time with nanosecond precision, so that passing it to `--from` or `--to` selects
     /// exactly this line.
     public static String formatTimestamp(SimTime time) {
-        var seconds = Long.toString(time.nanos() / SECOND);
-        var fraction = Long.toString(SECOND + time.nanos() % SECOND).substring(1);
+        var seconds = Long.toString(time.nanos() / NANOS_PER_SECOND);
+        var fraction =
+                Long.toString(NANOS_PER_SECOND + time.nanos() % NANOS_PER_SECOND).substring(1);
         return padding(seconds, SECONDS_WIDTH) + seconds + "." + fraction + "s";
     }
 
@@ -48,7 +49,7 @@ public record HostLine(SimTime time, String host, int start, Origin origin, Stri
                 + name
                 + padding(name, HOST_WIDTH)
                 + " "
-                + origin.column
+                + origin.columnText
                 + " "
                 + text;
     }

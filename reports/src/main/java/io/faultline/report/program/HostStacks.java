@@ -85,7 +85,7 @@ public record HostStacks(SimTime time, List<Host> hosts) {
         }
 
         /// The main thread is the most telling, and idle pool threads are the least.
-        private int rank() {
+        private int displayRank() {
             if (threads.contains("main")) {
                 return 0;
             }
@@ -118,12 +118,13 @@ public record HostStacks(SimTime time, List<Host> hosts) {
     }
 
     /// Groups, sorts and bounds the stacks of hosts that list each thread separately.
-    public static HostStacks grouped(SimTime time, List<Host> hosts) {
+    public static HostStacks withGroupedStacks(SimTime time, List<Host> hosts) {
         int budget = MAX_TOTAL_CHARACTERS / Math.max(1, hosts.size());
-        return new HostStacks(time, hosts.stream().map(host -> grouped(host, budget)).toList());
+        return new HostStacks(
+                time, hosts.stream().map(host -> withGroupedStacks(host, budget)).toList());
     }
 
-    private static Host grouped(Host host, int budget) {
+    private static Host withGroupedStacks(Host host, int budget) {
         var groups = new LinkedHashMap<List<Object>, Stack>();
         host.stacks()
                 .forEach(it -> groups.merge(List.of(it.state(), it.frames()), it, Stack::merge));
@@ -131,7 +132,7 @@ public record HostStacks(SimTime time, List<Host> hosts) {
         var waiting = all.stream().filter(Stack::waitsForLock).toList();
         var order =
                 Comparator.comparing((Stack it) -> !it.isContended(waiting))
-                        .thenComparingInt(Stack::rank);
+                        .thenComparingInt(Stack::displayRank);
         var kept = new ArrayList<Stack>();
         int left = budget;
         int omitted = 0;

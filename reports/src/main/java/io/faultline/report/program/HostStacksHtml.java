@@ -36,10 +36,10 @@ final class HostStacksHtml {
         int left = budget;
         int omitted = host.omitted();
         for (var stack : host.stacks()) {
-            var markup = markup(stack, stack.isContended(host.stacks()));
+            var markup = renderStack(stack, stack.isContended(host.stacks()));
             if (Excerpts.utf8Length(markup) <= left) {
                 left -= Excerpts.utf8Length(markup);
-                html.raw(markup);
+                html.appendRaw(markup);
             } else {
                 omitted += stack.count();
             }
@@ -50,16 +50,16 @@ final class HostStacksHtml {
                             + " all.</p>\n",
                     Quantity.count(omitted, "thread"));
         }
-        html.raw("</details>\n");
+        html.appendRaw("</details>\n");
     }
 
-    private static String markup(Stack stack, boolean isOpen) {
+    private static String renderStack(Stack stack, boolean isOpen) {
         var html = Html.fragment();
         html.write(
                 "<details%s><summary><b>%s</b> %s</summary><pre>",
                 isOpen ? " open" : "", stack.title(), stack.location());
-        stack.frames().forEach(frame -> html.text(frame + "\n"));
-        html.raw("</pre></details>\n");
+        stack.frames().forEach(frame -> html.appendText(frame + "\n"));
+        html.appendRaw("</pre></details>\n");
         return html.toString();
     }
 }

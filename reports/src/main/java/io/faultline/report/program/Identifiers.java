@@ -10,9 +10,11 @@ import java.util.regex.Pattern;
 /// identifier is a word with both digits and letters, such as `0x100000093` or `order-15`.
 final class Identifiers {
 
-    private static final String WORD = "(?<=[\\s=])(?=[\\w-]*\\d)(?=[\\w-]*[A-Za-z])[\\w-]{5,}";
-    private static final Pattern IDENTIFIER = Pattern.compile(WORD);
-    private static final Pattern TRAILING_IDENTIFIER = Pattern.compile(WORD + "(?=\\.?$)");
+    private static final String IDENTIFIER_REGEX =
+            "(?<=[\\s=])(?=[\\w-]*\\d)(?=[\\w-]*[A-Za-z])[\\w-]{5,}";
+    private static final Pattern IDENTIFIER = Pattern.compile(IDENTIFIER_REGEX);
+    private static final Pattern TRAILING_IDENTIFIER =
+            Pattern.compile(IDENTIFIER_REGEX + "(?=\\.?$)");
 
     private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}+");
 
@@ -30,7 +32,7 @@ final class Identifiers {
                 .matcher(message)
                 .results()
                 .map(MatchResult::group)
-                .filter(word -> word.startsWith(prefix(example)))
+                .filter(word -> word.startsWith(firstTwoCharacters(example)))
                 .filter(word -> Math.abs(word.length() - example.length()) <= 1)
                 .toList();
     }
@@ -42,7 +44,7 @@ final class Identifiers {
                 .map(it -> new BigInteger(it.substring(2), 16));
     }
 
-    static String prefix(String identifier) {
+    static String firstTwoCharacters(String identifier) {
         return identifier.substring(0, 2);
     }
 }

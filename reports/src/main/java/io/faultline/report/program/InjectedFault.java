@@ -37,17 +37,17 @@ final class InjectedFault {
             Set.of("isolation", "bridge", "majorities-ring");
 
     private final FaultInjected fault;
-    private final int entry;
+    private final int entryIndex;
     private final SimTime from;
     private final SortedSet<String> hosts = new TreeSet<>();
     private final Set<Integer> effectEntries = new HashSet<>(); // looked up, never iterated
     private Optional<SimTime> to = Optional.empty();
-    private Optional<String> firstAffected = Optional.empty();
-    private Optional<String> sides = Optional.empty();
+    private Optional<String> firstAffectedHost = Optional.empty();
+    private Optional<String> partitionSides = Optional.empty();
 
     private InjectedFault(FaultInjected fault, Trace.Entry injection) {
         this.fault = fault;
-        entry = injection.index();
+        entryIndex = injection.index();
         from = injection.time();
     }
 
@@ -72,8 +72,8 @@ final class InjectedFault {
                                 .ifPresent(fault -> fault.to = Optional.of(entry.time()));
                 case FaultTookEffect it ->
                         Optional.ofNullable(faults.get(InjectionId.of(it)))
-                                .ifPresent(
-                                        fault -> fault.firstAffected = Optional.of(entry.actor()));
+                                .ifPresent(fault ->
+                                        fault.firstAffectedHost = Optional.of(entry.actor()));
                 default ->
                         InjectionId.rootCauseOf(entry, trace)
                                 .map(faults::get)
@@ -96,13 +96,13 @@ final class InjectedFault {
             return;
         }
         if (kind().endsWith("split") || NETWORK_PARTITION_KINDS.contains(kind())) {
-            sides =
+            partitionSides =
                     cuts.stream()
                             .filter(cut -> cut.since().equals(from) && !cut.isFullyConnected())
                             .findFirst()
-                            .map(cut -> sides(cut, known));
+                            .map(cut -> partitionSides(cut, known));
         } else if (SUBSET_SELECTOR.matcher(fault.detail()).find()) {
-            firstAffected.filter(known::contains).ifPresent(hosts::add);
+            firstAffectedHost.filter(known::contains).ifPresent(hosts::add);
         } else {
             SEPARATOR
                     .splitAsStream(fault.detail())
@@ -112,7 +112,7 @@ final class InjectedFault {
         }
     }
 
-    private static String sides(NetworkPartitionState cut, Set<String> known) {
+    private static String partitionSides(NetworkPartitionState cut, Set<String> known) {
         return cut.sides().stream()
                 .map(side -> side.stream().map(NodeId::name).filter(known::contains).toList())
                 .filter(side -> !side.isEmpty())
@@ -121,7 +121,7 @@ final class InjectedFault {
     }
 
     /// Its position in the scenario.
-    int number() {
+    int scenarioPosition() {
         return fault.fault();
     }
 
@@ -130,8 +130,8 @@ final class InjectedFault {
     }
 
     /// The trace index of its injection.
-    int entry() {
-        return entry;
+    int entryIndex() {
+        return entryIndex;
     }
 
     SimTime from() {
@@ -154,7 +154,7 @@ final class InjectedFault {
     }
 
     boolean tookEffect() {
-        return firstAffected.isPresent();
+        return firstAffectedHost.isPresent();
     }
 
     /// The time between it and a period, in nanoseconds; 0 if they overlap.
@@ -170,12 +170,12 @@ final class InjectedFault {
     /// For example `crash of server`.
     String summary() {
         return Excerpts.truncateLine(
-                FaultDirection.kind(fault)
+                FaultDirection.kindWithDirection(fault)
                         + (hosts.isEmpty() ? "" : " of " + Excerpts.abbreviatedList(hosts))
-                        + sides.map(it -> " (" + it + ")").orElse(""));
+                        + partitionSides.map(it -> " (" + it + ")").orElse(""));
     }
 
-    String name() {
+    String numberedLabel() {
         return "fault "
                 + fault.fault()
                 + (fault.occurrence() == 1 ? "" : " #" + fault.occurrence());
@@ -184,6 +184,6 @@ final class InjectedFault {
     /// For example `fault 0 #2: crash of server`.
     @Override
     public String toString() {
-        return name() + ": " + summary() + (tookEffect() ? "" : " (no effect)");
+        return numberedLabel() + ": " + summary() + (tookEffect() ? "" : " (no effect)");
     }
 }

@@ -17,7 +17,7 @@ public final class Kills {
     private Kills() {}
 
     /// The sentence for an entry that a `kill` fault caused; empty for any other.
-    public static Optional<String> sentence(Trace.Entry entry, Trace trace) {
+    public static Optional<String> describeKill(Trace.Entry entry, Trace trace) {
         if (!(entry.what() instanceof NodeCrashed(var node))) {
             return Optional.empty();
         }
@@ -25,10 +25,10 @@ public final class Kills {
                 .filter(strike ->
                         trace.all(FaultInjected.class)
                                 .anyMatch(it -> InjectionId.of(it).equals(strike) && isKill(it)))
-                .map(_ -> sentence(node));
+                .map(_ -> describeKill(node));
     }
 
-    static String sentence(NodeId node) {
+    static String describeKill(NodeId node) {
         return "the process on " + node.name() + " is killed";
     }
 

@@ -46,7 +46,7 @@ final class Lane {
     private final int height;
     private final List<Mark> marks = new ArrayList<>();
     private final Html gridLines = Html.fragment();
-    private boolean isMerged;
+    private boolean hasMergedMarks;
 
     Lane(String name, int height) {
         this.name = name;
@@ -65,13 +65,13 @@ final class Lane {
                 y, y, y - 2, label);
     }
 
-    int size() {
+    int markCount() {
         return marks.size();
     }
 
     /// Whether neighbouring marks were merged when it was written.
-    boolean isMerged() {
-        return isMerged;
+    boolean hasMergedMarks() {
+        return hasMergedMarks;
     }
 
     /// @param cursor a time to mark with a vertical line; none if the list is empty
@@ -81,13 +81,13 @@ final class Lane {
                 "<div class=\"lane\"><span>%s</span><svg width=\"100%\" height=\"%s\" role=\"img\""
                         + " aria-label=\"%s\">",
                 name, height, name);
-        html.raw("<svg class=\"zoom\" overflow=\"visible\">");
-        html.raw(marks(end, budget));
+        html.appendRaw("<svg class=\"zoom\" overflow=\"visible\">");
+        html.appendRaw(marks(end, budget));
         for (var time : cursor) {
-            var x = percent(fraction(time, end));
+            var x = formatPercent(fractionOfRun(time, end));
             html.write("<line class=\"s-bad\" x1=\"%s\" x2=\"%s\" y2=\"%s\"/>", x, x, height);
         }
-        html.raw("</svg>" + gridLines + "</svg></div>\n");
+        html.appendRaw("</svg>" + gridLines + "</svg></div>\n");
     }
 
     private String marks(SimTime end, int budget) {
@@ -97,19 +97,19 @@ final class Lane {
                 var html = Html.fragment();
                 clusters.forEach(cluster -> write(cluster, end, html));
                 if (Excerpts.utf8Length(html.toString()) <= budget || columns == 0) {
-                    isMerged = clusters.size() < marks.size();
+                    hasMergedMarks = clusters.size() < marks.size();
                     return html.toString();
                 }
             }
-            clusters = merge(clusters, end, columns);
+            clusters = mergeNeighbours(clusters, end, columns);
         }
     }
 
-    private static List<Cluster> merge(List<Cluster> clusters, SimTime end, int columns) {
+    private static List<Cluster> mergeNeighbours(List<Cluster> clusters, SimTime end, int columns) {
         var cells = new LinkedHashMap<Cell, Cluster>();
         for (var cluster : clusters) {
             var mark = cluster.first();
-            long column = (long) (fraction(mark.from(), end) * columns);
+            long column = (long) (fractionOfRun(mark.from(), end) * columns);
             cells.merge(new Cell(column, mark.y(), mark.cssClass()), cluster, Cluster::mergedWith);
         }
         return List.copyOf(cells.values());
@@ -117,8 +117,8 @@ final class Lane {
 
     private static void write(Cluster cluster, SimTime end, Html html) {
         var mark = cluster.first();
-        double from = fraction(mark.from(), end);
-        var x = percent(from);
+        double from = fractionOfRun(mark.from(), end);
+        var x = formatPercent(from);
         var title =
                 mark.tooltip().get()
                         + (cluster.count() == 1
@@ -131,7 +131,7 @@ final class Lane {
             return;
         }
         // A rectangle without width is not drawn; any other is visible by its outline.
-        var width = percent(Math.max(1e-7, fraction(cluster.to(), end) - from));
+        var width = formatPercent(Math.max(1e-7, fractionOfRun(cluster.to(), end) - from));
         html.write(
                 "<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\">"
                         + "<title>%s</title></rect>",
@@ -143,11 +143,11 @@ final class Lane {
         }
     }
 
-    static double fraction(SimTime time, SimTime end) {
+    static double fractionOfRun(SimTime time, SimTime end) {
         return (double) time.nanos() / Math.max(1, end.nanos());
     }
 
-    static String percent(double fraction) {
+    static String formatPercent(double fraction) {
         return BigDecimal.valueOf(Math.round(fraction * 1e7), 5)
                         .stripTrailingZeros()
                         .toPlainString()

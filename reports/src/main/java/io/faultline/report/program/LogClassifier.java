@@ -10,7 +10,7 @@ import java.util.Map;
 /// message.
 public final class LogClassifier {
 
-    static final String TRACEBACK = "Traceback (most recent call last):";
+    static final String PYTHON_TRACEBACK_HEADER = "Traceback (most recent call last):";
 
     /// An exception that is printed within this many nanoseconds of a message belongs to it.
     static final long SAME_RECORD_NANOS = 1_000_000;
@@ -29,23 +29,25 @@ public final class LogClassifier {
 
     private record Previous(SimTime time, LogLevel level, boolean isInTraceback) {}
 
-    private static final Previous NONE = new Previous(SimTime.ZERO, LogLevel.INFO, false);
+    private static final Previous NO_PREVIOUS_LINE =
+            new Previous(SimTime.ZERO, LogLevel.INFO, false);
 
     private final Map<String, Previous> previousByHost =
             new HashMap<>(); // looked up, never iterated
 
     /// @param line without colour codes
     public Classification classify(SimTime time, String host, String line) {
-        var before = previousByHost.getOrDefault(host, NONE);
-        var part = part(line, before);
-        var level = part == Part.MESSAGE ? level(time, line, before) : before.level();
+        var before = previousByHost.getOrDefault(host, NO_PREVIOUS_LINE);
+        var part = classifyPart(line, before);
+        var level = part == Part.MESSAGE ? inferLevel(time, line, before) : before.level();
         boolean isInTraceback =
-                line.startsWith(TRACEBACK) || before.isInTraceback() && part == Part.FRAME;
+                line.startsWith(PYTHON_TRACEBACK_HEADER)
+                        || before.isInTraceback() && part == Part.FRAME;
         previousByHost.put(host, new Previous(time, level, isInTraceback));
         return new Classification(level, part);
     }
 
-    private static Part part(String line, Previous before) {
+    private static Part classifyPart(String line, Previous before) {
         if (line.startsWith("Caused by: ")) {
             return Part.CAUSE;
         }
@@ -57,13 +59,13 @@ public final class LogClassifier {
         return isFrame ? Part.FRAME : Part.MESSAGE;
     }
 
-    private static LogLevel level(SimTime time, String line, Previous before) {
+    private static LogLevel inferLevel(SimTime time, String line, Previous before) {
         var named = LogLevel.findIn(line);
         if (named.isPresent()) {
             return named.get();
         }
         if (!before.isInTraceback()
-                && !line.startsWith(TRACEBACK)
+                && !line.startsWith(PYTHON_TRACEBACK_HEADER)
                 && !LogLevel.namesException(line)) {
             return LogLevel.INFO;
         }

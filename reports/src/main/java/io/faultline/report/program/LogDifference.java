@@ -12,9 +12,9 @@ import java.util.List;
 /// Compares the logs of a run with and without one fault, and holds the lines that appear only with
 /// it. Lines count as the same if they have the same [LogTemplate], whichever host prints them.
 ///
-/// @param fault a description, such as `fault 0: pause of db`
+/// @param faultDescription a description, such as `faultDescription 0: pause of db`
 /// @param lines the first line of each template
-public record LogDifference(String fault, Lines lines) {
+public record LogDifference(String faultDescription, Lines lines) {
 
     private static final int MAX_SHOWN_LINES = 50;
 
@@ -23,24 +23,28 @@ public record LogDifference(String fault, Lines lines) {
     /// @param fault its position in the scenario
     public static LogDifference of(int fault, ProgramRun with, ProgramRun without) {
         var first =
-                with.faults().stream().filter(it -> it.number() == fault).findFirst().orElseThrow();
-        var only = digest(with, first.entry()).entriesNotIn(digest(without, -1));
+                with.faults().stream()
+                        .filter(it -> it.scenarioPosition() == fault)
+                        .findFirst()
+                        .orElseThrow();
+        var only =
+                digestLogAfter(with, first.entryIndex()).entriesNotIn(digestLogAfter(without, -1));
         var shown =
                 only.stream()
-                        .sorted(Comparator.comparing(it -> !it.level().isProblem()))
+                        .sorted(Comparator.comparing(it -> !it.level().isWarningOrError()))
                         .limit(MAX_SHOWN_LINES)
-                        .map(LogDigest.Entry::summary)
+                        .map(LogDigest.Entry::firstLineWithCount)
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
         return new LogDifference(first.toString(), new Lines(shown, only.size() - shown.size()));
     }
 
-    private static LogDigest digest(ProgramRun run, int after) {
+    private static LogDigest digestLogAfter(ProgramRun run, int after) {
         var digest = new LogDigest();
-        MergedLog.read(
+        MergedLog.forEachLine(
                 run,
                 line -> {
-                    if (line.entry() > after && isRelevant(line)) {
+                    if (line.entryIndex() > after && isRelevant(line)) {
                         digest.add(line);
                     }
                 });
@@ -50,27 +54,27 @@ public record LogDifference(String fault, Lines lines) {
     /// Stack frames add nothing to their exception, and most events only restate the fault.
     private static boolean isRelevant(LogLine line) {
         return line.source() == Source.OUTPUT
-                || line.isProblem()
+                || line.beginsWarningOrError()
                 || line.text().startsWith("Caused by: ");
     }
 
     private String title() {
         return (lines.lines().isEmpty() ? "No log line appears" : "Log lines that appear")
                 + " only with "
-                + fault;
+                + faultDescription;
     }
 
     /// Lines for a terminal.
     ///
     /// @param limit the maximum number of log lines; the earliest are shown
-    public List<String> text(int limit) {
-        return EvidenceText.section(title(), lines, SimTime.ZERO, limit);
+    public List<String> terminalLines(int limit) {
+        return EvidenceText.formatSection(title(), lines, SimTime.ZERO, limit);
     }
 
     /// Writes a card. It needs the style sheet `program.css`.
-    public void write(Html html) {
-        html.raw("<div class=\"card evidence\">");
+    public void writeCard(Html html) {
+        html.appendRaw("<div class=\"card evidence\">");
         EvidenceHtml.writeSection(title(), lines, html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 }

@@ -22,12 +22,12 @@ public final class LogDigest {
     public record Entry(Line first, LogLevel level, int count) {
 
         /// The first line, with the number of the others.
-        public Line summary() {
-            return first.withSimilar(count - 1);
+        public Line firstLineWithCount() {
+            return first.withSimilarCount(count - 1);
         }
     }
 
-    private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final Map<String, Entry> entriesByTemplate = new LinkedHashMap<>();
     private final LogClassifier classifier = new LogClassifier();
     private int lineCount;
 
@@ -43,18 +43,19 @@ public final class LogDigest {
 
     void add(LogLine line) {
         var template = LogTemplate.of(line.text()).toLowerCase(Locale.ROOT);
-        var known = entries.get(template);
+        var known = entriesByTemplate.get(template);
         if (known != null) {
-            entries.put(template, new Entry(known.first, known.level, known.count + 1));
-        } else if (entries.size() < MAX_TEMPLATES) {
-            entries.put(template, new Entry(line.message(0), line.level(), 1));
+            entriesByTemplate.put(template, new Entry(known.first, known.level, known.count + 1));
+        } else if (entriesByTemplate.size() < MAX_TEMPLATES) {
+            entriesByTemplate.put(
+                    template, new Entry(line.messageExcerptAround(0), line.level(), 1));
         }
     }
 
     /// The entries whose template another log lacks.
     public List<Entry> entriesNotIn(LogDigest other) {
-        return entries.entrySet().stream()
-                .filter(it -> !other.entries.containsKey(it.getKey()))
+        return entriesByTemplate.entrySet().stream()
+                .filter(it -> !other.entriesByTemplate.containsKey(it.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
     }

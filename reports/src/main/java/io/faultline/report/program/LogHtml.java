@@ -33,7 +33,7 @@ final class LogHtml {
             var text = Excerpts.excerptAround(line.text(), mention);
             return new Row(
                     new LogLine(
-                            line.entry(),
+                            line.entryIndex(),
                             line.time(),
                             line.host(),
                             line.level(),
@@ -45,40 +45,40 @@ final class LogHtml {
 
     private final ProgramRun run;
     private final Set<Integer> citedEntries;
-    private final List<String> values;
-    private final SimTime focus;
+    private final List<String> highlightedValues;
+    private final SimTime focusTime;
     private final SortedMap<Integer, String> rows = new TreeMap<>();
     private int totalLines;
     private int shortenedCount;
-    private int bytes;
+    private int usedBytes;
 
     /// @param budget the bytes for its lines
     LogHtml(ProgramRun run, List<Evidence> evidence, int budget) {
         this.run = run;
-        values = evidence.stream().limit(1).flatMap(it -> it.values().stream()).toList();
-        focus =
+        highlightedValues = evidence.stream().limit(1).flatMap(it -> it.values().stream()).toList();
+        focusTime =
                 evidence.stream()
                         .map(Evidence::focus)
                         .findFirst()
                         .or(() -> run.faults().stream().map(InjectedFault::from).findFirst())
                         .orElse(SimTime.ZERO);
         citedEntries = citedEntries(evidence);
-        var quoted = new NearestInTime<Row>(focus, MAX_LINES);
-        var events = new NearestInTime<Row>(focus, MAX_LINES);
-        var problems = new NearestInTime<Row>(focus, MAX_LINES);
-        var others = new NearestInTime<Row>(focus, MAX_LINES);
-        MergedLog.read(
+        var quoted = new NearestInTime<Row>(focusTime, MAX_LINES);
+        var events = new NearestInTime<Row>(focusTime, MAX_LINES);
+        var problems = new NearestInTime<Row>(focusTime, MAX_LINES);
+        var others = new NearestInTime<Row>(focusTime, MAX_LINES);
+        MergedLog.forEachLine(
                 run,
                 line -> {
                     totalLines++;
-                    if (citedEntries.contains(line.entry())) {
-                        quoted.addLazily(line.time(), () -> Row.of(line, values));
-                    } else if (line.level().isProblem()) {
-                        problems.addLazily(line.time(), () -> Row.of(line, values));
+                    if (citedEntries.contains(line.entryIndex())) {
+                        quoted.addLazily(line.time(), () -> Row.of(line, highlightedValues));
+                    } else if (line.level().isWarningOrError()) {
+                        problems.addLazily(line.time(), () -> Row.of(line, highlightedValues));
                     } else if (line.source() == Source.EVENT) {
-                        events.addLazily(line.time(), () -> Row.of(line, values));
+                        events.addLazily(line.time(), () -> Row.of(line, highlightedValues));
                     } else {
-                        others.addLazily(line.time(), () -> Row.of(line, values));
+                        others.addLazily(line.time(), () -> Row.of(line, highlightedValues));
                     }
                 });
         // No class of lines may crowd out the later ones, but each may use what they leave.
@@ -93,7 +93,7 @@ final class LogHtml {
                 .flatMap(it ->
                         Stream.concat(
                                 it.witness().stream(),
-                                it.sections().stream()
+                                it.nonEmptySections().stream()
                                         .flatMap(section -> section.content().lines().stream())))
                 .map(Line::entry)
                 .collect(Collectors.toSet());
@@ -102,37 +102,37 @@ final class LogHtml {
     private void addRows(NearestInTime<Row> lines, int maxBytes, int maxRows) {
         for (var kept : lines.nearestFirst()) {
             var line = kept.line();
-            if (rows.containsKey(line.entry())) {
+            if (rows.containsKey(line.entryIndex())) {
                 continue;
             }
-            var row = row(line);
+            var row = renderRow(line);
             int size = Excerpts.utf8Length(row);
-            if (rows.size() >= maxRows || bytes + size > maxBytes) {
+            if (rows.size() >= maxRows || usedBytes + size > maxBytes) {
                 return;
             }
-            rows.put(line.entry(), row);
-            bytes += size;
+            rows.put(line.entryIndex(), row);
+            usedBytes += size;
             shortenedCount += kept.isShortened() ? 1 : 0;
         }
     }
 
-    private String row(LogLine line) {
+    private String renderRow(LogLine line) {
         var html = Html.fragment();
         html.write(
                 "<div id=\"l%s\" class=\"%s%s\"><time>%s</time><b>%s</b><span>",
-                line.entry(),
+                line.entryIndex(),
                 Kind.name(line.level()),
                 line.source() == Source.EVENT ? " event" : "",
                 Timestamps.formatInstant(line.time()),
                 line.host());
         var marked =
-                values.stream()
+                highlightedValues.stream()
                         .filter(value ->
                                 Mentions.isDistinctive(value)
-                                        || citedEntries.contains(line.entry()))
+                                        || citedEntries.contains(line.entryIndex()))
                         .toList();
-        EvidenceHtml.highlight(line.text(), marked, html);
-        html.raw("</span></div>\n");
+        EvidenceHtml.writeHighlighted(line.text(), marked, html);
+        html.appendRaw("</span></div>\n");
         return html.toString();
     }
 
@@ -141,10 +141,10 @@ final class LogHtml {
     }
 
     void write(Html html) {
-        html.raw("<div class=\"controls\" hidden><select id=\"host\" aria-label=\"Host\">");
-        html.raw("<option value=\"\">All hosts</option>");
-        run.hosts().forEach(host -> html.element("option", host));
-        html.raw(
+        html.appendRaw("<div class=\"controls\" hidden><select id=\"host\" aria-label=\"Host\">");
+        html.appendRaw("<option value=\"\">All hosts</option>");
+        run.hosts().forEach(host -> html.appendElement("option", host));
+        html.appendRaw(
                 """
                 </select><select id="level" aria-label="Level"><option value="0">All levels\
                 </option><option value="1">Info and above</option><option value="2">Warnings and\
@@ -153,23 +153,23 @@ final class LogHtml {
                 <span id="shown" role="status"></span></div>
                 <div class="lines tall" id="log" tabindex="0" role="region" aria-label="Log">
                 """);
-        rows.values().forEach(html::raw);
-        html.raw("</div>\n<p class=\"note\" id=\"omitted\">");
+        rows.values().forEach(html::appendRaw);
+        html.appendRaw("</div>\n<p class=\"note\" id=\"omitted\">");
         if (rows.size() < totalLines) {
             html.write(
                     "Omitted: %s of %s. The report keeps the witness, then the events, warnings"
                             + " and other lines closest to %s. ",
                     Quantity.count(totalLines - rows.size()),
                     Quantity.count(totalLines, "line"),
-                    Timestamps.formatInstant(focus));
+                    Timestamps.formatInstant(focusTime));
         }
         if (shortenedCount > 0) {
             html.write(
                     "Shortened: %s of more than %s characters. ",
                     Quantity.count(shortenedCount, "line"), Excerpts.MAX_LINE_LENGTH);
         }
-        html.raw("Lines in italics are events, not program output.");
-        html.raw(" The full output is in <a href=\"hosts/merged.log\">hosts/merged.log</a>");
-        html.raw("; <code>faultline logs</code> filters it.</p>\n");
+        html.appendRaw("Lines in italics are events, not program output.");
+        html.appendRaw(" The full output is in <a href=\"hosts/merged.log\">hosts/merged.log</a>");
+        html.appendRaw("; <code>faultline logs</code> filters it.</p>\n");
     }
 }

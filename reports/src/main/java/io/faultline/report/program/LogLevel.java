@@ -24,9 +24,9 @@ public enum LogLevel {
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private static final Pattern LEVEL_FIELD = Pattern.compile("level\"?[=:] ?\"?([a-z]+)");
-    private static final Pattern ABBREVIATION =
+    private static final Pattern LEVEL_ABBREVIATION =
             Pattern.compile("\\d[^|#*]{0,30}?\\d:\\d\\d:\\d\\d\\.\\d+ ([DWEC] \\||[#.]) ");
-    private static final Pattern EXCEPTION =
+    private static final Pattern EXCEPTION_NAME =
             Pattern.compile("[a-z]\\.[A-Z][\\w$]*(?:Exception|Error)\\b|^Exception in thread");
 
     private final List<String> names;
@@ -42,7 +42,7 @@ public enum LogLevel {
     }
 
     /// Whether a line names the level of an error.
-    public static boolean isError(String line) {
+    public static boolean namesErrorLevel(String line) {
         return findIn(line).equals(Optional.of(ERROR));
     }
 
@@ -52,7 +52,7 @@ public enum LogLevel {
 
     /// The single characters of etcd 3.4 and of Redis, which follow the timestamp.
     private static Optional<LogLevel> fromAbbreviation(String head) {
-        var abbreviation = ABBREVIATION.matcher(head);
+        var abbreviation = LEVEL_ABBREVIATION.matcher(head);
         if (!abbreviation.lookingAt()) {
             return Optional.empty();
         }
@@ -95,11 +95,11 @@ public enum LogLevel {
     static boolean namesException(String line) {
         var head = linePrefix(line);
         return (head.contains("Exception") || head.contains("Error"))
-                && EXCEPTION.matcher(head).find();
+                && EXCEPTION_NAME.matcher(head).find();
     }
 
     /// Whether it is a warning or an error.
-    public boolean isProblem() {
+    public boolean isWarningOrError() {
         return this == WARN || this == ERROR;
     }
 }

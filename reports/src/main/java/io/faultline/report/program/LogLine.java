@@ -19,10 +19,11 @@ import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 /// One line in the merged log of all simulated hosts: either program output, or an event such as a
 /// crash or the start of a fault.
 ///
-/// @param entry its index in the trace
+/// @param entryIndex its index in the trace
 /// @param host empty for a fault
 /// @param text the full text, not yet sanitized for display
-record LogLine(int entry, SimTime time, String host, LogLevel level, Source source, String text) {
+record LogLine(
+        int entryIndex, SimTime time, String host, LogLevel level, Source source, String text) {
 
     enum Source {
         OUTPUT,
@@ -32,18 +33,18 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
     }
 
     /// Whether it begins the report of a warning or an error.
-    boolean isProblem() {
-        return level.isProblem() && source != Source.CONTINUATION;
+    boolean beginsWarningOrError() {
+        return level.isWarningOrError() && source != Source.CONTINUATION;
     }
 
     /// Its printable form, shortened around a position if it is long.
-    Evidence.Line excerpt(int position) {
-        return new Evidence.Line(entry, time, host, Excerpts.excerptAround(text, position));
+    Evidence.Line excerptAround(int position) {
+        return new Evidence.Line(entryIndex, time, host, Excerpts.excerptAround(text, position));
     }
 
     /// The excerpt without the logger's prefix.
-    Evidence.Line message(int position) {
-        var excerpt = excerpt(position);
+    Evidence.Line messageExcerptAround(int position) {
+        var excerpt = excerptAround(position);
         return excerpt.withText(LogMessage.stripPrefix(excerpt.text()));
     }
 

@@ -7,21 +7,21 @@ import java.util.regex.Pattern;
 final class LogMessage {
 
     /// A timestamp and fields in brackets, such as the thread, followed by the level.
-    private static final Pattern PREFIX =
+    private static final Pattern LINE_PREFIX =
             Pattern.compile(
                     "(?:[\\d\\s:.,+TZ-]++|\\[(?:[^\\[\\]]++|\\[[^\\[\\]]*+])*+])++"
                             + "(?=(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\\b)");
 
     /// The package of the logger that follows the level.
-    private static final Pattern PACKAGE =
+    private static final Pattern LOGGER_PACKAGE =
             Pattern.compile("([A-Z]{4,5}) ++(?:[a-z]\\w*+\\.)++(?=[A-Z][\\w$]*+ +[-:] )");
 
     private LogMessage() {}
 
     static String stripPrefix(String line) {
-        var prefix = PREFIX.matcher(line);
+        var prefix = LINE_PREFIX.matcher(line);
         var message = prefix.lookingAt() ? line.substring(prefix.end()) : line;
-        var logger = PACKAGE.matcher(message);
+        var logger = LOGGER_PACKAGE.matcher(message);
         return logger.lookingAt()
                 ? logger.group(1) + " " + message.substring(logger.end())
                 : message;

@@ -39,11 +39,12 @@ public record LogProfile(SortedSet<Integer> templates, List<SuspectLine> suspect
         }
         var records =
                 new LogRecords(record -> {
-                    if (templates.size() < MAX_TEMPLATES || record.message().isProblem()) {
+                    if (templates.size() < MAX_TEMPLATES
+                            || record.message().beginsWarningOrError()) {
                         templates.add(record.templateHash());
                     }
                 });
-        MergedLog.read(run, records);
+        MergedLog.forEachLine(run, records);
         records.flush();
         return new LogProfile(templates, List.of());
     }

@@ -25,47 +25,49 @@ final class LogRecords implements Consumer<LogLine> {
         }
 
         /// Python prints an exception after its frames.
-        boolean awaitsException() {
-            return rootCause.orElse(message.text()).startsWith(LogClassifier.TRACEBACK);
+        boolean awaitsPythonException() {
+            return rootCause
+                    .orElse(message.text())
+                    .startsWith(LogClassifier.PYTHON_TRACEBACK_HEADER);
         }
 
-        Evidence.Line line() {
-            var line = message.message(0);
+        Evidence.Line toEvidenceLine() {
+            var line = message.messageExcerptAround(0);
             return rootCause
                     .map(it -> line.withText(line.text() + "\n    " + Excerpts.truncateLine(it)))
                     .orElse(line);
         }
     }
 
-    private final Consumer<LogRecord> reader;
+    private final Consumer<LogRecord> recordConsumer;
     private final Map<String, LogRecord> openRecordsByHost = new LinkedHashMap<>();
 
-    LogRecords(Consumer<LogRecord> reader) {
-        this.reader = reader;
+    LogRecords(Consumer<LogRecord> recordConsumer) {
+        this.recordConsumer = recordConsumer;
     }
 
     @Override
     public void accept(LogLine line) {
         if (line.source() == Source.EVENT) {
-            reader.accept(new LogRecord(line, Optional.empty()));
+            recordConsumer.accept(new LogRecord(line, Optional.empty()));
             return;
         }
         var record = openRecordsByHost.get(line.host());
         if (record == null
-                || !record.awaitsException() && !isContinuation(record.message(), line)) {
+                || !record.awaitsPythonException() && !isContinuation(record.message(), line)) {
             Optional.ofNullable(
                             openRecordsByHost.put(
                                     line.host(), new LogRecord(line, Optional.empty())))
-                    .ifPresent(reader);
+                    .ifPresent(recordConsumer);
         } else if (line.text().startsWith(CAUSE_PREFIX)) {
-            setCause(record, line.text().substring(CAUSE_PREFIX.length()));
+            setRootCause(record, line.text().substring(CAUSE_PREFIX.length()));
         } else if (line.source() == Source.OUTPUT
-                && (line.isProblem() || record.awaitsException())) {
-            setCause(record, line.text());
+                && (line.beginsWarningOrError() || record.awaitsPythonException())) {
+            setRootCause(record, line.text());
         }
     }
 
-    private void setCause(LogRecord record, String exception) {
+    private void setRootCause(LogRecord record, String exception) {
         openRecordsByHost.put(
                 record.message().host(), new LogRecord(record.message(), Optional.of(exception)));
     }
@@ -80,7 +82,7 @@ final class LogRecords implements Consumer<LogLine> {
 
     /// Passes on the last record of each host.
     void flush() {
-        openRecordsByHost.values().forEach(reader);
+        openRecordsByHost.values().forEach(recordConsumer);
         openRecordsByHost.clear();
     }
 }

@@ -19,7 +19,7 @@ final class LogTemplate {
     /// A short number after one of these words names an outcome, as in `status 503`.
     private static final Set<String> OUTCOME_WORDS = Set.of("code", "status");
 
-    private static final int OUTCOME_DIGITS = 3;
+    private static final int MAX_STATUS_CODE_DIGITS = 3;
 
     /// A hexadecimal number of this length often has no decimal digit.
     private static final int SHORT_HEX_LENGTH = 2;
@@ -36,7 +36,7 @@ final class LogTemplate {
             }
             if (i > start) {
                 var word = line.substring(start, i);
-                if (isConstant(word, previous)) {
+                if (isConstantWord(word, previous)) {
                     template.append(word, 0, Math.min(word.length(), MAX_LENGTH)).append(' ');
                 }
                 previous = word;
@@ -50,10 +50,10 @@ final class LogTemplate {
         return c == '-' || c == '_' || Character.isLetterOrDigit(c);
     }
 
-    private static boolean isConstant(String word, String previous) {
+    private static boolean isConstantWord(String word, String previous) {
         for (int i = 0; i < word.length(); i++) {
             if (Character.isDigit(word.charAt(i))) {
-                return word.length() <= OUTCOME_DIGITS
+                return word.length() <= MAX_STATUS_CODE_DIGITS
                         && OUTCOME_WORDS.contains(previous.toLowerCase(Locale.ROOT));
             }
         }

@@ -29,10 +29,10 @@ final class LostWrites {
 
     /// The writes that an anomaly's read lacks, in order of acknowledgement.
     static List<ClientCall> in(Anomaly anomaly, ProgramRun run) {
-        var missing = Set.copyOf(Durability.lostWriteEntries(run.history(), anomaly.entry()));
+        var missing = Set.copyOf(Durability.lostWriteEntries(run.clientHistory(), anomaly.entry()));
         return run.calls().stream()
-                .filter(call -> missing.contains(call.begin()))
-                .sorted(Comparator.comparing(run::end))
+                .filter(call -> missing.contains(call.invocationIndex()))
+                .sorted(Comparator.comparing(run::endTime))
                 .toList();
     }
 
@@ -52,8 +52,8 @@ final class LostWrites {
         if (writes.isEmpty()) {
             return Stream.empty();
         }
-        var first = run.end(writes.getFirst());
-        var last = run.end(writes.getLast());
+        var first = run.endTime(writes.getFirst());
+        var last = run.endTime(writes.getLast());
         var which =
                 writes.size() == 1
                         ? "the missing write was"
@@ -63,7 +63,11 @@ final class LostWrites {
                 .filter(it ->
                         it.distanceNanos(first, first) == 0 && it.distanceNanos(last, last) == 0)
                 .map(it ->
-                        new Line(it.entry(), it.from(), "", which + " acknowledged during " + it));
+                        new Line(
+                                it.entryIndex(),
+                                it.from(),
+                                "",
+                                which + " acknowledged during " + it));
     }
 
     private static Stream<Line> crashesAfter(
@@ -76,23 +80,26 @@ final class LostWrites {
         }
         var groups = new TreeMap<Integer, List<ClientCall>>();
         for (var write : writes) {
-            write.end()
+            write.endIndex()
                     .map(crashes::higherKey)
                     .ifPresent(crash ->
                             groups.computeIfAbsent(crash, _ -> new ArrayList<>()).add(write));
         }
         return groups.entrySet().stream()
-                .map(group -> line(crashes.get(group.getKey()), group.getValue(), run));
+                .map(group ->
+                        describeCrashAfterWrites(
+                                crashes.get(group.getKey()), group.getValue(), run));
     }
 
-    private static Line line(Trace.Entry crash, List<ClientCall> writes, ProgramRun run) {
+    private static Line describeCrashAfterWrites(
+            Trace.Entry crash, List<ClientCall> writes, ProgramRun run) {
         var first = writes.getFirst();
         var last = writes.getLast();
         var what =
                 crash.what() instanceof NodeWiped
                         ? "wiped"
                         : HostState.after(crash, run).description();
-        var gap = Timestamps.formatInterval(run.end(last), crash.time());
+        var gap = Timestamps.formatInterval(run.endTime(last), crash.time());
         var text =
                 writes.size() == 1
                         ? "%s %s after the acknowledgement of %s"
@@ -104,8 +111,8 @@ final class LostWrites {
                                         Quantity.count(writes.size(), "missing write"),
                                         writtenValue(first),
                                         writtenValue(last),
-                                        Timestamps.formatInstant(run.end(first)),
-                                        Timestamps.formatInstant(run.end(last)));
+                                        Timestamps.formatInstant(run.endTime(first)),
+                                        Timestamps.formatInstant(run.endTime(last)));
         return new Line(crash.index(), crash.time(), LogLine.host(crash), text);
     }
 

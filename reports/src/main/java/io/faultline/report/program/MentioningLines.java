@@ -27,11 +27,11 @@ final class MentioningLines {
         nearestLines = new NearestInTime<>(focus, MAX_SHOWN_LINES);
     }
 
-    void read(LogLine line) {
+    void addIfMentioning(LogLine line) {
         if (line.source() != Source.EVENT) {
-            mentions.valueIn(line.text())
+            mentions.firstValueIn(line.text())
                     .ifPresent(value ->
-                            add(line.excerpt(Mentions.indexOfWord(line.text(), value, 0))));
+                            add(line.excerptAround(Mentions.indexOfWord(line.text(), value, 0))));
         }
     }
 

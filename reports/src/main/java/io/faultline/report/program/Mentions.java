@@ -6,8 +6,8 @@ import java.util.Optional;
 /// Searches log lines for the values involved in a violation. It matches whole words only, so that
 /// `order-1` does not match `order-15`.
 ///
-/// @param object the register or collection that holds the values
-record Mentions(List<String> values, String object) {
+/// @param objectName the register or collection that holds the values
+record Mentions(List<String> values, String objectName) {
 
     static final Mentions NONE = new Mentions(List.of(), "");
 
@@ -16,11 +16,11 @@ record Mentions(List<String> values, String object) {
 
     /// The first of the values that a line contains. A short value counts only if the line also
     /// names the object.
-    Optional<String> valueIn(String line) {
+    Optional<String> firstValueIn(String line) {
         for (var value : values) {
             if (isDistinctive(value)
                     ? indexOfWord(line, value, 0) >= 0
-                    : followsObject(line, value)) {
+                    : valueFollowsObjectName(line, value)) {
                 return Optional.of(value);
             }
         }
@@ -31,9 +31,9 @@ record Mentions(List<String> values, String object) {
         return value.length() >= MIN_DISTINCTIVE_LENGTH;
     }
 
-    private boolean followsObject(String line, String value) {
-        int at = indexOfWord(line, object, 0);
-        return at >= 0 && indexOfWord(line, value, at + object.length()) >= 0;
+    private boolean valueFollowsObjectName(String line, String value) {
+        int at = indexOfWord(line, objectName, 0);
+        return at >= 0 && indexOfWord(line, value, at + objectName.length()) >= 0;
     }
 
     /// The first occurrence of a whole word, or -1.

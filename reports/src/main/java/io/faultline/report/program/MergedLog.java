@@ -85,7 +85,7 @@ public final class MergedLog {
 
     static final String RESTARTED = "restarted";
 
-    private final Consumer<HostLine> reader;
+    private final Consumer<HostLine> lineConsumer;
     private final Map<String, Integer> startCountByHost =
             new HashMap<>(); // looked up, never iterated
 
@@ -93,26 +93,26 @@ public final class MergedLog {
     /// causes, so a crash at the same instant is attributed to the kill.
     private Optional<SimTime> lastKillTime = Optional.empty();
 
-    public MergedLog(Consumer<HostLine> reader) {
-        this.reader = reader;
+    public MergedLog(Consumer<HostLine> lineConsumer) {
+        this.lineConsumer = lineConsumer;
     }
 
     /// Reads the log as text.
-    public static void read(Trace trace, Consumer<HostLine> reader) {
-        trace.only(LOGGED_KINDS).forEach(new MergedLog(reader)::add);
+    public static void forEachLine(Trace trace, Consumer<HostLine> reader) {
+        trace.only(LOGGED_KINDS).forEach(new MergedLog(reader)::addEntry);
     }
 
     /// Reads the log for a report, which also shows all other observations of programs, such as
     /// opened ports and stalled threads.
-    static void read(ProgramRun run, Consumer<LogLine> reader) {
+    static void forEachLine(ProgramRun run, Consumer<LogLine> reader) {
         var kinds = new ArrayList<Class<?>>(LOGGED_KINDS);
         kinds.add(ProgramObserved.class);
         var lines = new ReportLines(run);
-        run.trace().only(kinds).forEach(entry -> reader.accept(lines.line(entry)));
+        run.trace().only(kinds).forEach(entry -> reader.accept(lines.toLogLine(entry)));
     }
 
     /// @param entry an observation of one of the [#LOGGED_KINDS]
-    public void add(Trace.Entry entry) {
+    public void addEntry(Trace.Entry entry) {
         var time = entry.time();
         var what = entry.what();
         var host = Printable.sanitize(LogLine.host(entry));
@@ -125,14 +125,16 @@ public final class MergedLog {
         if (what instanceof Printed(var line, var isError)) {
             int start = startCountByHost.computeIfAbsent(host, _ -> 1);
             var origin = isError ? Origin.STDERR : Origin.STDOUT;
-            reader.accept(new HostLine(time, host, start, origin, Printable.sanitize(line)));
+            lineConsumer.accept(new HostLine(time, host, start, origin, Printable.sanitize(line)));
         } else {
             var text =
                     what instanceof NodeCrashed(var node) && lastKillTime.equals(Optional.of(time))
-                            ? Kills.sentence(node)
+                            ? Kills.describeKill(node)
                             : Printable.sanitize(
-                                    SentenceTemplate.of(what.getClass()).orElseThrow().write(what));
-            reader.accept(
+                                    SentenceTemplate.of(what.getClass())
+                                            .orElseThrow()
+                                            .render(what));
+            lineConsumer.accept(
                     new HostLine(
                             time,
                             host,
@@ -156,18 +158,20 @@ public final class MergedLog {
             requestedExits = RequestedExit.in(run.trace());
         }
 
-        LogLine line(Trace.Entry entry) {
+        LogLine toLogLine(Trace.Entry entry) {
             return switch (entry.what()) {
                 case Printed(var line, _) -> outputLine(entry, line);
                 case AntithesisOutput(var line) -> outputLine(entry, line);
                 case FaultInjected it -> {
                     var fault = run.faults().get(faults.size());
                     faults.put(InjectionId.of(it), fault);
-                    yield eventLine(entry, INFO, fault.name() + " begins: " + fault.summary());
+                    yield eventLine(
+                            entry, INFO, fault.numberedLabel() + " begins: " + fault.summary());
                 }
                 case FaultHealed it -> {
                     var fault = faults.get(InjectionId.of(it));
-                    yield eventLine(entry, INFO, fault.name() + " ends: " + fault.summary());
+                    yield eventLine(
+                            entry, INFO, fault.numberedLabel() + " ends: " + fault.summary());
                 }
                 case ProgramExited(int code) when requestedExits.contains(entry.index()) ->
                         eventLine(entry, INFO, "exited with code " + code);

@@ -12,17 +12,17 @@ import java.util.function.Supplier;
 /// it to trim long lists to the entries around a failure.
 final class NearestInTime<T> {
 
-    private record Item<T>(long distance, int position, T value) {}
+    private record Item<T>(long distanceNanos, int position, T value) {}
 
     private final Comparator<Item<T>> byDistance =
-            Comparator.<Item<T>>comparingLong(Item::distance).thenComparingInt(Item::position);
+            Comparator.<Item<T>>comparingLong(Item::distanceNanos).thenComparingInt(Item::position);
     private final Queue<Item<T>> nearestItems = new PriorityQueue<>(byDistance.reversed());
-    private final SimTime focus;
+    private final SimTime focusTime;
     private final int capacity;
     private int addedCount;
 
-    NearestInTime(SimTime focus, int capacity) {
-        this.focus = focus;
+    NearestInTime(SimTime focusTime, int capacity) {
+        this.focusTime = focusTime;
         this.capacity = capacity;
     }
 
@@ -32,10 +32,10 @@ final class NearestInTime<T> {
 
     /// Computes the item only if it is kept.
     void addLazily(SimTime time, Supplier<T> value) {
-        long distance = Math.abs(time.nanos() - focus.nanos());
+        long distance = Math.abs(time.nanos() - focusTime.nanos());
         addedCount++;
         if (nearestItems.size() == capacity) {
-            if (distance >= nearestItems.element().distance()) {
+            if (distance >= nearestItems.element().distanceNanos()) {
                 return;
             }
             nearestItems.remove();

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /// linearizability depends only on order.
 final class OperationDiagram {
 
-    private static final int COLUMNS = 24;
+    private static final int TERMINAL_COLUMNS = 24;
 
     private record Row(SimTime from, SimTime to, String actor, String text, String cssClass) {}
 
@@ -61,37 +61,39 @@ final class OperationDiagram {
     }
 
     /// The position of an instant, as a fraction of the width.
-    private double position(SimTime time) {
+    private double fractionOfWidth(SimTime time) {
         return (double) instants.headSet(time).size() / Math.max(1, instants.size() - 1);
     }
 
     /// Lines for a terminal.
-    List<String> text() {
+    List<String> terminalLines() {
         int width = rows.stream().mapToInt(row -> row.actor().length()).max().orElse(0);
         var lines = new ArrayList<String>();
         for (var row : rows) {
-            int from = (int) Math.round(position(row.from()) * COLUMNS);
-            int to = (int) Math.round(position(row.to()) * COLUMNS);
+            int from = (int) Math.round(fractionOfWidth(row.from()) * TERMINAL_COLUMNS);
+            int to = (int) Math.round(fractionOfWidth(row.to()) * TERMINAL_COLUMNS);
             var bar = from == to ? "│" : "├" + "─".repeat(to - from - 1) + "┤";
-            var drawn = " ".repeat(from) + bar + " ".repeat(COLUMNS - to);
-            lines.add(EvidenceText.row(row.from(), row.actor(), width, drawn + "  " + row.text()));
+            var drawn = " ".repeat(from) + bar + " ".repeat(TERMINAL_COLUMNS - to);
+            lines.add(
+                    EvidenceText.formatRow(
+                            row.from(), row.actor(), width, drawn + "  " + row.text()));
         }
         return lines;
     }
 
     void write(Html html) {
-        html.raw("<div class=\"diagram\">\n");
+        html.appendRaw("<div class=\"diagram\">\n");
         for (var row : rows) {
-            double from = position(row.from()) * 0.98;
-            double width = Math.max(0.012, position(row.to()) * 0.98 - from);
+            double from = fractionOfWidth(row.from()) * 0.98;
+            double width = Math.max(0.012, fractionOfWidth(row.to()) * 0.98 - from);
             html.write(
                     "<div><time>%s</time><b>%s</b><span>%s</span>",
                     Timestamps.formatInstant(row.from()), row.actor(), row.text());
             html.write(
                     "<svg width=\"100%\" height=\"16\" aria-hidden=\"true\"><rect class=\"%s\""
                             + " x=\"%s\" width=\"%s\" height=\"16\" rx=\"3\"/></svg></div>\n",
-                    row.cssClass(), Lane.percent(from), Lane.percent(width));
+                    row.cssClass(), Lane.formatPercent(from), Lane.formatPercent(width));
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 }

@@ -16,7 +16,7 @@ public final class PassingRuns {
     private int singletonTemplateCount;
 
     /// @param templates the distinct templates of one passing run
-    public synchronized void add(Collection<Integer> templates) {
+    public synchronized void addRun(Collection<Integer> templates) {
         runCount++;
         for (int template : templates) {
             int count = runsByTemplate.merge(template, 1, Integer::sum);
@@ -34,7 +34,7 @@ public final class PassingRuns {
     }
 
     /// The probability that a passing run has a template, by Laplace's rule of succession.
-    public synchronized double frequency(int template) {
+    public synchronized double templateProbability(int template) {
         return (runsWithTemplate(template) + 1.0) / (runCount + 2);
     }
 
@@ -48,6 +48,6 @@ public final class PassingRuns {
     /// once. If that is high, messages contain variable words, and an unseen one means nothing.
     synchronized double rarity(SuspectLine suspect) {
         double novelty = suspect.isProblem() ? 0 : expectedNewTemplates();
-        return Math.max(0, -StrictMath.log(frequency(suspect.template()) + novelty));
+        return Math.max(0, -StrictMath.log(templateProbability(suspect.template()) + novelty));
     }
 }

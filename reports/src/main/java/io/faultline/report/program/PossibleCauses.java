@@ -28,7 +28,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
     /// If the witness is the invocation of a call: what happened while it waited.
     Stream<Line> eventsDuringCall() {
         return run.calls().stream()
-                .filter(it -> it.begin() == witness.index())
+                .filter(it -> it.invocationIndex() == witness.index())
                 .limit(1)
                 .flatMap(call -> Stream.concat(faultsDuring(call), firstDisruption(call).stream()))
                 .sorted(Comparator.comparingInt(Line::entry));
@@ -38,25 +38,25 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
         var name = "'" + Excerpts.truncateLine(call.toString()) + "'";
         return run.faults().stream()
                 .filter(it ->
-                        it.tookEffect() && it.distanceNanos(witness.time(), run.end(call)) == 0)
+                        it.tookEffect() && it.distanceNanos(witness.time(), run.endTime(call)) == 0)
                 .sorted(
                         Comparator.comparingLong(
                                 it -> Math.abs(it.from().nanos() - witness.time().nanos())))
                 .limit(MAX_FAULTS)
                 .map(it ->
                         new Line(
-                                it.entry(),
+                                it.entryIndex(),
                                 it.from(),
                                 "",
-                                it.entry() < call.begin()
+                                it.entryIndex() < call.invocationIndex()
                                         ? "%s is active when %s begins".formatted(it, name)
                                         : "%s begins while %s waits".formatted(it, name)));
     }
 
     private Optional<Line> firstDisruption(ClientCall call) {
         for (var entry : run.trace().only(ConnectionDisrupted.class, ConnectionFailed.class)) {
-            if (entry.index() > call.begin()
-                    && !entry.time().isAfter(run.end(call))
+            if (entry.index() > call.invocationIndex()
+                    && !entry.time().isAfter(run.endTime(call))
                     && LogLine.host(entry).equals(call.client())) {
                 var text =
                         entry.what() instanceof ConnectionFailed failed
@@ -73,19 +73,19 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
         return run.calls().stream()
                 .filter(it ->
                         it.kind() == Operation.READ
-                                && it.end().equals(Optional.of(witness.index())))
+                                && it.endIndex().equals(Optional.of(witness.index())))
                 .flatMap(read ->
                         run.calls().reversed().stream()
                                 .filter(it ->
-                                        it.begin() < witness.index()
+                                        it.invocationIndex() < witness.index()
                                                 && it.writtenValue()
                                                         .equals(Optional.of(read.result())))
                                 .min(Comparator.comparing(it -> !it.object().equals(read.object())))
                                 .stream())
                 .map(write ->
                         new Line(
-                                write.begin(),
-                                run.time(write.begin()),
+                                write.invocationIndex(),
+                                run.timeOfEntry(write.invocationIndex()),
                                 write.client(),
                                 Excerpts.truncateLine(
                                         "the value that was read comes from '" + write + "'")));
@@ -93,7 +93,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
 
     /// The first exceptions and signals that ended a thread or a process before the failure, one of
     /// each kind.
-    Stream<Line> crashes() {
+    Stream<Line> programCrashes() {
         var kinds = new LinkedHashMap<String, Line>();
         for (var entry :
                 run.trace()
@@ -105,8 +105,8 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
                 var text =
                         switch (entry.what()) {
                             case UncaughtException it ->
-                                    "uncaught " + withFrame(it.exception(), it.stack());
-                            case AssertionFailed it -> withFrame(it.exception(), it.stack());
+                                    "uncaught " + withTopFrame(it.exception(), it.stack());
+                            case AssertionFailed it -> withTopFrame(it.exception(), it.stack());
                             default ->
                                     ((ProcessCrashed) entry.what()).executable()
                                             + " crashed with "
@@ -120,7 +120,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
         return kinds.values().stream();
     }
 
-    private static String withFrame(String exception, String stack) {
+    private static String withTopFrame(String exception, String stack) {
         return Stream.concat(Stream.of(exception), stack.lines().limit(1))
                 .map(Excerpts::truncateLine)
                 .collect(Collectors.joining("\n"));

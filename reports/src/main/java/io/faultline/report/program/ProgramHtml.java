@@ -9,11 +9,12 @@ import java.util.List;
 /// the merged log and the evidence for violations. They need `program.css` and `program.js`.
 public final class ProgramHtml {
 
-    /// Allows for the attributes that [Html#page] adds to each mark, and for links to the log.
+    /// Allows for the attributes that [Html#renderPage] adds to each mark, and for links to the
+    /// log.
     private static final double SIZE_OVERHEAD_FACTOR = 1.25;
 
     private static final int MAX_LOG_BYTES = 2_500_000;
-    private static final long MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private ProgramHtml() {}
 
@@ -29,11 +30,11 @@ public final class ProgramHtml {
                 (int) (SIZE_OVERHEAD_FACTOR * Excerpts.utf8Length(timeline.toString() + unlinked));
         var log = new LogHtml(run, evidence, Math.min(MAX_LOG_BYTES, budget - used));
         var link = evidence.isEmpty() ? "" : " <small><a href=\"#witness\">Witness</a></small>";
-        html.raw("<h2 id=\"when\">Timeline" + link + "</h2>\n" + timeline);
-        html.raw("<h2 id=\"output\">Log</h2>\n");
+        html.appendRaw("<h2 id=\"when\">Timeline" + link + "</h2>\n" + timeline);
+        html.appendRaw("<h2 id=\"output\">Log</h2>\n");
         log.write(html);
         if (!evidence.isEmpty()) {
-            html.raw("<h2 id=\"witness\">Witness</h2>\n");
+            html.appendRaw("<h2 id=\"witness\">Witness</h2>\n");
             EvidenceHtml.write(evidence, log::containsEntry, html);
             writeDebugHint(evidence.getFirst(), html);
         }
@@ -49,6 +50,6 @@ public final class ProgramHtml {
         html.write(
                 "<p class=\"note\">To replay the run under a debugger, in this directory:"
                         + " <code>faultline replay . --debug --at %ss</code></p>\n",
-                Timestamps.formatSeconds(time.nanos() / MILLISECOND * MILLISECOND));
+                Timestamps.formatSeconds(time.nanos() / NANOS_PER_MILLI * NANOS_PER_MILLI));
     }
 }

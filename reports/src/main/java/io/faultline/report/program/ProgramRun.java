@@ -25,37 +25,38 @@ import java.util.TreeSet;
 public final class ProgramRun {
 
     private final Trace trace;
-    private final SimTime end;
+    private final SimTime endTime;
     private final List<NetworkPartitionState> networkPartitions;
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
-    private final HangDumps dumps;
+    private final HangDumps hangDumps;
     private final SortedSet<String> hosts = new TreeSet<>();
     private final List<InjectedFault> faults;
-    private final ClientHistory history;
+    private final ClientHistory clientHistory;
     private final PassingRuns passingRuns;
 
     /// @param networkPartitions how the network was cut
     public ProgramRun(
             Trace trace,
-            ClientHistory history,
-            SimTime end,
+            ClientHistory clientHistory,
+            SimTime endTime,
             List<NetworkPartitionState> networkPartitions,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
-            HangDumps dumps,
+            HangDumps hangDumps,
             PassingRuns passingRuns) {
         this.passingRuns = passingRuns;
         this.trace = trace;
-        this.history = history;
-        this.end = end;
+        this.clientHistory = clientHistory;
+        this.endTime = endTime;
         this.networkPartitions = List.copyOf(networkPartitions);
 
         this.diskLosses = List.copyOf(diskLosses);
-        this.dumps = dumps;
+        this.hangDumps = hangDumps;
         trace.only(ProgramStarted.class).forEach(entry -> hosts.add(entry.actor()));
         faults = InjectedFault.in(trace, hosts, networkPartitions);
-        rolePeriods = roles.map(defined -> RolePeriod.in(trace, end, defined)).orElse(List.of());
+        rolePeriods =
+                roles.map(defined -> RolePeriod.in(trace, endTime, defined)).orElse(List.of());
     }
 
     /// The evidence for the violations of a verdict, the earliest first.
@@ -73,12 +74,14 @@ public final class ProgramRun {
                 .flatMap(it -> it.anomaly().stream())
                 .min(Comparator.comparingInt(Anomaly::entry))
                 .flatMap(it -> WriteTrail.of(it, this))
-                .map(it -> EvidenceText.section("  " + WriteTrail.TITLE, it, SimTime.ZERO, limit))
+                .map(it ->
+                        EvidenceText.formatSection(
+                                "  " + WriteTrail.TITLE, it, SimTime.ZERO, limit))
                 .orElse(List.of());
     }
 
     /// Tabulates the impact of each fault on the clients; empty without faults or calls.
-    public Optional<ImpactTable> impact() {
+    public Optional<ImpactTable> impactTable() {
         return ClientImpact.of(this);
     }
 
@@ -95,8 +98,8 @@ public final class ProgramRun {
         return trace;
     }
 
-    SimTime end() {
-        return end;
+    SimTime endTime() {
+        return endTime;
     }
 
     List<NetworkPartitionState> networkPartitions() {
@@ -111,8 +114,8 @@ public final class ProgramRun {
         return diskLosses;
     }
 
-    HangDumps dumps() {
-        return dumps;
+    HangDumps hangDumps() {
+        return hangDumps;
     }
 
     SortedSet<String> hosts() {
@@ -123,20 +126,20 @@ public final class ProgramRun {
         return faults;
     }
 
-    ClientHistory history() {
-        return history;
+    ClientHistory clientHistory() {
+        return clientHistory;
     }
 
     List<ClientCall> calls() {
-        return history.calls();
+        return clientHistory.calls();
     }
 
-    SimTime time(int entry) {
+    SimTime timeOfEntry(int entry) {
         return trace.get(entry).time();
     }
 
     /// When a call ended; the end of the run if it was still pending.
-    SimTime end(ClientCall call) {
-        return call.end().map(this::time).orElse(end);
+    SimTime endTime(ClientCall call) {
+        return call.endIndex().map(this::timeOfEntry).orElse(endTime);
     }
 }

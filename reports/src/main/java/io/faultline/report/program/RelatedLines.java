@@ -40,7 +40,7 @@ record RelatedLines(String identifier, Lines lines) {
     private static final class Lead {
         private final Line warning;
         private final String identifier;
-        private final Map<String, Line> lastByHost = new LinkedHashMap<>();
+        private final Map<String, Line> lastLineByHost = new LinkedHashMap<>();
         private final List<String> otherWarningHosts = new ArrayList<>();
 
         Lead(Line warning, String identifier) {
@@ -54,22 +54,22 @@ record RelatedLines(String identifier, Lines lines) {
             }
             int at = Mentions.indexOfWord(line.text(), identifier, 0);
             if (at >= 0 && !otherWarningHosts.contains(line.host())) {
-                var message = line.message(at);
+                var message = line.messageExcerptAround(at);
                 if (message.text().equals(warning.text())) {
                     otherWarningHosts.add(line.host());
-                    lastByHost.remove(line.host());
+                    lastLineByHost.remove(line.host());
                 } else {
-                    lastByHost.put(line.host(), message);
+                    lastLineByHost.put(line.host(), message);
                 }
             }
         }
 
         boolean isOutputBeforeWarning(LogLine line) {
-            return line.entry() < warning.entry() && line.source() == Source.OUTPUT;
+            return line.entryIndex() < warning.entry() && line.source() == Source.OUTPUT;
         }
 
-        Optional<Line> origin() {
-            return lastByHost.values().stream().max(Comparator.comparingInt(Line::entry));
+        Optional<Line> originLine() {
+            return lastLineByHost.values().stream().max(Comparator.comparingInt(Line::entry));
         }
     }
 
@@ -84,32 +84,32 @@ record RelatedLines(String identifier, Lines lines) {
                     .ifPresent(word -> leads.add(new Lead(warning, word)));
         }
         if (!leads.isEmpty()) {
-            MergedLog.read(run, line -> leads.forEach(lead -> lead.read(line)));
+            MergedLog.forEachLine(run, line -> leads.forEach(lead -> lead.read(line)));
         }
         return leads.stream()
-                .filter(lead -> lead.origin().isPresent())
+                .filter(lead -> lead.originLine().isPresent())
                 .min(
                         Comparator.comparing((Lead it) ->
-                                        it.origin().orElseThrow().time().isBefore(since))
+                                        it.originLine().orElseThrow().time().isBefore(since))
                                 .thenComparingInt(it -> it.warning.entry()))
-                .map(lead -> follow(lead, lead.origin().orElseThrow(), run));
+                .map(lead -> followLead(lead, lead.originLine().orElseThrow(), run));
     }
 
-    private static RelatedLines follow(Lead lead, Line origin, ProgramRun run) {
+    private static RelatedLines followLead(Lead lead, Line origin, ProgramRun run) {
         var warning = lead.warning;
         var sender = new HostHistory(origin, lead.identifier);
         var receiver = new HostHistory(warning, lead.identifier);
         var sending = new ArrayDeque<Line>();
-        MergedLog.read(
+        MergedLog.forEachLine(
                 run,
                 line -> {
                     sender.read(line);
                     receiver.read(line);
                     if (lead.isOutputBeforeWarning(line)
-                            && line.entry() > origin.entry()
+                            && line.entryIndex() > origin.entry()
                             && line.host().equals(origin.host())
                             && !line.time().plus(MAX_SENDING_TIME).isBefore(warning.time())) {
-                        sending.add(line.message(0));
+                        sending.add(line.messageExcerptAround(0));
                     }
                     if (sending.size() > MAX_LINES_WHILE_SENDING) {
                         sending.removeFirst();
@@ -118,9 +118,15 @@ record RelatedLines(String identifier, Lines lines) {
         var roles =
                 run.rolePeriods().reversed().stream()
                         .filter(it -> it.host().equals(origin.host()))
-                        .filter(it -> it.entry() > sender.start() && it.entry() < warning.entry())
+                        .filter(it ->
+                                it.entryIndex() > sender.start()
+                                        && it.entryIndex() < warning.entry())
                         .map(it ->
-                                new Line(it.entry(), it.from(), it.host(), "became " + it.roles()))
+                                new Line(
+                                        it.entryIndex(),
+                                        it.from(),
+                                        it.host(),
+                                        "became " + it.roles()))
                         .limit(MAX_ROLE_LINES);
         var others =
                 lead.otherWarningHosts.isEmpty()

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 /// Shows, for a lost-write report, how many of the missing writes each server returned in its last
 /// read. This distinguishes diverged replicas from data that was lost everywhere.
 ///
-/// @param diverged whether some server has all of the writes
-record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
+/// @param haveReplicasDiverged whether some server has all of the writes
+record ReplicaComparison(Optional<Lines> lines, boolean haveReplicasDiverged) {
 
     private static final int MAX_SHOWN = 12;
 
@@ -26,8 +26,8 @@ record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
         for (var call : writes.isEmpty() ? List.<ClientCall>of() : run.calls()) {
             if (call.status() == ClientCall.Status.OK
                     && call.object().equals(writes.getLast().object())
-                    && call.begin() > writes.getLast().end().orElseThrow()) {
-                call.server().ifPresent(server -> reads.put(server, call));
+                    && call.invocationIndex() > writes.getLast().endIndex().orElseThrow()) {
+                call.listedServer().ifPresent(server -> reads.put(server, call));
             }
         }
         if (reads.size() < 2) {
@@ -35,9 +35,9 @@ record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
         }
         var lines =
                 reads.values().stream()
-                        .sorted(Comparator.comparing(run::end))
+                        .sorted(Comparator.comparing(run::endTime))
                         .limit(MAX_SHOWN)
-                        .map(read -> line(read, writes, run))
+                        .map(read -> describeRead(read, writes, run))
                         .toList();
         return new ReplicaComparison(
                 Optional.of(new Lines(lines, reads.size() - lines.size())),
@@ -45,7 +45,7 @@ record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
                         .anyMatch(read -> countWritesReturned(read, writes) == writes.size()));
     }
 
-    private static Line line(ClientCall read, List<ClientCall> writes, ProgramRun run) {
+    private static Line describeRead(ClientCall read, List<ClientCall> writes, ProgramRun run) {
         long found = countWritesReturned(read, writes);
         var share =
                 writes.size() == 1
@@ -59,14 +59,14 @@ record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
                                                         : Quantity.count(found),
                                         Quantity.count(writes.size()));
         return new Line(
-                read.end().orElseThrow(),
-                run.end(read),
+                read.endIndex().orElseThrow(),
+                run.endTime(read),
                 read.client(),
-                Excerpts.truncateLine(read.server().orElseThrow()) + " " + share);
+                Excerpts.truncateLine(read.listedServer().orElseThrow()) + " " + share);
     }
 
     private static long countWritesReturned(ClientCall read, List<ClientCall> writes) {
-        Set<String> items = new HashSet<>(read.items());
+        Set<String> items = new HashSet<>(read.listedItems());
         return writes.stream()
                 .filter(it -> it.writtenValue().filter(items::contains).isPresent())
                 .count();

@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
 /// A period in which a host held a fixed set of the scenario's roles, such as leader, as shown in
 /// the timeline and in failure reports.
 ///
-/// @param entry the trace index at which it begins
+/// @param entryIndex the trace index at which it begins
 /// @param roles their names, separated by commas
 /// @param to the end of the run if the host kept them
-record RolePeriod(int entry, String host, String roles, SimTime from, SimTime to) {
+record RolePeriod(int entryIndex, String host, String roles, SimTime from, SimTime to) {
 
     /// The periods of all hosts, in order of their start.
     static List<RolePeriod> in(Trace trace, SimTime end, Roles defined) {
         var periods = new ArrayList<RolePeriod>();
         var current = new TreeMap<String, RolePeriod>();
-        defined.replay(
+        defined.replayRoleChanges(
                 trace,
                 (entry, cast) -> {
                     var host = LogLine.host(entry);
@@ -40,11 +40,11 @@ record RolePeriod(int entry, String host, String roles, SimTime from, SimTime to
                     }
                 });
         periods.addAll(current.values());
-        periods.sort(Comparator.comparingInt(RolePeriod::entry));
+        periods.sort(Comparator.comparingInt(RolePeriod::entryIndex));
         return periods;
     }
 
     private RolePeriod withEnd(SimTime end) {
-        return new RolePeriod(entry, host, roles, from, end);
+        return new RolePeriod(entryIndex, host, roles, from, end);
     }
 }

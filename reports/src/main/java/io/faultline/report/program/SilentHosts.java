@@ -29,8 +29,8 @@ final class SilentHosts {
     private static final int MAX_SERIES = 10_000;
     private static final int MAX_SHOWN = 2;
 
-    /// @param steps how many of its lines were the first since a write; a burst is one step
-    private record Series(int first, LogLine last, int count, int steps) {}
+    /// @param burstCount how many of its lines were the first since a write; a burst is one step
+    private record Series(int first, LogLine lastLine, int lineCount, int burstCount) {}
 
     private final SimTime failureTime;
     private final Set<String> clients;
@@ -47,17 +47,17 @@ final class SilentHosts {
         acknowledgementEntries =
                 run.calls().stream()
                         .filter(it ->
-                                it.writes()
+                                it.requestsChange()
                                         && it.status() == ClientCall.Status.OK
-                                        && !run.end(it).isAfter(failureTime))
-                        .map(it -> it.end().orElseThrow())
+                                        && !run.endTime(it).isAfter(failureTime))
+                        .map(it -> it.endIndex().orElseThrow())
                         .sorted()
                         .toList();
     }
 
     void read(LogLine line) {
         if (line.source() != Source.OUTPUT
-                || line.level().isProblem()
+                || line.level().isWarningOrError()
                 || clients.contains(line.host())
                 || line.time().isAfter(failureTime)) {
             return;
@@ -66,48 +66,55 @@ final class SilentHosts {
         if (series.size() < MAX_SERIES || series.containsKey(key)) {
             series.merge(
                     key,
-                    new Series(line.entry(), line, 1, 1),
+                    new Series(line.entryIndex(), line, 1, 1),
                     (before, _) -> extendSeries(before, line));
         }
     }
 
     private Series extendSeries(Series before, LogLine line) {
-        boolean isStep = writesAfter(before.last.entry()) > writesAfter(line.entry());
-        return new Series(before.first, line, before.count + 1, before.steps + (isStep ? 1 : 0));
+        boolean isStep =
+                countWritesAfter(before.lastLine.entryIndex())
+                        > countWritesAfter(line.entryIndex());
+        return new Series(
+                before.first, line, before.lineCount + 1, before.burstCount + (isStep ? 1 : 0));
     }
 
     /// Each host is judged by its most regular line.
-    Stream<Line> lines() {
+    Stream<Line> silenceLines() {
         var usual = new LinkedHashMap<String, Series>();
         series.values()
                 .forEach(it ->
                         usual.merge(
-                                it.last.host(),
+                                it.lastLine.host(),
                                 it,
-                                (one, other) -> other.steps > one.steps ? other : one));
-        return usual.values().stream().filter(this::hasStopped).limit(MAX_SHOWN).map(this::line);
+                                (one, other) -> other.burstCount > one.burstCount ? other : one));
+        return usual.values().stream()
+                .filter(this::hasFallenSilent)
+                .limit(MAX_SHOWN)
+                .map(this::describeSilence);
     }
 
-    private boolean hasStopped(Series lines) {
-        int during = writesAfter(lines.first) - writesAfter(lines.last.entry());
-        int after = writesAfter(lines.last.entry());
-        return lines.steps >= MIN_STEPS
-                && during <= MAX_WRITES_PER_STEP * lines.steps
-                && (long) after * lines.steps >= (long) MIN_MISSED_LINES * during;
+    private boolean hasFallenSilent(Series lines) {
+        int during = countWritesAfter(lines.first) - countWritesAfter(lines.lastLine.entryIndex());
+        int after = countWritesAfter(lines.lastLine.entryIndex());
+        return lines.burstCount >= MIN_STEPS
+                && during <= MAX_WRITES_PER_STEP * lines.burstCount
+                && (long) after * lines.burstCount >= (long) MIN_MISSED_LINES * during;
     }
 
-    private int writesAfter(int entry) {
+    private int countWritesAfter(int entry) {
         int position = Collections.binarySearch(acknowledgementEntries, entry);
         return acknowledgementEntries.size() - (position < 0 ? -1 - position : position + 1);
     }
 
-    private Line line(Series lines) {
-        var last = lines.last.message(0);
+    private Line describeSilence(Series lines) {
+        var last = lines.lastLine.messageExcerptAround(0);
         return last.withText(
                 "fell silent: the last of %s like '%s', although %s followed"
                         .formatted(
-                                Quantity.count(lines.count, "line"),
+                                Quantity.count(lines.lineCount, "line"),
                                 last.text(),
-                                Quantity.count(writesAfter(last.entry()), "acknowledged write")));
+                                Quantity.count(
+                                        countWritesAfter(last.entry()), "acknowledged write")));
     }
 }

@@ -20,23 +20,23 @@ final class StartupBanners {
     /// A start-up lasts this long beyond the program's first open port, or else beyond its start.
     private static final Duration STARTUP_MARGIN = Duration.ofMillis(200);
 
-    /// @param until when the start-up is over
-    private record Start(SimTime until, boolean isFirst, boolean hasListened) {}
+    /// @param startupEnd when the start-up is over
+    private record Start(SimTime startupEnd, boolean isFirst, boolean hasListened) {}
 
     private final SimTime firstFaultOrFailure;
 
     /// The starts of each host by their trace index; looked up, never iterated.
-    private final Map<String, TreeMap<Integer, Start>> starts = new HashMap<>();
+    private final Map<String, TreeMap<Integer, Start>> startsByHost = new HashMap<>();
 
     /// The templates of the first start-ups; looked up, never iterated.
-    private final Set<String> templates = new HashSet<>();
+    private final Set<String> bannerTemplates = new HashSet<>();
 
     /// @param firstFaultOrFailure the first fault, or else the failure. A start-up that lasts until
     ///   then teaches nothing about banners
     StartupBanners(Trace trace, SimTime firstFaultOrFailure) {
         this.firstFaultOrFailure = firstFaultOrFailure;
         for (var entry : trace.only(ProgramStarted.class, PortOpened.class)) {
-            var own = starts.computeIfAbsent(entry.actor(), _ -> new TreeMap<>());
+            var own = startsByHost.computeIfAbsent(entry.actor(), _ -> new TreeMap<>());
             var until = entry.time().plus(STARTUP_MARGIN);
             if (entry.what() instanceof ProgramStarted) {
                 own.put(entry.index(), new Start(until, own.isEmpty(), false));
@@ -50,19 +50,19 @@ final class StartupBanners {
     boolean isBanner(LogLine line) {
         if (line.source() != Source.OUTPUT
                 || line.level() == LogLevel.ERROR
-                || !starts.containsKey(line.host())) {
+                || !startsByHost.containsKey(line.host())) {
             return false;
         }
-        var start = starts.get(line.host()).floorEntry(line.entry());
+        var start = startsByHost.get(line.host()).floorEntry(line.entryIndex());
         if (start == null
-                || line.time().isAfter(start.getValue().until)
+                || line.time().isAfter(start.getValue().startupEnd)
                 || LogLevel.namesException(line.text())) {
             return false;
         }
         var template = LogTemplate.of(line.text());
-        if (start.getValue().isFirst && start.getValue().until.isBefore(firstFaultOrFailure)) {
-            templates.add(template);
+        if (start.getValue().isFirst && start.getValue().startupEnd.isBefore(firstFaultOrFailure)) {
+            bannerTemplates.add(template);
         }
-        return templates.contains(template);
+        return bannerTemplates.contains(template);
     }
 }

@@ -41,10 +41,10 @@ final class SuspectSearch {
     ///
     /// @param operationStart the start of the first operation that is involved, or else the first
     ///   fault
-    record Period(SimTime firstFault, SimTime operationStart, SimTime failure) {}
+    record Period(SimTime firstFaultTime, SimTime operationStart, SimTime failureTime) {}
 
-    /// @param best the occurrence with the highest weight
-    private record Occurrences(LogRecord best, double weight, SimTime first, int count) {}
+    /// @param heaviestRecord the occurrence with the highest weight
+    private record Occurrences(LogRecord heaviestRecord, double weight, SimTime first, int count) {}
 
     private final Period period;
     private final ToDoubleFunction<String> hostWeight;
@@ -59,7 +59,7 @@ final class SuspectSearch {
 
     void read(LogRecord record) {
         var time = record.message().time();
-        if (time.isAfter(period.failure())) {
+        if (time.isAfter(period.failureTime())) {
             return;
         }
         if (isEarlierError(record)) {
@@ -78,9 +78,9 @@ final class SuspectSearch {
         var message = record.message();
         return message.level() == LogLevel.ERROR
                 && !isBrokenConnection(record)
-                && recency(message.time()) == 1
+                && recencyFactor(message.time()) == 1
                 && hostWeight.applyAsDouble(message.host()) == 1
-                && (firstError == null || message.entry() < firstError.message().entry());
+                && (firstError == null || message.entryIndex() < firstError.message().entryIndex());
     }
 
     private boolean coincidesWithFirstError(LogLine message) {
@@ -98,7 +98,7 @@ final class SuspectSearch {
     private Occurrences merge(Occurrences earlier, Occurrences later) {
         var best = later.weight > earlier.weight ? later : earlier;
         var first = later.first.isBefore(earlier.first) ? later.first : earlier.first;
-        return new Occurrences(best.best, best.weight, first, earlier.count + 1);
+        return new Occurrences(best.heaviestRecord, best.weight, first, earlier.count + 1);
     }
 
     private double weight(LogRecord record) {
@@ -112,11 +112,11 @@ final class SuspectSearch {
         return level
                 * (record.rootCause().isPresent() ? EXCEPTION_FACTOR : 1)
                 * (message.host().isEmpty() ? 1 : hostWeight.applyAsDouble(message.host()))
-                * Math.sqrt(recency(message.time()));
+                * Math.sqrt(recencyFactor(message.time()));
     }
 
-    private double recency(SimTime time) {
-        if (time.isBefore(period.firstFault())) {
+    private double recencyFactor(SimTime time) {
+        if (time.isBefore(period.firstFaultTime())) {
             return BEFORE_FAULTS_FACTOR;
         }
         return time.isBefore(period.operationStart()) ? BEFORE_OPERATION_FACTOR : 1;
@@ -125,37 +125,43 @@ final class SuspectSearch {
     /// @param isCompared whether they will be compared with passing runs
     List<SuspectLine> suspects(boolean isCompared) {
         return occurrencesByTemplate.entrySet().stream()
-                .map(it -> suspect(it.getKey(), it.getValue(), isCompared))
+                .map(it -> toSuspectLine(it.getKey(), it.getValue(), isCompared))
                 .toList();
     }
 
     /// The recency of the best occurrence and that of the first count equally.
-    private SuspectLine suspect(int template, Occurrences all, boolean isCompared) {
+    private SuspectLine toSuspectLine(int template, Occurrences all, boolean isCompared) {
         double weight =
                 all.weight
-                        * (!isCompared && isBrokenConnection(all.best)
+                        * (!isCompared && isBrokenConnection(all.heaviestRecord)
                                 ? BROKEN_CONNECTION_FACTOR
                                 : 1)
-                        * (coincidesWithFirstError(all.best.message()) ? FIRST_ERROR_FACTOR : 1)
-                        * Math.sqrt(recency(all.first))
+                        * (coincidesWithFirstError(all.heaviestRecord.message())
+                                ? FIRST_ERROR_FACTOR
+                                : 1)
+                        * Math.sqrt(recencyFactor(all.first))
                         / (1 + REPETITION_FACTOR * StrictMath.log(all.count));
         return new SuspectLine(
                 template,
                 (int) Math.round(100 * weight),
-                all.best.message().level().isProblem() || all.best.rootCause().isPresent(),
-                all.best.line());
+                all.heaviestRecord.message().level().isWarningOrError()
+                        || all.heaviestRecord.rootCause().isPresent(),
+                all.heaviestRecord.toEvidenceLine());
     }
 
     /// The best suspects, in order of rank. Without passing runs, only warnings and errors since
     /// the first fault qualify.
-    Lines lines(PassingRuns passing) {
+    Lines topSuspectLines(PassingRuns passing) {
         var candidates =
                 suspects(passing.runCount() > 0).stream()
                         .filter(it ->
                                 passing.runCount() > 0
                                         || it.isProblem()
-                                                && !it.line().time().isBefore(period.firstFault()))
-                        .filter(it -> passing.frequency(it.template()) < COMMON_RUN_FRACTION)
+                                                && !it.line()
+                                                        .time()
+                                                        .isBefore(period.firstFaultTime()))
+                        .filter(it ->
+                                passing.templateProbability(it.template()) < COMMON_RUN_FRACTION)
                         .toList();
         var lines =
                 SuspectLine.ranked(candidates, passing, MAX_SHOWN).stream()

@@ -9,7 +9,7 @@ import java.util.List;
 /// intervals. `program.js` redraws it after a zoom.
 final class TimeAxis {
 
-    private static final int TICKS = 6;
+    private static final int TARGET_TICK_COUNT = 6;
 
     private TimeAxis() {}
 
@@ -25,15 +25,15 @@ final class TimeAxis {
     }
 
     static void write(SimTime end, Html html) {
-        html.raw("<div class=\"lane axis\"><span></span><svg width=\"100%\" height=\"18\">");
-        long step = tickInterval(end.nanos(), TICKS);
+        html.appendRaw("<div class=\"lane axis\"><span></span><svg width=\"100%\" height=\"18\">");
+        long step = tickInterval(end.nanos(), TARGET_TICK_COUNT);
         for (long time = 0; time < end.nanos(); time += step) {
-            var x = Lane.percent(Lane.fraction(new SimTime(time), end));
+            var x = Lane.formatPercent(Lane.fractionOfRun(new SimTime(time), end));
             html.write(
                     "<line class=\"s-muted\" x1=\"%s\" x2=\"%s\" y1=\"4\" y2=\"18\"/>"
                             + "<text class=\"f-muted\" x=\"%s\" dx=\"3\" y=\"13\">%ss</text>",
                     x, x, x, Timestamps.formatSeconds(time));
         }
-        html.raw("</svg></div>\n");
+        html.appendRaw("</svg></div>\n");
     }
 }

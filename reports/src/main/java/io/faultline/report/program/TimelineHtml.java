@@ -14,36 +14,36 @@ import java.util.List;
 /// the log.
 final class TimelineHtml {
 
-    private static final int FINDING_BYTES = 30_000;
-    private static final int HOST_BYTES = 350_000;
-    private static final int CLIENT_BYTES = 450_000;
-    private static final int CHART_BYTES = 250_000;
-    private static final int CONNECTION_BYTES = 250_000;
+    private static final int MAX_FINDING_LANE_BYTES = 30_000;
+    private static final int MAX_HOST_LANE_BYTES = 350_000;
+    private static final int MAX_CLIENT_LANE_BYTES = 450_000;
+    private static final int MAX_CHART_BYTES = 250_000;
+    private static final int MAX_CONNECTION_LANE_BYTES = 250_000;
     private static final int MAX_LANES = 100;
 
     private final ProgramRun run;
     private final List<Evidence> evidence;
-    private final List<SimTime> failure;
+    private final List<SimTime> cursorTimes;
     private final Html html;
 
     TimelineHtml(ProgramRun run, List<Evidence> evidence, Html html) {
         this.run = run;
         this.evidence = evidence;
         this.html = html;
-        failure = evidence.stream().limit(1).map(Evidence::time).toList();
+        cursorTimes = evidence.stream().limit(1).map(Evidence::time).toList();
     }
 
     void write(List<FindingBar> findings) {
         html.write(
                 "<div class=\"card\" id=\"lanes\" data-end=\"%s\"",
-                Timestamps.formatSeconds(run.end().nanos()));
+                Timestamps.formatSeconds(run.endTime().nanos()));
         evidence.stream()
                 .limit(1)
                 .forEach(it ->
                         html.write(
                                 " data-focus=\"%s\"",
                                 Timestamps.formatSeconds(it.focus().nanos())));
-        html.raw(
+        html.appendRaw(
                 """
                 ><div class="controls" hidden><button type="button" id="zoom-in">Zoom in</button>\
                 <button type="button" id="zoom-out">Zoom out</button>\
@@ -53,31 +53,32 @@ final class TimelineHtml {
                 <span>Click to scroll the log; drag to zoom.</span></div>
                 <div id="tracks"><div id="cursor" hidden></div><div id="selection" hidden></div>
                 """);
-        TimeAxis.write(run.end(), html);
-        boolean isMerged = writeLanes(FindingBar.lanes(findings), FINDING_BYTES);
-        isMerged |= writeLanes(HostLanes.of(run, evidence), HOST_BYTES);
-        isMerged |= writeLanes(ClientLanes.of(run), CLIENT_BYTES);
-        isMerged |= writeLanes(ClientLanes.charts(run), CHART_BYTES);
+        TimeAxis.write(run.endTime(), html);
+        boolean isMerged = writeLanes(FindingBar.toLanes(findings), MAX_FINDING_LANE_BYTES);
+        isMerged |= writeLanes(HostLanes.of(run, evidence), MAX_HOST_LANE_BYTES);
+        isMerged |= writeLanes(ClientLanes.of(run), MAX_CLIENT_LANE_BYTES);
+        isMerged |= writeLanes(ClientLanes.throughputAndLatencyCharts(run), MAX_CHART_BYTES);
         var connections = ConnectionLanes.of(run);
         if (!connections.isEmpty()) {
             html.write(
                     "<details id=\"connections\"><summary>Connections: %s of hosts</summary>\n",
                     Quantity.count(connections.size(), "pair"));
-            isMerged |= writeLanes(connections, CONNECTION_BYTES);
-            html.raw("<ul class=\"legend\">");
+            isMerged |= writeLanes(connections, MAX_CONNECTION_LANE_BYTES);
+            html.appendRaw("<ul class=\"legend\">");
             writeLegendBar("f-healthy", 18, "traffic");
             writeLegendBar("f-fault", 18, "link cut");
             writeLegendBar("f-bad", 2, "refused, reset or timed out");
             writeLegendDot("f-muted", "lost packet");
-            html.raw("</ul></details>\n");
+            html.appendRaw("</ul></details>\n");
         }
-        html.raw("</div>\n<p id=\"picked\" class=\"note\" role=\"status\" hidden></p>\n");
+        html.appendRaw("</div>\n<p id=\"picked\" class=\"note\" role=\"status\" hidden></p>\n");
         writeLegend();
         if (isMerged) {
-            html.raw("<p class=\"note\">To limit the size of this report, neighbouring marks of");
-            html.raw(" the same kind are merged; their tooltips give the count.</p>\n");
+            html.appendRaw(
+                    "<p class=\"note\">To limit the size of this report, neighbouring marks of");
+            html.appendRaw(" the same kind are merged; their tooltips give the count.</p>\n");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     /// Shares a budget among lanes; the smaller ones leave their remainder to the larger ones.
@@ -87,23 +88,23 @@ final class TimelineHtml {
         var lanes = all.stream().limit(MAX_LANES).toList();
         var written = new IdentityHashMap<Lane, String>();
         int left = budget;
-        for (var lane : lanes.stream().sorted(Comparator.comparingInt(Lane::size)).toList()) {
+        for (var lane : lanes.stream().sorted(Comparator.comparingInt(Lane::markCount)).toList()) {
             var part = Html.fragment();
-            lane.write(run.end(), failure, left / (lanes.size() - written.size()), part);
+            lane.write(run.endTime(), cursorTimes, left / (lanes.size() - written.size()), part);
             written.put(lane, part.toString());
             left -= Excerpts.utf8Length(part.toString());
         }
-        lanes.forEach(lane -> html.raw(written.get(lane)));
+        lanes.forEach(lane -> html.appendRaw(written.get(lane)));
         if (lanes.size() < all.size()) {
             html.write(
                     "<p class=\"note\">%s omitted.</p>\n",
                     Quantity.count(all.size() - lanes.size(), "further lane"));
         }
-        return lanes.stream().anyMatch(Lane::isMerged);
+        return lanes.stream().anyMatch(Lane::hasMergedMarks);
     }
 
     private void writeLegend() {
-        html.raw("<ul class=\"legend\">");
+        html.appendRaw("<ul class=\"legend\">");
         writeLegendBar("f-fault", 18, "fault");
         for (var state : List.of(HostState.PAUSED, HostState.KILLED, HostState.CRASHED)) {
             writeLegendBar(state.cssClass(), 18, state.description());
@@ -122,13 +123,13 @@ final class TimelineHtml {
                 .filter(it -> !it.mentions().lines().isEmpty())
                 .forEach(it ->
                         writeLegendDot("f-found", "mentions " + String.join(" or ", it.values())));
-        for (var time : failure) {
+        for (var time : cursorTimes) {
             html.write(
                     "<li><svg class=\"sign\" width=\"4\" height=\"14\"><line class=\"s-bad\""
                             + " x1=\"2\" x2=\"2\" y2=\"14\"/></svg>failure at %s</li>",
                     Timestamps.formatInstant(time));
         }
-        html.raw("</ul>\n");
+        html.appendRaw("</ul>\n");
     }
 
     private void writeLegendBar(String ink, int width, String meaning) {

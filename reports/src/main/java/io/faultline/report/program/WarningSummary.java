@@ -27,26 +27,26 @@ final class WarningSummary {
     private final Map<List<String>, Group> groups = new LinkedHashMap<>();
     private final SimTime from;
     private final SimTime to;
-    private final SimTime focus;
+    private final SimTime focusTime;
     private final Set<String> suspectHosts;
     private final NearestInTime<Line> warningsWithId;
     private int ungroupedCount;
 
     /// @param suspectHosts the hosts that the violation names
-    WarningSummary(SimTime from, SimTime to, SimTime focus, Set<String> suspectHosts) {
+    WarningSummary(SimTime from, SimTime to, SimTime focusTime, Set<String> suspectHosts) {
         this.suspectHosts = suspectHosts;
         this.from = from;
         this.to = to;
-        this.focus = focus;
-        warningsWithId = new NearestInTime<>(focus, MAX_WARNINGS_WITH_ID);
+        this.focusTime = focusTime;
+        warningsWithId = new NearestInTime<>(focusTime, MAX_WARNINGS_WITH_ID);
     }
 
     void read(LogLine line) {
-        if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
+        if (!line.beginsWarningOrError() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
         }
         if (line.source() == Source.OUTPUT && suspectHosts.contains(line.host())) {
-            var message = line.message(0);
+            var message = line.messageExcerptAround(0);
             Identifiers.trailingIdentifier(message.text())
                     .ifPresent(_ -> warningsWithId.add(line.time(), message));
         }
@@ -59,19 +59,20 @@ final class WarningSummary {
                         : line.host();
         var key = List.of(host, LogTemplate.of(line.text()));
         if (groups.size() < MAX_GROUPS || groups.containsKey(key)) {
-            groups.merge(key, new Group(line.message(0), line.level(), 1), this::merge);
+            groups.merge(
+                    key, new Group(line.messageExcerptAround(0), line.level(), 1), this::merge);
         } else {
             ungroupedCount++;
         }
     }
 
     private Group merge(Group earlier, Group later) {
-        var closer = distance(later) < distance(earlier) ? later : earlier;
+        var closer = nanosFromFocus(later) < nanosFromFocus(earlier) ? later : earlier;
         return new Group(closer.line(), closer.level(), earlier.count() + 1);
     }
 
-    private long distance(Group group) {
-        return Math.abs(group.line().time().nanos() - focus.nanos());
+    private long nanosFromFocus(Group group) {
+        return Math.abs(group.line().time().nanos() - focusTime.nanos());
     }
 
     /// Warnings of an accused host that end in an identifier.
@@ -83,14 +84,14 @@ final class WarningSummary {
     private List<Line> rareWarnings() {
         return groups.values().stream()
                 .filter(it -> it.count() == 1 && suspectHosts.contains(it.line().host()))
-                .sorted(Comparator.comparingLong(this::distance))
+                .sorted(Comparator.comparingLong(this::nanosFromFocus))
                 .limit(MAX_RARE_WARNINGS)
                 .map(Group::line)
                 .toList();
     }
 
     /// @param shown lines that appear elsewhere, and are left out here
-    Lines lines(Lines shown) {
+    Lines linesExcluding(Lines shown) {
         var entries = shown.lines().stream().map(Line::entry).toList();
         var all =
                 groups.values().stream()
@@ -104,9 +105,9 @@ final class WarningSummary {
                                 Comparator.comparing(Group::level)
                                         .reversed()
                                         .thenComparing(group -> !rare.contains(group.line()))
-                                        .thenComparingLong(this::distance))
+                                        .thenComparingLong(this::nanosFromFocus))
                         .limit(MAX_SHOWN)
-                        .map(group -> group.line().withSimilar(group.count() - 1))
+                        .map(group -> group.line().withSimilarCount(group.count() - 1))
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
         return new Lines(kept, all.size() - kept.size() + ungroupedCount);

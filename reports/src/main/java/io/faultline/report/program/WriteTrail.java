@@ -26,7 +26,7 @@ final class WriteTrail {
     private static final int MAX_SHOWN = 40;
 
     private final ProgramRun run;
-    private final List<String> ids;
+    private final List<String> writtenIds;
     private final List<ClientCall> writes;
     private final List<Line> lines = new ArrayList<>();
 
@@ -35,10 +35,10 @@ final class WriteTrail {
         writes =
                 run.calls().stream()
                         .filter(it ->
-                                anomaly.calls().contains(it.begin())
+                                anomaly.calls().contains(it.invocationIndex())
                                         && it.writtenValue().isPresent())
                         .toList();
-        ids =
+        writtenIds =
                 Stream.concat(
                                 anomaly.values().stream(),
                                 writes.stream().flatMap(it -> it.writtenValue().stream()))
@@ -51,10 +51,10 @@ final class WriteTrail {
         var trail = new WriteTrail(anomaly, run);
         trail.writes.forEach(trail::addAttemptStarts);
         var transactions =
-                run.history().requests().transactions().stream()
+                run.clientHistory().requests().transactions().stream()
                         .filter(it -> it.statements().stream().anyMatch(trail::mentionsId))
                         .toList();
-        transactions.forEach(it -> trail.add(it, sender(it, transactions)));
+        transactions.forEach(it -> trail.add(it, describeSender(it, transactions)));
         trail.writes.forEach(trail::addAttemptOutcomes);
         var shown =
                 trail.lines.stream()
@@ -66,14 +66,14 @@ final class WriteTrail {
     }
 
     private void addAttemptStarts(ClientCall write) {
-        var attempts = run.history().attempts(write);
+        var attempts = run.clientHistory().attempts(write);
         for (int i = 0; i < attempts.size(); i++) {
             var attempt = attempts.get(i);
             var text =
                     "%s is sent to %s".formatted(attemptLabel(write, attempts, i), attempt.host());
             lines.add(
                     new Line(
-                            write.begin(),
+                            write.invocationIndex(),
                             attempt.sent(),
                             write.client(),
                             Excerpts.truncateLine(text)));
@@ -81,7 +81,7 @@ final class WriteTrail {
     }
 
     private void addAttemptOutcomes(ClientCall write) {
-        var attempts = run.history().attempts(write);
+        var attempts = run.clientHistory().attempts(write);
         for (int i = 0; i < attempts.size(); i++) {
             var name = attemptLabel(write, attempts, i);
             attempts.get(i)
@@ -102,7 +102,7 @@ final class WriteTrail {
     }
 
     /// The client of a transaction, with the number of its connection if it used several.
-    private static String sender(SqlTransaction transaction, List<SqlTransaction> all) {
+    private static String describeSender(SqlTransaction transaction, List<SqlTransaction> all) {
         var ports =
                 all.stream()
                         .filter(it -> it.client().equals(transaction.client()))
@@ -140,7 +140,7 @@ final class WriteTrail {
     /// A short id, such as `17`, occurs by coincidence. It counts only as a whole value, in a
     /// statement that returns it alone or that runs during its write.
     private boolean mentionsId(Statement statement) {
-        return ids.stream()
+        return writtenIds.stream()
                 .anyMatch(id ->
                         Mentions.isDistinctive(id)
                                 ? Stream.of(
@@ -158,7 +158,9 @@ final class WriteTrail {
     private boolean isDuringWrite(String id, SimTime time) {
         return writes.stream()
                 .filter(it -> it.writtenValue().equals(Optional.of(id)))
-                .anyMatch(it -> !time.isBefore(run.time(it.begin())) && !time.isAfter(run.end(it)));
+                .anyMatch(it ->
+                        !time.isBefore(run.timeOfEntry(it.invocationIndex()))
+                                && !time.isAfter(run.endTime(it)));
     }
 
     private String describe(Statement statement) {
@@ -181,7 +183,7 @@ final class WriteTrail {
     private String excerpt(String text) {
         return Excerpts.excerptAround(
                 text,
-                ids.stream()
+                writtenIds.stream()
                         .mapToInt(id -> Mentions.indexOfWord(text, id, 0))
                         .filter(at -> at >= 0)
                         .min()

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// n7 db`.
 public final class NameRanges {
 
-    private static final Pattern NUMBERED = Pattern.compile("(.*?)(0|[1-9]\\d{0,8})");
+    private static final Pattern NUMBERED_NAME = Pattern.compile("(.*?)(0|[1-9]\\d{0,8})");
 
     private NameRanges() {}
 
@@ -38,8 +38,8 @@ public final class NameRanges {
     }
 
     private static boolean areConsecutive(String name, String next) {
-        Matcher one = NUMBERED.matcher(name);
-        Matcher other = NUMBERED.matcher(next);
+        Matcher one = NUMBERED_NAME.matcher(name);
+        Matcher other = NUMBERED_NAME.matcher(next);
         return one.matches()
                 && other.matches()
                 && one.group(1).equals(other.group(1))

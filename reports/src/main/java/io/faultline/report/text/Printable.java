@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 public final class Printable {
 
     /// Select Graphic Rendition (ECMA-48, 8.3.117): the colours of a log line.
-    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;:]*m");
+    private static final Pattern ANSI_COLOUR_SEQUENCE = Pattern.compile("\u001b\\[[0-9;:]*m");
 
     private Printable() {}
 
@@ -18,7 +18,8 @@ public final class Printable {
             return text;
         }
         var shown = new StringBuilder();
-        for (char c : COLOUR.matcher(text).replaceAll("").stripTrailing().toCharArray()) {
+        for (char c :
+                ANSI_COLOUR_SEQUENCE.matcher(text).replaceAll("").stripTrailing().toCharArray()) {
             switch (c) {
                 case '\n' -> shown.append("\\n");
                 case '\r' -> shown.append("\\r");

@@ -58,11 +58,11 @@ public final class SentenceTemplate {
     }
 
     /// Whether the template yields text for an observation; a conditional one may not.
-    public boolean describes(Object observation) {
-        return !sentence.value().startsWith("[") || !write(observation).isEmpty();
+    public boolean hasTextFor(Object observation) {
+        return !sentence.value().startsWith("[") || !render(observation).isEmpty();
     }
 
-    public String write(Object observation) {
+    public String render(Object observation) {
         var written = new StringBuilder();
         parse.write(observation, written);
         return written.toString();
@@ -76,12 +76,13 @@ public final class SentenceTemplate {
             pieces.add(literal(sentence.substring(end, piece.start())));
             pieces.add(
                     piece.group("value") == null
-                            ? choice(
+                            ? conditionalText(
                                     value(kind, piece.group("asked")),
                                     piece.group("one") != null,
                                     parse(kind, piece.group("first")),
                                     parse(kind, piece.group("second")))
-                            : component(value(kind, piece.group("value")), piece.group("noun")));
+                            : componentText(
+                                    value(kind, piece.group("value")), piece.group("noun")));
             end = piece.end();
         }
         pieces.add(literal(sentence.substring(end)));
@@ -92,7 +93,7 @@ public final class SentenceTemplate {
         return (_, to) -> to.append(letters);
     }
 
-    private static Text component(Function<Object, Object> value, String noun) {
+    private static Text componentText(Function<Object, Object> value, String noun) {
         return noun == null
                 ? (observation, to) -> to.append(formatValue(value.apply(observation)))
                 : (observation, to) ->
@@ -103,7 +104,7 @@ public final class SentenceTemplate {
         return noun.equals("#") ? Quantity.count(number) : Quantity.count(number, noun);
     }
 
-    private static Text choice(
+    private static Text conditionalText(
             Function<Object, Object> value, boolean ifOne, Text first, Text second) {
         return (observation, to) -> {
             long size = magnitude(value.apply(observation));

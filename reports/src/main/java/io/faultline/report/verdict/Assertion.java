@@ -54,7 +54,7 @@ public record Assertion(AssertionType demand, String message) {
                 .flatMap(message ->
                         switch (message.key) {
                             case ASSERTION_KEY ->
-                                    message.assertion()
+                                    message.toAssertion()
                                             .filter(_ -> message.isFlagSet("hit"))
                                             .map(it ->
                                                     new Reached(
@@ -68,7 +68,7 @@ public record Assertion(AssertionType demand, String message) {
     static Optional<Assertion> parseAssertion(String line) {
         return Message.in(line)
                 .filter(it -> ASSERTION_KEY.equals(it.key))
-                .flatMap(Message::assertion);
+                .flatMap(Message::toAssertion);
     }
 
     /// Whether a line is meant to report an assertion, but lacks what is needed to check it.
@@ -77,7 +77,8 @@ public record Assertion(AssertionType demand, String message) {
                 && Message.in(line)
                         .filter(it ->
                                 !ASSERTION_KEY.equals(it.key)
-                                        || it.assertion().isPresent() && it.hasFlags())
+                                        || it.toAssertion().isPresent()
+                                                && it.hasHitAndConditionFlags())
                         .isEmpty();
     }
 
@@ -103,12 +104,12 @@ public record Assertion(AssertionType demand, String message) {
             return "true".equals(values.get(flag));
         }
 
-        boolean hasFlags() {
+        boolean hasHitAndConditionFlags() {
             return Stream.of("hit", "condition")
                     .allMatch(it -> isFlagSet(it) || "false".equals(values.get(it)));
         }
 
-        Optional<Assertion> assertion() {
+        Optional<Assertion> toAssertion() {
             return AssertionType.named(values.getOrDefault("display_type", ""))
                     .or(() ->
                             AssertionType.of(

@@ -44,7 +44,7 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
         private Trace.Entry firstTrue;
         private Trace.Entry firstFalse;
 
-        void add(Trace.Entry entry, boolean condition) {
+        void recordEvaluation(Trace.Entry entry, boolean condition) {
             if (condition) {
                 firstTrue = firstTrue == null ? entry : firstTrue;
             } else {
@@ -58,18 +58,18 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
     }
 
     /// Returns one result per assertion that did not hold, and one for all those that held.
-    public List<Judgement> judge(Trace trace) {
-        var records = records(trace);
+    public List<Judgement> check(Trace trace) {
+        var records = readEvaluations(trace);
         var judgements = new ArrayList<Judgement>();
         records.entrySet().stream()
                 .flatMap(it -> failureJudgement(it).stream())
                 .forEach(judgements::add);
         int holding = records.size() - judgements.size();
         for (var call : unnamedCalls) {
-            if (call.demand.mustBeReached() && !mayBeReached(call, records)) {
+            if (call.demand.mustBeReached() && !mayHaveBeenReached(call, records)) {
                 judgements.add(
                         new Judgement(
-                                CheckKind.ASSERTION.of(call.toString()),
+                                CheckKind.ASSERTION.idWithKey(call.toString()),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 "no program reached the assertion, whose message is not a"
@@ -80,7 +80,7 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
         if (holding > 0) {
             judgements.add(
                     new Judgement(
-                            CheckKind.OTHER_ASSERTIONS.id(),
+                            CheckKind.OTHER_ASSERTIONS.idWithoutKey(),
                             Concern.SAFETY,
                             Answer.HELD,
                             Quantity.count(holding, "assertion") + " held in program code"));
@@ -90,8 +90,8 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
 
     /// Returns, by check name, whether this run satisfied each assertion that at least one run of a
     /// search must satisfy.
-    public SortedMap<String, Boolean> coverage(Trace trace) {
-        var records = records(trace);
+    public SortedMap<String, Boolean> satisfiedByCheckName(Trace trace) {
+        var records = readEvaluations(trace);
         var coverage = new TreeMap<String, Boolean>();
         records.forEach((assertion, record) -> {
             if (assertion.demand().mustBeReached()) {
@@ -100,20 +100,20 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
         });
         unnamedCalls.stream()
                 .filter(call -> call.demand.mustBeReached())
-                .forEach(call -> coverage.put(call.toString(), mayBeReached(call, records)));
+                .forEach(call -> coverage.put(call.toString(), mayHaveBeenReached(call, records)));
         return coverage;
     }
 
     /// The SDK does not report where a call is. So calls with computed messages count as reached
     /// only if there are at least as many messages of their kind that the code does not contain.
-    private boolean mayBeReached(Unnamed call, Map<Assertion, Record> records) {
+    private boolean mayHaveBeenReached(Unnamed call, Map<Assertion, Record> records) {
         return records.keySet().stream()
                         .filter(it -> it.demand() == call.demand && !knownAssertions.contains(it))
                         .count()
                 >= unnamedCalls.stream().filter(it -> it.demand == call.demand).count();
     }
 
-    private Map<Assertion, Record> records(Trace trace) {
+    private Map<Assertion, Record> readEvaluations(Trace trace) {
         var records = new LinkedHashMap<Assertion, Record>();
         knownAssertions.forEach(assertion -> records.put(assertion, new Record()));
         for (var entry : trace.only(AntithesisOutput.class, Printed.class)) {
@@ -123,7 +123,7 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
             Assertion.in(line)
                     .ifPresent(reached ->
                             records.computeIfAbsent(reached.assertion(), _ -> new Record())
-                                    .add(entry, reached.condition()));
+                                    .recordEvaluation(entry, reached.condition()));
         }
         return records;
     }
@@ -135,7 +135,7 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
             var entry = record.firstFalse;
             return Optional.of(
                     new Judgement(
-                                    CheckKind.ASSERTION.of(assertion.getKey().toString()),
+                                    CheckKind.ASSERTION.idWithKey(assertion.getKey().toString()),
                                     Concern.SAFETY,
                                     Answer.VIOLATED,
                                     "%s %s at %s"
@@ -151,7 +151,7 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
         return record.firstTrue == null && demand.mustBeReached()
                 ? Optional.of(
                         new Judgement(
-                                CheckKind.ASSERTION.of(assertion.getKey().toString()),
+                                CheckKind.ASSERTION.idWithKey(assertion.getKey().toString()),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 record.firstFalse == null
@@ -173,7 +173,7 @@ public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedC
                 .findFirst()
                 .map(entry ->
                         new Judgement(
-                                CheckKind.ASSERTIONS_UNDERSTOOD.id(),
+                                CheckKind.ASSERTIONS_UNDERSTOOD.idWithoutKey(),
                                 Concern.COMPLETION,
                                 Answer.INCONCLUSIVE,
                                 ("%s reported an assertion at %s that cannot be read; it must be"

@@ -60,29 +60,29 @@ public enum CheckKind {
     /// The key is the host of a program that uses the substitute for RocksDB.
     SUPPORTED_ROCKSDB_CALLS("RocksDB on %s supports all calls");
 
-    private final String template;
+    private final String nameTemplate;
 
-    CheckKind(String template) {
-        this.template = template;
+    CheckKind(String nameTemplate) {
+        this.nameTemplate = nameTemplate;
     }
 
     /// The check of a kind that has no key.
-    public CheckId id() {
-        return of("");
+    public CheckId idWithoutKey() {
+        return idWithKey("");
     }
 
-    public CheckId of(String key) {
+    public CheckId idWithKey(String key) {
         return new CheckId(this, key);
     }
 
     /// Whether it fails because Faultline does not simulate something.
-    public boolean isLimitation() {
+    public boolean isSimulatorLimitation() {
         return this == SUPPORTED_FEATURES
                 || this == SUPPORTED_REQUESTS
                 || this == SUPPORTED_ROCKSDB_CALLS;
     }
 
     String name(String key) {
-        return template.formatted(key);
+        return nameTemplate.formatted(key);
     }
 }

@@ -117,7 +117,7 @@ public enum Occurrence {
     public Judgement never(Trace trace) {
         var first = first(trace);
         return new Judgement(
-                        CheckKind.NEVER.of(label()),
+                        CheckKind.NEVER.idWithKey(label()),
                         Concern.SAFETY,
                         first.isPresent() ? Answer.VIOLATED : Answer.HELD,
                         first.map(entry -> "at " + entry.time() + ": " + sentence(entry))
@@ -135,7 +135,7 @@ public enum Occurrence {
     /// The same, given its first occurrence.
     public Judgement sometimes(Optional<Trace.Entry> first) {
         return new Judgement(
-                CheckKind.SOMETIMES.of(label()),
+                CheckKind.SOMETIMES.idWithKey(label()),
                 Concern.COVERAGE,
                 first.isPresent() ? Answer.HELD : Answer.INCONCLUSIVE,
                 first.map(entry -> "first at " + entry.time())

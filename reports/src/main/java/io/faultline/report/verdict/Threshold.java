@@ -213,7 +213,7 @@ public record Threshold(
 
     private Judgement judgement(Answer answer, String finding) {
         return new Judgement(
-                CheckKind.THRESHOLD.of(toString()), Concern.THRESHOLD, answer, finding);
+                CheckKind.THRESHOLD.idWithKey(toString()), Concern.THRESHOLD, answer, finding);
     }
 
     @Override

@@ -94,7 +94,9 @@ public record Verdict(List<Judgement> judgements, List<Note> notes) {
     }
 
     private static boolean isFailedAssertion(Judgement judgement) {
-        return judgement.check().equals(CheckKind.NEVER.of(Occurrence.ASSERTION_FAILED.label()));
+        return judgement
+                .check()
+                .equals(CheckKind.NEVER.idWithKey(Occurrence.ASSERTION_FAILED.label()));
     }
 
     private boolean any(Answer answer) {

@@ -44,7 +44,7 @@ class ClusterMapTest {
                 .at(2000, TraceBuilder.suspected(P1, StatusReason.HEARTBEAT_MISS))
                 .at(3000, new PartitionUp(P1));
 
-        var map = map(List.of());
+        var map = buildMap(List.of());
         assertThat(map.spots())
                 .extracting(ClusterMap.Spot::name)
                 .containsExactly("coordinator", "n0", "n1", "n2");
@@ -67,7 +67,7 @@ class ClusterMapTest {
                 .at(1000, new PartitionDown(P0, DownCause.CRASHED))
                 .at(2000, new BucketTaken(2, P1, 2, Duration.ZERO));
 
-        var map = map(List.of());
+        var map = buildMap(List.of());
         assertThat(stateTextAt(map, 1, 0)).isEqualTo("up\nserves buckets 0–3");
         assertThat(stateTextAt(map, 2, 0)).isEqualTo("up\nreplicates buckets 0–3");
         assertThat(stateTextAt(map, 1, 1000)).isEqualTo("crashed");
@@ -81,10 +81,11 @@ class ClusterMapTest {
                 .at(1000, new LeaderElected(new NodeId("n2"), 1))
                 .at(1500, new LeaderFollowed(new NodeId("n0"), new NodeId("n2"), 1));
 
-        var map = map(List.of());
+        var map = buildMap(List.of());
         assertThat(map.spots()).hasSize(3);
-        assertThat(ClusterMap.valueAt(time(0), map.controllers())).isEqualTo("none");
-        assertThat(ClusterMap.valueAt(time(1500), map.controllers())).isEqualTo("n2 in term 1");
+        assertThat(ClusterMap.valueAt(time(0), map.controllerChanges())).isEqualTo("none");
+        assertThat(ClusterMap.valueAt(time(1500), map.controllerChanges()))
+                .isEqualTo("n2 in term 1");
         assertThat(stateTextAt(map, 2, 1200)).isEqualTo("up\nstale leader in term 1");
         assertThat(stateTextAt(map, 2, 1500)).isEqualTo("up\n★ leader in term 1");
     }
@@ -93,9 +94,9 @@ class ClusterMapTest {
     void aCrashedCoordinatorIsNotShownAsInCharge() {
         trace.place(1).at(1000, new NodeCrashed(Topology.COORDINATOR));
 
-        var map = map(List.of());
-        assertThat(ClusterMap.valueAt(time(0), map.controllers())).isEqualTo("coordinator");
-        assertThat(ClusterMap.valueAt(time(1000), map.controllers())).startsWith("none (");
+        var map = buildMap(List.of());
+        assertThat(ClusterMap.valueAt(time(0), map.controllerChanges())).isEqualTo("coordinator");
+        assertThat(ClusterMap.valueAt(time(1000), map.controllerChanges())).startsWith("none (");
         assertThat(stateTextAt(map, 0, 1000)).isEqualTo("crashed");
     }
 
@@ -106,7 +107,7 @@ class ClusterMapTest {
         var others = List.of(new NodeId("n1"), new NodeId("n2"));
 
         var map =
-                map(
+                buildMap(
                         List.of(
                                 new NetworkPartitionState(
                                         time(1000),
@@ -114,20 +115,21 @@ class ClusterMapTest {
                                         List.of(new Way(0, 1), new Way(1, 0))),
                                 new NetworkPartitionState(
                                         time(2000), List.of(one, others), List.of(new Way(1, 0)))));
-        assertThat(ClusterMap.valueAt(time(999), map.cuts()).sentence()).isEqualTo("connected");
-        assertThat(ClusterMap.valueAt(time(1000), map.cuts()).sentence())
+        assertThat(ClusterMap.valueAt(time(999), map.connectivityChanges()).sentence())
+                .isEqualTo("connected");
+        assertThat(ClusterMap.valueAt(time(1000), map.connectivityChanges()).sentence())
                 .isEqualTo("split, A ✕ B (A: n0; B: n1 n2)");
-        assertThat(ClusterMap.valueAt(time(1000), map.cuts()).sides())
+        assertThat(ClusterMap.valueAt(time(1000), map.connectivityChanges()).sideLabels())
                 .containsExactly("", "A", "B", "B");
-        assertThat(ClusterMap.valueAt(time(2000), map.cuts()).sentence())
+        assertThat(ClusterMap.valueAt(time(2000), map.connectivityChanges()).sentence())
                 .startsWith("split, B cannot reach A");
     }
 
     @Test
-    void manyNodesShareBoxes() {
+    void aLargeClusterIsDrawnWithSeveralNodesPerBox() {
         trace.place(1000).at(1000, new PartitionDown(new PartitionId(7), DownCause.PAUSED));
 
-        var map = map(List.of());
+        var map = buildMap(List.of());
         assertThat(map.spots()).hasSize(21);
         assertThat(map.spots().get(1).name()).isEqualTo("n0–n49");
         assertThat(stateTextAt(map, 1, 0)).isEqualTo("up");
@@ -138,7 +140,7 @@ class ClusterMapTest {
         return ClusterMap.valueAt(time(millis), map.spots().get(spot).stateChanges()).text();
     }
 
-    private ClusterMap map(List<NetworkPartitionState> splits) {
+    private ClusterMap buildMap(List<NetworkPartitionState> splits) {
         var result =
                 Result.of(
                         "test",

@@ -327,7 +327,7 @@ class HealthMapTest {
         int witness = trace.build().size() - 1;
         judgements.add(
                 new Judgement(
-                        CheckKind.INVARIANT.of("no-false-failure"),
+                        CheckKind.INVARIANT.idWithKey("no-false-failure"),
                         Concern.SAFETY,
                         Answer.VIOLATED,
                         "it was up",

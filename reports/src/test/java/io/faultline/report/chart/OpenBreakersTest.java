@@ -19,11 +19,12 @@ import java.util.List;
 
 class OpenBreakersTest {
 
-    private static BreakerChanged breaker(PartitionId to, BreakerState from, BreakerState state) {
+    private static BreakerChanged breakerChanged(
+            PartitionId to, BreakerState from, BreakerState state) {
         return new BreakerChanged(to, new NodeId("n0"), from, state);
     }
 
-    private static SimTime second(int seconds) {
+    private static SimTime atSecond(int seconds) {
         return SimTime.of(Duration.ofSeconds(seconds));
     }
 
@@ -31,17 +32,17 @@ class OpenBreakersTest {
     void overlappingIntervalsAreMergedAndAnUnfinishedIntervalLastsToTheEndOfTheRun() {
         var trace =
                 new TraceBuilder()
-                        .at(1000, breaker(P0, BreakerState.CLOSED, BreakerState.OPEN))
-                        .at(2000, breaker(P1, BreakerState.CLOSED, BreakerState.OPEN))
-                        .at(3000, breaker(P0, BreakerState.OPEN, BreakerState.HALF_OPEN))
-                        .at(3000, breaker(P0, BreakerState.HALF_OPEN, BreakerState.CLOSED))
-                        .at(4000, breaker(P1, BreakerState.OPEN, BreakerState.HALF_OPEN))
-                        .at(5000, breaker(P1, BreakerState.HALF_OPEN, BreakerState.CLOSED))
-                        .at(7000, breaker(P1, BreakerState.CLOSED, BreakerState.OPEN))
+                        .at(1000, breakerChanged(P0, BreakerState.CLOSED, BreakerState.OPEN))
+                        .at(2000, breakerChanged(P1, BreakerState.CLOSED, BreakerState.OPEN))
+                        .at(3000, breakerChanged(P0, BreakerState.OPEN, BreakerState.HALF_OPEN))
+                        .at(3000, breakerChanged(P0, BreakerState.HALF_OPEN, BreakerState.CLOSED))
+                        .at(4000, breakerChanged(P1, BreakerState.OPEN, BreakerState.HALF_OPEN))
+                        .at(5000, breakerChanged(P1, BreakerState.HALF_OPEN, BreakerState.CLOSED))
+                        .at(7000, breakerChanged(P1, BreakerState.CLOSED, BreakerState.OPEN))
                         .build();
-        assertThat(OpenBreakers.of(trace, second(9)))
+        assertThat(OpenBreakers.of(trace, atSecond(9)))
                 .containsExactly(
-                        new OpenBreakers(second(1), second(5), List.of(P0, P1)),
-                        new OpenBreakers(second(7), second(9), List.of(P1)));
+                        new OpenBreakers(atSecond(1), atSecond(5), List.of(P0, P1)),
+                        new OpenBreakers(atSecond(7), atSecond(9), List.of(P1)));
     }
 }

@@ -34,7 +34,7 @@ import java.util.stream.StreamSupport;
 
 class TimelineDataTest {
 
-    private static final double END = 20_000;
+    private static final double END_MILLIS = 20_000;
 
     private final TraceBuilder trace = new TraceBuilder();
 
@@ -46,10 +46,10 @@ class TimelineDataTest {
     }
 
     @Test
-    void pausesHaveALane() {
+    void pausesAreShownInTheirOwnLane() {
         trace.place(2).at(1000, new Paused()).at(4000, new Resumed(TraceBuilder.span(3000)));
 
-        var bars = lane("operations").path("bars");
+        var bars = laneNamed("operations").path("bars");
         assertThat(bars.path(1).longValue()).isEqualTo(1_000_000_000L);
         assertThat(bars.path(2).longValue()).isEqualTo(3_000_000_000L);
         assertThat(bars.path(3).stringValue()).isEqualTo("paused");
@@ -61,7 +61,7 @@ class TimelineDataTest {
         trace.place(1).chain(new Moment(1000, fault("</script><!--", P0)));
 
         assertThat(TimelineData.toJson(result())).doesNotContain("<").contains("\\u003c/script>");
-        assertThat(lane("</script><!--").path("bars")).isNotEmpty();
+        assertThat(laneNamed("</script><!--").path("bars")).isNotEmpty();
     }
 
     @Test
@@ -72,7 +72,7 @@ class TimelineDataTest {
                         new Moment(1000, new OperationCompleted(P0, TraceBuilder.span(1))),
                         new Moment(1000, new NodeCrashed(new NodeId("n1"))));
 
-        var log = data().at("/events/log").stringValue().lines().toList();
+        var log = timelineData().at("/events/log").stringValue().lines().toList();
         // index, time, sentence, actor, cause
         assertThat(log.get(0).split(" ")[4]).isEqualTo("0");
         assertThat(log.get(1).split(" ")[4]).isEqualTo("1");
@@ -86,7 +86,7 @@ class TimelineDataTest {
                 .at(2000, TraceBuilder.suspected(P0, StatusReason.HEARTBEAT_MISS))
                 .at(2000, TraceBuilder.suspected(P1, StatusReason.HEARTBEAT_MISS));
 
-        var log = data().at("/events/log").stringValue().lines().toList();
+        var log = timelineData().at("/events/log").stringValue().lines().toList();
         assertThat(log.get(1).split(" ")[4]).isEqualTo("0");
         assertThat(log.get(2).split(" ")[4]).isEqualTo("2");
     }
@@ -98,9 +98,9 @@ class TimelineDataTest {
                     i / 10.0,
                     TraceBuilder.suspected(new PartitionId(i), StatusReason.HEARTBEAT_MISS));
         }
-        trace.at(END, new NodeCrashed(new NodeId("n1")));
+        trace.at(END_MILLIS, new NodeCrashed(new NodeId("n1")));
 
-        var events = data().get("events");
+        var events = timelineData().get("events");
         var log = events.get("log").stringValue().lines().toList();
         assertThat(log).hasSize(100_000);
         assertThat(log.getLast()).endsWith(" 1");
@@ -116,7 +116,7 @@ class TimelineDataTest {
             trace.at(3000 + rank, TraceBuilder.failed(id, StatusReason.HEARTBEAT_MISS));
         }
 
-        var rows = data().get("rows");
+        var rows = timelineData().get("rows");
         assertThat(rows).hasSize(2);
         assertThat(rows.get(0).get("name").stringValue()).isEqualTo("60 shards");
         assertThat(rows.get(0).get("story").stringValue()).isEqualTo("unaffected");
@@ -132,7 +132,7 @@ class TimelineDataTest {
         trace.place(150).at(1000, new PartitionDown(P1, DownCause.CRASHED));
 
         var names =
-                StreamSupport.stream(data().get("rows").spliterator(), false)
+                StreamSupport.stream(timelineData().get("rows").spliterator(), false)
                         .map(row -> row.get("name").stringValue());
         assertThat(names).containsExactly("149 shards", "P1");
     }
@@ -144,22 +144,22 @@ class TimelineDataTest {
         }
         trace.at(2500, new OperationLost(P0));
 
-        var rates = data().get("rates");
+        var rates = timelineData().get("rates");
         assertThat(rates.get("window").longValue()).isEqualTo(1_000_000_000);
-        assertThat(numbers(rates.get("done")).subList(0, 3)).containsExactly(0L, 100L, 0L);
-        assertThat(numbers(rates.get("failed")).subList(0, 3)).containsExactly(0L, 0L, 1L);
-        assertThat(numbers(rates.get("median")).subList(0, 2)).containsExactly(-1L, 50_000L);
-        assertThat(numbers(rates.get("tail")).get(1)).isEqualTo(99_000L);
+        assertThat(toLongs(rates.get("done")).subList(0, 3)).containsExactly(0L, 100L, 0L);
+        assertThat(toLongs(rates.get("failed")).subList(0, 3)).containsExactly(0L, 0L, 1L);
+        assertThat(toLongs(rates.get("median")).subList(0, 2)).containsExactly(-1L, 50_000L);
+        assertThat(toLongs(rates.get("tail")).get(1)).isEqualTo(99_000L);
     }
 
-    private static List<Long> numbers(JsonNode array) {
+    private static List<Long> toLongs(JsonNode array) {
         var numbers = new ArrayList<Long>();
         array.forEach(number -> numbers.add(number.longValue()));
         return numbers;
     }
 
-    private JsonNode lane(String name) {
-        return StreamSupport.stream(data().get("lanes").spliterator(), false)
+    private JsonNode laneNamed(String name) {
+        return StreamSupport.stream(timelineData().get("lanes").spliterator(), false)
                 .filter(lane -> lane.get("name").stringValue().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -169,7 +169,7 @@ class TimelineDataTest {
         return new FaultInjected(0, kind, "", List.of(targets));
     }
 
-    private JsonNode data() {
+    private JsonNode timelineData() {
         return JsonMapper.shared().readTree(TimelineData.toJson(result()));
     }
 
@@ -178,8 +178,8 @@ class TimelineDataTest {
                 "test",
                 1,
                 "0".repeat(64),
-                new Outcome(Outcome.Ending.END_TIME, time(END), 1),
-                Phases.chaosUntil(time(END)),
+                new Outcome(Outcome.Ending.END_TIME, time(END_MILLIS), 1),
+                Phases.chaosUntil(time(END_MILLIS)),
                 trace.build(),
                 List.of(),
                 List.of(),

@@ -27,11 +27,12 @@ class LeadersTest {
     @Test
     void theLeaderIsTheMemberThatAMajorityFollows() {
         var both = Reigns.of(5).winsElection(100, 1, 0, 1, 2, 3, 4).winsElection(200, 2, 2, 3, 4);
-        assertThat(of(both).leader()).contains(new Lead(node(2), 2));
+        assertThat(of(both).majorityLeader()).contains(new Lead(node(2), 2));
         assertThat(of(both).claimedLeaderships())
                 .containsExactly(new Lead(node(0), 1), new Lead(node(2), 2));
-        assertThat(of(both).isFollowed(new Lead(node(0), 1))).isTrue();
-        assertThat(of(both.winsElection(300, 3, 1)).isFollowed(new Lead(node(0), 1))).isFalse();
+        assertThat(of(both).hasOtherFollowers(new Lead(node(0), 1))).isTrue();
+        assertThat(of(both.winsElection(300, 3, 1)).hasOtherFollowers(new Lead(node(0), 1)))
+                .isFalse();
     }
 
     @Test
@@ -41,8 +42,8 @@ class LeadersTest {
                         .winsElection(100, 1, 0, 1, 2, 3, 4)
                         .losesElection(200, 2, 1)
                         .losesElection(220, 3, 2);
-        assertThat(of(reigns).leader()).isPresent();
-        assertThat(of(reigns.losesElection(300, 4, 3)).leader()).isEmpty();
+        assertThat(of(reigns).majorityLeader()).isPresent();
+        assertThat(of(reigns.losesElection(300, 4, 3)).majorityLeader()).isEmpty();
     }
 
     @Test
@@ -51,17 +52,18 @@ class LeadersTest {
                 Reigns.of(3)
                         .winsElection(100, 1, 0, 1, 2)
                         .observes(200, 0, new NodePaused(node(0)));
-        assertThat(of(paused).leader()).isEmpty();
-        assertThat(of(paused.observes(300, 0, new NodeResumed(node(0)))).leader()).isPresent();
+        assertThat(of(paused).majorityLeader()).isEmpty();
+        assertThat(of(paused.observes(300, 0, new NodeResumed(node(0)))).majorityLeader())
+                .isPresent();
         assertThat(of(paused.observes(400, 0, new NodeCrashed(node(0)))).claimedLeaderships())
                 .isEmpty();
         var far =
                 Reigns.of(3)
                         .winsElection(100, 1, 0, 1, 2)
                         .observes(200, 0, new LeadOutOfReach(node(0)));
-        assertThat(of(far).leader()).isEmpty();
-        assertThat(of(far.observes(300, 0, new LeadInReach(node(0)))).leader()).isPresent();
+        assertThat(of(far).majorityLeader()).isEmpty();
+        assertThat(of(far.observes(300, 0, new LeadInReach(node(0)))).majorityLeader()).isPresent();
         var alone = Reigns.of(3).winsElection(100, 1, 0, 1);
-        assertThat(of(alone.observes(200, 1, new NodeCrashed(node(1)))).leader()).isEmpty();
+        assertThat(of(alone.observes(200, 1, new NodeCrashed(node(1)))).majorityLeader()).isEmpty();
     }
 }

@@ -39,13 +39,13 @@ class UnnecessaryFailureTrackerTest {
     private static final PartitionDown SHARD_DOWN = new PartitionDown(P1, DownCause.PAUSED);
     private static final FaultHealed FAULT_HEALED = new FaultHealed(0, "pause");
     private static final PartitionUp SHARD_UP = new PartitionUp(P1);
-    private static final Observation FAILED = failed(P1, StatusReason.HEARTBEAT_MISS);
+    private static final Observation DECLARED_FAILED = failed(P1, StatusReason.HEARTBEAT_MISS);
 
     @Test
     void aFailureIsUnnecessaryIfTheShardReturnsDuringItsRecovery() {
         var trace =
                 declaredFailedTrace()
-                        .at(400, phase(RecoveryPhase.REDISTRIBUTING))
+                        .at(400, phaseEntered(RecoveryPhase.REDISTRIBUTING))
                         .at(500, FAULT_HEALED, SHARD_UP)
                         .build();
 
@@ -64,7 +64,7 @@ class UnnecessaryFailureTrackerTest {
         assertThat(
                         unnecessaryFailureMillis(
                                 declaredFailedTrace()
-                                        .at(400, attempt(false))
+                                        .at(400, attemptFinished(false))
                                         .at(500, FAULT_HEALED, SHARD_UP)
                                         .build()))
                 .containsExactly(300L);
@@ -75,7 +75,7 @@ class UnnecessaryFailureTrackerTest {
         assertThat(
                         unnecessaryFailureMillis(
                                 declaredFailedTrace()
-                                        .at(400, attempt(true))
+                                        .at(400, attemptFinished(true))
                                         .at(500, FAULT_HEALED, SHARD_UP)
                                         .build()))
                 .isEmpty();
@@ -87,7 +87,7 @@ class UnnecessaryFailureTrackerTest {
 
         assertThat(
                         unnecessaryFailureMillis(
-                                moved.at(500, attempt(false))
+                                moved.at(500, attemptFinished(false))
                                         .at(600, FAULT_HEALED, SHARD_UP)
                                         .build()))
                 .isEmpty();
@@ -101,7 +101,7 @@ class UnnecessaryFailureTrackerTest {
         assertThat(
                         unnecessaryFailureMillis(
                                 moved.at(500, FAULT_HEALED, SHARD_UP)
-                                        .at(600, attempt(true))
+                                        .at(600, attemptFinished(true))
                                         .build()))
                 .containsExactly(300L);
     }
@@ -150,7 +150,7 @@ class UnnecessaryFailureTrackerTest {
         var trace =
                 new TraceBuilder()
                         .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
-                        .at(300, FAILED)
+                        .at(300, DECLARED_FAILED)
                         .at(400, SHARD_DOWN)
                         .at(500, FAULT_HEALED, SHARD_UP)
                         .build();
@@ -163,9 +163,9 @@ class UnnecessaryFailureTrackerTest {
         var trace =
                 declaredFailedTrace()
                         .at(400, new EntitiesMoved(P1, P2, 1000))
-                        .at(500, attempt(false), healed(P1, StatusReason.OPERATOR))
-                        .at(600, suspected(P1, StatusReason.HEARTBEAT_MISS), FAILED)
-                        .at(700, attempt(false))
+                        .at(500, attemptFinished(false), healed(P1, StatusReason.OPERATOR))
+                        .at(600, suspected(P1, StatusReason.HEARTBEAT_MISS), DECLARED_FAILED)
+                        .at(700, attemptFinished(false))
                         .at(800, FAULT_HEALED, SHARD_UP)
                         .at(900, SHARD_DOWN)
                         .at(1000, FAULT_HEALED, SHARD_UP)
@@ -179,14 +179,14 @@ class UnnecessaryFailureTrackerTest {
         return new TraceBuilder()
                 .at(100, SHARD_DOWN)
                 .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
-                .at(300, FAILED);
+                .at(300, DECLARED_FAILED);
     }
 
-    private static PhaseEntered phase(RecoveryPhase phase) {
+    private static PhaseEntered phaseEntered(RecoveryPhase phase) {
         return new PhaseEntered(P1, phase, 1);
     }
 
-    private static AttemptFinished attempt(boolean succeeded) {
+    private static AttemptFinished attemptFinished(boolean succeeded) {
         return new AttemptFinished(P1, 1, succeeded, false);
     }
 
@@ -195,7 +195,8 @@ class UnnecessaryFailureTrackerTest {
         var course = new Course(trace);
         var found = new ArrayList<Long>();
         course.unnecessaryFailures()
-                .onUnnecessary((_, declared) -> found.add(declared.time().nanos() / 1_000_000));
+                .onUnnecessaryFailure(
+                        (_, declared) -> found.add(declared.time().nanos() / 1_000_000));
         course.read();
         return found;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 
 class AbandonedTest {
 
-    private static final Story DOWN =
+    private static final Story SHARD_DOWN_STORY =
             Story.of(5).at(1_000, new PartitionDown(p(3), DownCause.CRASHED));
 
     private static List<Finding> findings(Story story, boolean noticed) {
@@ -26,7 +26,7 @@ class AbandonedTest {
 
     @Test
     void aShardThatIsDownAtTheEndWithNothingToDetectItIsAFinding() {
-        var found = findings(DOWN, false);
+        var found = findings(SHARD_DOWN_STORY, false);
 
         assertThat(found)
                 .extracting(Finding::inShort)
@@ -38,7 +38,7 @@ class AbandonedTest {
 
     @Test
     void aMonitoredOrRecoveredShardIsNotAbandoned() {
-        assertThat(findings(DOWN, true)).isEmpty();
+        assertThat(findings(SHARD_DOWN_STORY, true)).isEmpty();
         assertThat(
                         findings(
                                 Story.of(5)
@@ -49,11 +49,13 @@ class AbandonedTest {
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
-        var real = (Abandoned.Left) findings(DOWN, false).getFirst().certificate();
+    void forgedEvidenceForAFindingFailsVerification() {
+        var real = (Abandoned.Left) findings(SHARD_DOWN_STORY, false).getFirst().certificate();
 
-        assertThat(new Abandoned.Left(List.of(real.down().getFirst() - 1)).verify(DOWN.trace()))
+        assertThat(
+                        new Abandoned.Left(List.of(real.down().getFirst() - 1))
+                                .verify(SHARD_DOWN_STORY.trace()))
                 .isFalse();
-        assertThat(new Abandoned.Left(List.of()).verify(DOWN.trace())).isFalse();
+        assertThat(new Abandoned.Left(List.of()).verify(SHARD_DOWN_STORY.trace())).isFalse();
     }
 }

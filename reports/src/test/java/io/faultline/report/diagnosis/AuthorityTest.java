@@ -98,7 +98,7 @@ class AuthorityTest {
     private static final Frame FRAME =
             new Frame(PHASES, node -> new Location("eu", "z", node.name()));
 
-    private static final Trace BOTH_CONTROLLERS_TRACE = trace(Set.of("A", "B"));
+    private static final Trace BOTH_CONTROLLERS_TRACE = traceWithControllers(Set.of("A", "B"));
 
     /// Something that means nothing, in the place of what a controller would have observed.
     private record Silence() implements OwnObservation {}
@@ -116,7 +116,7 @@ class AuthorityTest {
     /// P3 is down from 1 s to 6 s, and P2, of which only B notices it, for half a second.
     ///
     /// @param speaking the controllers that observe something; the others only leave gaps
-    private static Trace trace(Set<String> speaking) {
+    private static Trace traceWithControllers(Set<String> speaking) {
         var steps = new Steps();
         steps.by("truth", 0, new BucketPlaced(0, P3, List.of(P1), 10));
         steps.by("A", 0, new MandateTaken("A", 1));
@@ -196,7 +196,7 @@ class AuthorityTest {
     }
 
     private static Trace singleControllerTrace(String who) {
-        return trace(Set.of(who));
+        return traceWithControllers(Set.of(who));
     }
 
     static List<Metric> metricsOfAuthorities() {
@@ -332,7 +332,7 @@ class AuthorityTest {
                 "test");
     }
 
-    private static Stream<String> numbers(Figure figure, Trace trace) {
+    private static Stream<String> figureCsvLines(Figure figure, Trace trace) {
         // The map of health has a lane for the quorum in which each of the others believes.
         return figure.draw(result(trace))
                 .csv()
@@ -344,10 +344,10 @@ class AuthorityTest {
     @ValueSource(strings = {"A", "B"})
     void figuresShowTheViewOfOneController(String who) {
         for (var figure : Figure.all()) {
-            assertThat(numbers(figure, Authority.named(who, BOTH_CONTROLLERS_TRACE)))
+            assertThat(figureCsvLines(figure, Authority.named(who, BOTH_CONTROLLERS_TRACE)))
                     .as(figure.name())
                     .containsExactlyElementsOf(
-                            numbers(figure, singleControllerTrace(who)).toList());
+                            figureCsvLines(figure, singleControllerTrace(who)).toList());
         }
     }
 

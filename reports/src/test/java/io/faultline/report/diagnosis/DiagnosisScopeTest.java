@@ -24,7 +24,7 @@ class DiagnosisScopeTest {
     private static final FaultInjected FAULT =
             new FaultInjected(0, "message-loss", "", List.of(p(1)));
 
-    private static Judgement never(String label, Story story) {
+    private static Judgement checkNeverOccurs(String label, Story story) {
         var trace = story.trace();
         return Diagnosis.named(label)
                 .orElseThrow()
@@ -35,7 +35,8 @@ class DiagnosisScopeTest {
     void aRunWithoutFaultsIsCheckedThroughout() {
         assertThat(List.of("recovery-livelock", "starvation", "slow", "flapping", "quorum-loss"))
                 .allSatisfy(label ->
-                        assertThat(never(label, Story.of(3)).finding()).isEqualTo("not found"));
+                        assertThat(checkNeverOccurs(label, Story.of(3)).finding())
+                                .isEqualTo("not found"));
     }
 
     @Test
@@ -43,7 +44,7 @@ class DiagnosisScopeTest {
         var story = Story.of(3).at(400, FAULT).at(900, new FaultHealed(0, "message-loss"));
         assertThat(List.of("recovery-livelock", "starvation", "slow"))
                 .allSatisfy(label ->
-                        assertThat(never(label, story).finding())
+                        assertThat(checkNeverOccurs(label, story).finding())
                                 .isEqualTo(
                                         "not found; checked from the end of the last fault at"
                                                 + " 0.900s"));
@@ -57,19 +58,19 @@ class DiagnosisScopeTest {
                         .at(900, new FaultHealed(0, "message-loss"))
                         .at(2000, new QuorumGone(1, 2))
                         .at(3000, new QuorumBack(2, 2));
-        assertThat(never("recovery-livelock", story).finding())
+        assertThat(checkNeverOccurs("recovery-livelock", story).finding())
                 .isEqualTo(
                         "not found; checked from 0.900s to 2.000s, 3.000s to 10.000s, when no fault"
                                 + " was active and a majority was up");
     }
 
     @Test
-    void flappingIsCheckedOnlyInLiveShardsDuringAFault() {
+    void whileAFaultLastsOnlyLiveShardsAreCheckedForFlapping() {
         var story =
                 Story.of(3)
                         .at(400, FAULT, new PartitionDown(p(1), DownCause.CRASHED))
                         .at(900, new PartitionUp(p(1)), new FaultHealed(0, "message-loss"));
-        assertThat(never("flapping", story).finding())
+        assertThat(checkNeverOccurs("flapping", story).finding())
                 .isEqualTo(
                         "not found; checked live shards throughout, and all shards after the last"
                                 + " fault ended at 0.900s");
@@ -81,10 +82,10 @@ class DiagnosisScopeTest {
         var lost = Story.of(3).at(400, FAULT, new QuorumGone(1, 2));
         assertThat(
                         List.of(
-                                never("recovery-livelock", faulty),
-                                never("slow", faulty),
-                                never("starvation", lost),
-                                never("metastable", Story.of(3).at(400, FAULT))))
+                                checkNeverOccurs("recovery-livelock", faulty),
+                                checkNeverOccurs("slow", faulty),
+                                checkNeverOccurs("starvation", lost),
+                                checkNeverOccurs("metastable", Story.of(3).at(400, FAULT))))
                 .allSatisfy(judgement -> {
                     assertThat(judgement.answer()).isEqualTo(Answer.INCONCLUSIVE);
                     assertThat(judgement.isVacuous()).isTrue();

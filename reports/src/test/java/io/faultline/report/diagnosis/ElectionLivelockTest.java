@@ -59,7 +59,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void fewElectionsAreOnlySuspicious() {
+    void aLivelockFindingBasedOnFewElectionsIsUncertain() {
         var few = Reigns.of(3);
         for (int term = 1; term <= 6; term++) {
             few.winsElection(8_500 + 250 * term, term, term % 2, 2);
@@ -111,7 +111,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void whileNoMajorityIsUpElectionsMustFail() {
+    void failedElectionsWhileNoMajorityIsUpAreNotALivelock() {
         var reigns = Reigns.of(3).observes(0, 2, new QuorumGone(1, 2));
         for (int term = 1; term < 50; term++) {
             reigns.losesElection(200 * term, term, term % 3);
@@ -121,7 +121,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void aRecoveryThatSucceedsIsProgress() {
+    void aSuccessfulRecoveryEndsTheLivelock() {
         var reigns = alternatingLeaders(9_000);
         reigns.observes(9_050, 0, new AttemptFinished(p(1), 1, true, false));
         reigns.winsElection(9_300, 100, 0, 2).winsElection(9_600, 101, 1, 2);
@@ -140,7 +140,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
+    void forgedEvidenceForAFindingFailsVerification() {
         var reigns = alternatingLeaders(Story.END);
         var real = (ElectionLivelock.Elections) findings(reigns).getFirst().certificate();
         var all = real.elections();

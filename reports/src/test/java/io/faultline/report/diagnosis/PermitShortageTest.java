@@ -84,7 +84,7 @@ class PermitShortageTest {
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
+    void forgedEvidenceForAFindingFailsVerification() {
         var real = (PermitShortage.Line) findings(waitingForPermit(500)).getFirst().certificate();
 
         assertThat(real.verify(waitingForPermit(2_000).trace())).isFalse();

@@ -68,7 +68,7 @@ public final class Reigns {
                 new LeaderSteppedDown(node(leader), term, StepDownCause.LATER_TERM));
     }
 
-    public Reigns lease(double millis, long term, int leader) {
+    public Reigns obtainsLease(double millis, long term, int leader) {
         return observes(millis, leader, new LeaseGranted(node(leader), term, span(1000)));
     }
 

@@ -24,23 +24,23 @@ import java.util.List;
 /// systems*, HotOS 2021), divided by ten, as a queue that flows has it.
 class RetryStormTest {
 
-    private static final int CAPACITY = 30;
-    private static final int SECONDS = 90;
+    private static final int RESPONSES_PER_SECOND = 30;
+    private static final int RUN_SECONDS = 90;
     private static final int FAULT_START_SECOND = 10;
     private static final int FAULT_END_SECOND = 15;
 
-    private static Story of(int rate, int attempts) {
-        return of(rate, attempts, false);
+    private static Story simulateLoad(int rate, int attempts) {
+        return simulateLoad(rate, attempts, false);
     }
 
     /// @param rate how many requests there are in a second
     /// @param attempts how often each is asked at most
     /// @param isPatient whether clients never give up, so that no request is over without an answer
-    private static Story of(int rate, int attempts, boolean isPatient) {
+    private static Story simulateLoad(int rate, int attempts, boolean isPatient) {
         var story = Story.of(3);
         int backlog = 0;
         long requests = 0;
-        for (int second = 0; second < SECONDS; second++) {
+        for (int second = 0; second < RUN_SECONDS; second++) {
             double now = 1000.0 * second;
             if (second == FAULT_START_SECOND) {
                 story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
@@ -49,8 +49,8 @@ class RetryStormTest {
                 story.at(now, new FaultHealed(0, "slow-node"));
             }
             boolean isSlow = second >= FAULT_START_SECOND && second < FAULT_END_SECOND;
-            int served = isSlow ? 0 : CAPACITY;
-            boolean isLate = isSlow || backlog > CAPACITY;
+            int served = isSlow ? 0 : RESPONSES_PER_SECOND;
+            boolean isLate = isSlow || backlog > RESPONSES_PER_SECOND;
             int offered = rate * (isLate ? attempts : 1);
             backlog = Math.max(0, backlog + offered - served);
             for (int i = 0; i < rate; i++) {
@@ -81,14 +81,14 @@ class RetryStormTest {
     private static List<Finding> findings(Story story) {
         var trace = story.trace();
         var findings =
-                new Metastable().find(trace, Story.circumstances(trace, time(1000 * SECONDS)));
+                new Metastable().find(trace, Story.circumstances(trace, time(1000 * RUN_SECONDS)));
         assertThat(findings).allMatch(finding -> finding.certificate().verify(story.trace()));
         return findings;
     }
 
     @Test
-    void retriesThatKeepAServerBusyOutliveTheirCause() {
-        var found = findings(of(28, 2));
+    void retriesThatKeepAServerOverloadedAfterTheFaultAreARetryStorm() {
+        var found = findings(simulateLoad(28, 2));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().isCertain()).isTrue();
         assertThat(found.getFirst().from()).isEqualTo(time(1000 * FAULT_END_SECOND));
@@ -101,7 +101,7 @@ class RetryStormTest {
 
     @Test
     void clientsThatRetryForeverCauseARetryStorm() {
-        assertThat(findings(of(28, 2, true)))
+        assertThat(findings(simulateLoad(28, 2, true)))
                 .singleElement()
                 .matches(Finding::isCertain)
                 .extracting(Finding::sentence)
@@ -113,7 +113,7 @@ class RetryStormTest {
     private static Story breakersOpenUntil(int closed) {
         var story = Story.of(3);
         long requests = 0;
-        for (int second = 0; second < SECONDS; second++) {
+        for (int second = 0; second < RUN_SECONDS; second++) {
             double now = 1000.0 * second;
             if (second == FAULT_START_SECOND) {
                 story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
@@ -136,33 +136,35 @@ class RetryStormTest {
 
     @Test
     void circuitBreakersThatStayOpenAfterTheFaultAreAFinding() {
-        assertThat(findings(breakersOpenUntil(SECONDS)))
+        assertThat(findings(breakersOpenUntil(RUN_SECONDS)))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.isCertain()).isTrue();
                     assertThat(finding.sentence())
                             .endsWith("; circuit breakers rejected 28 requests per second");
                 });
-        assertThat(findings(breakersOpenUntil(SECONDS - 20))).isEmpty();
+        assertThat(findings(breakersOpenUntil(RUN_SECONDS - 20))).isEmpty();
     }
 
     /// With fewer requests or without retries the backlog becomes smaller, and at last it is gone.
     @Test
     void aSystemThatRecoversByItselfHasNoStormHoweverLongItTakes() {
-        assertThat(findings(of(14, 2))).isEmpty();
-        assertThat(findings(of(28, 1))).isEmpty();
-        assertThat(findings(of(10, 2))).isEmpty();
+        assertThat(findings(simulateLoad(14, 2))).isEmpty();
+        assertThat(findings(simulateLoad(28, 1))).isEmpty();
+        assertThat(findings(simulateLoad(10, 2))).isEmpty();
     }
 
     /// What is asked for and what is answered are the same.
     @Test
     void aBorderlineRetryStormIsOnlySuspected() {
-        assertThat(findings(of(15, 2))).singleElement().matches(finding -> !finding.isCertain());
+        assertThat(findings(simulateLoad(15, 2)))
+                .singleElement()
+                .matches(finding -> !finding.isCertain());
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
-        var story = of(28, 2);
+    void forgedEvidenceForAFindingFailsVerification() {
+        var story = simulateLoad(28, 2);
         var real = (Metastable.Storm) findings(story).getFirst().certificate();
         assertThat(
                         List.of(

@@ -26,7 +26,7 @@ class SelfInflictedOutageTest {
     private static final NodeId N1 = new NodeId("n1");
 
     /// A member pauses from 1 s to 2 s, and stops itself afterwards, since it was declared failed.
-    private static Story declaredFailed(Reaction reaction) {
+    private static Story storyWithSelfStop(Reaction reaction) {
         return Story.of(3)
                 .at(1_000, new PartitionDown(p(1), DownCause.PAUSED))
                 .at(2_000, new PartitionUp(p(1)))
@@ -45,7 +45,7 @@ class SelfInflictedOutageTest {
 
     @Test
     void aHealthyMemberThatStopsItselfForLongerThanItsOutageIsAFinding() {
-        var found = findings(withMemberReturning(declaredFailed(Reaction.REFUSE_ALL), 6_010));
+        var found = findings(withMemberReturning(storyWithSelfStop(Reaction.REFUSE_ALL), 6_010));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().to()).isEqualTo(time(6_010));
         assertThat(found.getFirst().sentence())
@@ -53,16 +53,16 @@ class SelfInflictedOutageTest {
                         "n1 was healthy but stopped itself on learning that it had been declared"
                             + " failed, and was unavailable for 4.000s; before that, it had been"
                             + " unavailable for 1.000s");
-        assertThat(findings(declaredFailed(Reaction.EXIT)).getFirst().to())
+        assertThat(findings(storyWithSelfStop(Reaction.EXIT)).getFirst().to())
                 .isEqualTo(time(Story.END));
     }
 
     @Test
     void aMemberThatReturnsQuicklyOrKeepsServingIsNotAFinding() {
-        assertThat(findings(withMemberReturning(declaredFailed(Reaction.REFUSE_ALL), 2_900)))
+        assertThat(findings(withMemberReturning(storyWithSelfStop(Reaction.REFUSE_ALL), 2_900)))
                 .isEmpty();
-        assertThat(findings(declaredFailed(Reaction.REFUTE))).isEmpty();
-        assertThat(findings(declaredFailed(Reaction.STEP_DOWN))).isEmpty();
+        assertThat(findings(storyWithSelfStop(Reaction.REFUTE))).isEmpty();
+        assertThat(findings(storyWithSelfStop(Reaction.STEP_DOWN))).isEmpty();
     }
 
     @Test
@@ -79,12 +79,12 @@ class SelfInflictedOutageTest {
     /// Its node is up again after half a second, but it waits until it has been well for some time.
     @Test
     void aRestartedMemberIsUnavailableUntilItReportsItsReturn() {
-        assertThat(findings(withMemberReturning(restarted(), 2_900))).isEmpty();
-        assertThat(findings(withMemberReturning(restarted(), 4_000))).hasSize(1);
+        assertThat(findings(withMemberReturning(storyWithRestart(), 2_900))).isEmpty();
+        assertThat(findings(withMemberReturning(storyWithRestart(), 4_000))).hasSize(1);
     }
 
-    private static Story restarted() {
-        return declaredFailed(Reaction.EXIT)
+    private static Story storyWithRestart() {
+        return storyWithSelfStop(Reaction.EXIT)
                 .at(2_010, new PartitionDown(p(1), DownCause.CRASHED))
                 .at(2_500, new PartitionUp(p(1)));
     }
@@ -113,8 +113,8 @@ class SelfInflictedOutageTest {
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
-        var story = withMemberReturning(declaredFailed(Reaction.REFUSE_ALL), 6_010);
+    void forgedEvidenceForAFindingFailsVerification() {
+        var story = withMemberReturning(storyWithSelfStop(Reaction.REFUSE_ALL), 6_010);
         var real = (SelfInflictedOutage.Away) findings(story).getFirst().certificate();
         assertThat(
                         List.of(

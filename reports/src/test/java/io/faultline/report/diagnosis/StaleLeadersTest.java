@@ -28,7 +28,7 @@ class StaleLeadersTest {
         return findings;
     }
 
-    private static List<String> labels(Reigns reigns) {
+    private static List<String> findingLabels(Reigns reigns) {
         return List.of(new SplitBrain(), new StaleLeader()).stream()
                 .flatMap(diagnosis -> findings(reigns, diagnosis).stream())
                 .map(Finding::label)
@@ -43,25 +43,27 @@ class StaleLeadersTest {
                 .isEqualTo(
                         "n0 remained leader in term 1 for 3.000s after another leader had been"
                                 + " elected");
-        assertThat(labels(partitionedCluster())).containsExactly("stale-leader{leader}");
-        assertThat(labels(partitionedCluster().stepsDown(2_005, 1, 0))).isEmpty();
+        assertThat(findingLabels(partitionedCluster())).containsExactly("stale-leader{leader}");
+        assertThat(findingLabels(partitionedCluster().stepsDown(2_005, 1, 0))).isEmpty();
     }
 
     @Test
     void aLeaderWithAnExpiredLeaseIsStale() {
-        var lease = Reigns.of(3).winsElection(100, 1, 0, 1, 2).lease(100, 1, 0);
-        assertThat(labels(lease.leaseExpires(1_100, 1, 0))).containsExactly("stale-leader{leader}");
-        var inTime = Reigns.of(3).winsElection(100, 1, 0, 1, 2).lease(100, 1, 0);
-        assertThat(labels(inTime.stepsDown(900, 1, 0).leaseExpires(1_100, 1, 0))).isEmpty();
-        var renewed = Reigns.of(3).winsElection(100, 1, 0, 1, 2).lease(100, 1, 0);
-        assertThat(labels(renewed.leaseExpires(1_100, 1, 0).lease(1_110, 1, 0))).isEmpty();
+        var lease = Reigns.of(3).winsElection(100, 1, 0, 1, 2).obtainsLease(100, 1, 0);
+        assertThat(findingLabels(lease.leaseExpires(1_100, 1, 0)))
+                .containsExactly("stale-leader{leader}");
+        var inTime = Reigns.of(3).winsElection(100, 1, 0, 1, 2).obtainsLease(100, 1, 0);
+        assertThat(findingLabels(inTime.stepsDown(900, 1, 0).leaseExpires(1_100, 1, 0))).isEmpty();
+        var renewed = Reigns.of(3).winsElection(100, 1, 0, 1, 2).obtainsLease(100, 1, 0);
+        assertThat(findingLabels(renewed.leaseExpires(1_100, 1, 0).obtainsLease(1_110, 1, 0)))
+                .isEmpty();
     }
 
     @Test
     void aMemberThatIsDownOrPausedDoesNotLead() {
         var reigns = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
         assertThat(
-                        labels(
+                        findingLabels(
                                 reigns.observes(900, 0, new NodeCrashed(node(0)))
                                         .winsElection(2_000, 2, 1, 2)))
                 .isEmpty();
@@ -75,7 +77,7 @@ class StaleLeadersTest {
                 .singleElement()
                 .extracting(Finding::from)
                 .isEqualTo(time(5_000));
-        assertThat(labels(paused.stepsDown(5_002, 1, 0))).isEmpty();
+        assertThat(findingLabels(paused.stepsDown(5_002, 1, 0))).isEmpty();
     }
 
     @Test
@@ -89,7 +91,7 @@ class StaleLeadersTest {
         assertThat(found.getFirst().sentence())
                 .isEqualTo("n2 in term 2 and n0 in term 1 both had followers and recovered shards");
         assertThat(
-                        labels(
+                        findingLabels(
                                 partitionedCluster()
                                         .attemptsRecovery(3_000, 2)
                                         .attemptsRecovery(4_000, 0)))
@@ -131,7 +133,7 @@ class StaleLeadersTest {
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
+    void forgedEvidenceForAFindingFailsVerification() {
         var trace =
                 partitionedCluster().attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0).trace();
         int last = trace.size() - 1;

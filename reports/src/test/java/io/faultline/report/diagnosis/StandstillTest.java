@@ -18,7 +18,7 @@ import java.util.List;
 class StandstillTest {
 
     /// P0 fails, and its recovery pauses all five partitions for some time from 1 s on.
-    private static Story paused(double length) {
+    private static Story storyWithPause(double length) {
         return Story.of(5)
                 .at(900, new PartitionDown(p(0), DownCause.CRASHED))
                 .fails(980, 0)
@@ -34,7 +34,7 @@ class StandstillTest {
 
     @Test
     void pausingHealthyShardsToRecoverAnotherIsAFinding() {
-        var found = findings(paused(3_000));
+        var found = findings(storyWithPause(3_000));
 
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(1_000));
@@ -48,27 +48,27 @@ class StandstillTest {
     /// The stories' `slo` is 50 ms.
     @Test
     void aShortPauseIsNotAFinding() {
-        assertThat(findings(paused(40))).isEmpty();
+        assertThat(findings(storyWithPause(40))).isEmpty();
     }
 
     @Test
     void twoPausesAreTwoFindings() {
         assertThat(
                         findings(
-                                paused(1_000)
+                                storyWithPause(1_000)
                                         .at(5_000, new Paused())
                                         .at(6_000, new Resumed(span(3_000)))))
                 .hasSize(2);
     }
 
     @Test
-    void aForgedCertificateIsRefused() {
-        var real = (Standstill.Stopped) findings(paused(3_000)).getFirst().certificate();
+    void forgedEvidenceForAFindingFailsVerification() {
+        var real = (Standstill.Stopped) findings(storyWithPause(3_000)).getFirst().certificate();
 
-        assertThat(real.verify(paused(2_000).trace())).isFalse();
+        assertThat(real.verify(storyWithPause(2_000).trace())).isFalse();
         assertThat(
                         new Standstill.Stopped(List.of(), real.slo(), real.end())
-                                .verify(paused(1).trace()))
+                                .verify(storyWithPause(1).trace()))
                 .isFalse();
     }
 }

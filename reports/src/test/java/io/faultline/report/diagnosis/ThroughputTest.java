@@ -23,7 +23,7 @@ import java.util.Optional;
 class ThroughputTest {
 
     @Test
-    void theLowThroughputLimitIsNinetyPercentOfTheMeanOrLowerIfTheBaselineIsNoisy() {
+    void theLowThroughputThresholdIsNinetyPercentOfTheBaselineOrLowerIfItIsNoisy() {
         assertThat(lowThreshold(1, 20, 20, 20)).isCloseTo(18, within(1e-9));
         assertThat(lowThreshold(1, 100, 90, 110, 100))
                 .isCloseTo(100 - 3 * Math.sqrt(50), within(1e-9));
@@ -32,7 +32,7 @@ class ThroughputTest {
     /// Half of 100 requests is 50, give or take 5: so many heads has a coin that is thrown as
     /// often.
     @Test
-    void halfTheOfferedLoadLowersTheLimitToHalfTheMeanMinusThreeSigma() {
+    void atHalfLoadTheLowThroughputThresholdIsThreeSigmaBelowHalfTheBaseline() {
         assertThat(lowThreshold(0.5, 100, 100, 100)).isCloseTo(50 - 3 * 5, within(1e-9));
     }
 
@@ -51,14 +51,14 @@ class ThroughputTest {
 
     /// In three of four seconds nothing is done, so no second is low, but ten of them are.
     @Test
-    void lowThroughputIsMeasuredInLongerWindows() {
+    void sparseOperationsAreCountedInWindowsLongerThanASecond() {
         var story = new TraceBuilder().place(1);
         for (int second = 0; second < 100; second += 4) {
             story.at(1000 * second + 500, new OperationCompleted(P0, span(1)));
         }
         var found = Throughput.of(story.build(), OfferedLoad.STEADY, time(100_000)).orElseThrow();
         assertThat(found.baseline().seconds()).isEqualTo(10);
-        assertThat(found.counts()).hasSize(10).allMatch(count -> count == 2 || count == 3);
+        assertThat(found.countsPerWindow()).hasSize(10).allMatch(count -> count == 2 || count == 3);
     }
 
     /// It could not be counted second by second.

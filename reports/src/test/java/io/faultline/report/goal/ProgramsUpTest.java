@@ -24,7 +24,7 @@ class ProgramsUpTest {
     private static final ProgramsUp GOAL = new ProgramsUp();
 
     /// Two servers, of which one leads, and a client; the leader crashes at 1 s.
-    private static TraceBuilder crash() {
+    private static TraceBuilder traceWithLeaderCrash() {
         return new TraceBuilder()
                 .by("zk1", 0, new ProgramStarted(1), new PortOpened(2181), new PortOpened(2888))
                 .by("zk2", 0, new ProgramStarted(1), new PortOpened(2181))
@@ -44,7 +44,8 @@ class ProgramsUpTest {
     void theGoalIsReachedWhenAllProgramsRunAndEveryPortHasItsListeners() {
         held(
                 GOAL,
-                crash().by("zk2", 2_000, new PortOpened(2888))
+                traceWithLeaderCrash()
+                        .by("zk2", 2_000, new PortOpened(2888))
                         .by("zk1", 3_000, new ProgramStarted(2))
                         .by("zk1", 4_000, new PortOpened(2181)),
                 "reached at 4.000s");
@@ -53,10 +54,11 @@ class ProgramsUpTest {
     @Test
     void aViolationNamesTheProgramsAndPortsThatDidNotRecover() {
         assertViolated(
-                crash().by("zk2", 2_000, new PortOpened(2888)),
+                traceWithLeaderCrash().by("zk2", 2_000, new PortOpened(2888)),
                 "zk1 is not running, port 2181 has 1 listener instead of 2");
         assertViolated(
-                crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
+                traceWithLeaderCrash()
+                        .by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
                         .by("zk1", 3_000, new PortClosed(2181), new ProgramExited(10)),
                 "zk1 exited with code 10, port 2181 has 1 listener instead of 2, port 2888 has 0"
                         + " listeners instead of 1");
@@ -66,7 +68,8 @@ class ProgramsUpTest {
     void aProgramThatExitedSuccessfullyNeedNotBeRunning() {
         held(
                 GOAL,
-                crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
+                traceWithLeaderCrash()
+                        .by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
                         .by("zk1", 3_000, new PortOpened(2888))
                         .by("client", 4_000, new ProgramExited(0)),
                 "reached at 3.000s");

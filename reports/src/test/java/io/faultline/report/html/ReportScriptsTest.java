@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// of the reports. It does not check types.
 class ReportScriptsTest {
 
-    private static List<String> findings(Map<String, String> scripts) throws IOException {
+    private static List<String> compilerFindings(Map<String, String> scripts) throws IOException {
         var options = new CompilerOptions();
         options.setChecksOnly(true);
         options.setLanguage(CompilerOptions.LanguageMode.ECMASCRIPT_NEXT);
@@ -65,16 +65,16 @@ class ReportScriptsTest {
     }
 
     @Test
-    void onlyAMutantWithAMisspelledNameHasAFinding() throws IOException {
+    void theCompilerAcceptsTheReportScriptsButFlagsAMisspelledName() throws IOException {
         var scripts = new TreeMap<String, String>();
         Stream.of("campaign.js", "program.js", "report.js", "watch.js")
-                .forEach(it -> scripts.put(it, Html.resource(it)));
+                .forEach(it -> scripts.put(it, Html.readResource(it)));
         scripts.put("one timeline", SynchronizedTimelines.singleRunScript());
         scripts.put(
                 "several timelines",
-                SynchronizedTimelines.script(SynchronizedTimelines.MULTI_RUN_SCRIPT, "1"));
+                SynchronizedTimelines.assembleScript(SynchronizedTimelines.MULTI_RUN_SCRIPT, "1"));
         scripts.put("mutant", "documnt.title = 'a';");
 
-        assertThat(findings(scripts)).singleElement().asString().contains("documnt");
+        assertThat(compilerFindings(scripts)).singleElement().asString().contains("documnt");
     }
 }

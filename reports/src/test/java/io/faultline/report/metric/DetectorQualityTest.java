@@ -32,7 +32,7 @@ class DetectorQualityTest {
 
     @TempDir private Path folder;
 
-    private static DetectorQuality quality(TraceBuilder trace, int end) {
+    private static DetectorQuality measureQuality(TraceBuilder trace, int end) {
         return DetectorQuality.of(trace.build(), end * SECOND).get(P0);
     }
 
@@ -46,7 +46,7 @@ class DetectorQualityTest {
                         .at(7500, trusted(P0))
                         .at(9000, suspected(P0, MISS))
                         .at(12_000, new PartitionUp(P0));
-        var quality = quality(trace, 20);
+        var quality = measureQuality(trace, 20);
         assertThat(quality.detectionTimes().mean()).hasValue(4.0 * SECOND);
         assertThat(quality.detectionTimes().cut()).isZero();
         assertThat(quality.falseSuspicionCount()).isZero();
@@ -62,9 +62,9 @@ class DetectorQualityTest {
                         .at(3000, new PartitionUp(P0))
                         .at(10_000, new PartitionDown(P0, DownCause.CRASHED))
                         .at(14_000, suspected(P0, MISS));
-        var detection = quality(trace, 20).detectionTimes();
+        var detection = measureQuality(trace, 20).detectionTimes();
         assertThat(detection.cut()).isOne();
-        assertThat(detection.percentile(50)).hasValue(4 * SECOND);
+        assertThat(detection.kaplanMeierPercentile(50)).hasValue(4 * SECOND);
         assertThat(detection.mean()).hasValue(6.0 * SECOND);
     }
 
@@ -76,24 +76,24 @@ class DetectorQualityTest {
                         .at(2000, suspected(P0, MISS))
                         .at(3000, trusted(P0))
                         .at(9000, suspected(P0, MISS));
-        var quality = quality(trace, 10);
+        var quality = measureQuality(trace, 10);
         assertThat(quality.falseSuspicionCount()).isEqualTo(2);
-        assertThat(quality.accuracy()).isEqualTo(0.8);
+        assertThat(quality.queryAccuracy()).isEqualTo(0.8);
         assertThat(quality.mistakeDurations().mean()).hasValue(2.0 * SECOND);
     }
 
     /// Three in the time that was looked at is the most that is likely, or 2.9957 exactly.
     @Test
     void theMistakeRateHasAnUpperBoundEvenIfNoMistakeWasObserved() {
-        var quality = quality(new TraceBuilder().place(1), 100);
+        var quality = measureQuality(new TraceBuilder().place(1), 100);
         assertThat(quality.falseSuspicionCount()).isZero();
         assertThat(quality.mistakeRate().perDay()).isZero();
         assertThat(quality.mistakeRate().upperBoundPerDay()).isCloseTo(2.9957 * 864, within(0.1));
-        assertThat(quality.accuracy()).isOne();
+        assertThat(quality.queryAccuracy()).isOne();
     }
 
     @Test
-    void afterARecoveryThatDidNotHelpDetectionStartsOver() {
+    void detectionTimeIsMeasuredAgainAfterAnIneffectiveRecovery() {
         var trace =
                 new TraceBuilder()
                         .place(1)
@@ -101,10 +101,10 @@ class DetectorQualityTest {
                         .at(2000, suspected(P0, MISS))
                         .at(5000, healed(P0, StatusReason.RECOVERED))
                         .at(8000, suspected(P0, MISS));
-        var detection = quality(trace, 20).detectionTimes();
+        var detection = measureQuality(trace, 20).detectionTimes();
         assertThat(detection.completeCount()).isEqualTo(2);
-        assertThat(detection.percentile(50)).hasValue(SECOND);
-        assertThat(detection.percentile(99)).hasValue(3 * SECOND);
+        assertThat(detection.kaplanMeierPercentile(50)).hasValue(SECOND);
+        assertThat(detection.kaplanMeierPercentile(99)).hasValue(3 * SECOND);
     }
 
     @Test
@@ -114,9 +114,9 @@ class DetectorQualityTest {
         spells.cut(2);
         spells.addComplete(3);
         spells.cut(4);
-        assertThat(spells.percentile(25)).hasValue(1);
-        assertThat(spells.percentile(50)).hasValue(3);
-        assertThat(spells.percentile(99)).isEmpty();
+        assertThat(spells.kaplanMeierPercentile(25)).hasValue(1);
+        assertThat(spells.kaplanMeierPercentile(50)).hasValue(3);
+        assertThat(spells.kaplanMeierPercentile(99)).isEmpty();
     }
 
     @Test
@@ -124,7 +124,7 @@ class DetectorQualityTest {
         var result = ThreeRegions.result();
         long end = result.trace().get(result.trace().size() - 1).time().nanos();
         var all = DetectorQuality.merge(DetectorQuality.of(result.reading(), end).values());
-        assertThat(all.accuracy())
+        assertThat(all.queryAccuracy())
                 .isCloseTo(
                         ((Ratio) Metrics.QUERY_ACCURACY.of(result.reading())).share(),
                         within(1e-6));
@@ -132,7 +132,7 @@ class DetectorQualityTest {
     }
 
     @Test
-    void theTableHasARowForEachPairThatChangedAndOneForAll() throws IOException {
+    void theTableHasARowPerControllerAndAffectedShardAndATotalRow() throws IOException {
         var lines = Files.readAllLines(new DetectorTable().write(ThreeRegions.result(), folder));
         assertThat(lines).hasSize(11);
         assertThat(lines.getFirst()).startsWith("controller,partition,up,faults,undetected");

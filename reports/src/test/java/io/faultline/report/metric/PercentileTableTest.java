@@ -40,6 +40,6 @@ class PercentileTableTest {
         samples.histogram()
                 .outputPercentileDistribution(
                         new PrintStream(printed, true, StandardCharsets.UTF_8), 5, 1e6);
-        assertThat(tables.of(samples)).isEqualTo(printed.toString(StandardCharsets.UTF_8));
+        assertThat(tables.formatTable(samples)).isEqualTo(printed.toString(StandardCharsets.UTF_8));
     }
 }

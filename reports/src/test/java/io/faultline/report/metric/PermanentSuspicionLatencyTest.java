@@ -42,8 +42,10 @@ class PermanentSuspicionLatencyTest {
                         .at(4100, trusted(P1))
                         .build();
 
-        assertThat(millis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).containsExactly(2400L);
-        assertThat(millis(Metrics.SUSPICION_LATENCY, trace)).containsExactly(400L, 2400L);
+        assertThat(sortedSampleMillis(Metrics.PERMANENT_SUSPICION_LATENCY, trace))
+                .containsExactly(2400L);
+        assertThat(sortedSampleMillis(Metrics.SUSPICION_LATENCY, trace))
+                .containsExactly(400L, 2400L);
     }
 
     @Test
@@ -57,7 +59,7 @@ class PermanentSuspicionLatencyTest {
                         .at(1500, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .build();
 
-        assertThat(millis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).isEmpty();
+        assertThat(sortedSampleMillis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).isEmpty();
     }
 
     @Test
@@ -69,8 +71,9 @@ class PermanentSuspicionLatencyTest {
                         .at(900, SHARD_UP)
                         .build();
 
-        assertThat(millis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).containsExactly(0L);
-        assertThat(millis(Metrics.SUSPICION_LATENCY, trace)).isEmpty();
+        assertThat(sortedSampleMillis(Metrics.PERMANENT_SUSPICION_LATENCY, trace))
+                .containsExactly(0L);
+        assertThat(sortedSampleMillis(Metrics.SUSPICION_LATENCY, trace)).isEmpty();
     }
 
     /// An old heartbeat only deceives the coordinator. A partition that the coordinator has
@@ -89,7 +92,8 @@ class PermanentSuspicionLatencyTest {
                         .at(2300, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .build();
 
-        assertThat(millis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).containsExactly(300L, 1200L);
+        assertThat(sortedSampleMillis(Metrics.PERMANENT_SUSPICION_LATENCY, trace))
+                .containsExactly(300L, 1200L);
     }
 
     @Test
@@ -104,11 +108,12 @@ class PermanentSuspicionLatencyTest {
                         .at(900, trusted(P1))
                         .build();
 
-        assertThat(millis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).containsExactly(300L);
+        assertThat(sortedSampleMillis(Metrics.PERMANENT_SUSPICION_LATENCY, trace))
+                .containsExactly(300L);
     }
 
     /// All samples, in order of length.
-    private static List<Long> millis(Metric latency, Trace trace) {
+    private static List<Long> sortedSampleMillis(Metric latency, Trace trace) {
         var samples = (Samples) latency.of(trace);
         return LongStream.rangeClosed(1, samples.count())
                 .mapToObj(i -> samples.percentile(100.0 * i / samples.count()) / 1_000_000)

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 class LogClassifierTest {
 
-    private static List<String> classified(String... lines) {
+    private static List<String> classifyLines(String... lines) {
         var classifier = new LogClassifier();
         return Stream.of(lines)
                 .map(line -> classifier.classify(SimTime.ZERO, "host", line))
@@ -34,13 +34,13 @@ class LogClassifierTest {
                     ERROR; CRITICAL:root:out of memory
                     """)
     void theLevelsOfCommonServersAreRecognised(String level, String line) {
-        assertThat(classified(line)).containsExactly(level + " MESSAGE");
+        assertThat(classifyLines(line)).containsExactly(level + " MESSAGE");
     }
 
     @Test
     void aJavaStackTraceHasTheLevelOfItsMessage() {
         assertThat(
-                        classified(
+                        classifyLines(
                                 "ERROR cannot start",
                                 "java.lang.IllegalStateException: closed",
                                 "\tat Server.main(Server.java:3)",
@@ -57,7 +57,7 @@ class LogClassifierTest {
     @Test
     void aPythonTracebackEndsWithItsException() {
         assertThat(
-                        classified(
+                        classifyLines(
                                 "Traceback (most recent call last):",
                                 "  File \"app.py\", line 3, in <module>",
                                 "    main()",

@@ -16,7 +16,7 @@ class NameRangesTest {
     }
 
     @Test
-    void leadingZerosStay() {
+    void leadingZerosInNamesArePreserved() {
         assertThat(NameRanges.abbreviate(List.of("a01", "a02", "a03"), 9)).isEqualTo("a01–a03");
     }
 }

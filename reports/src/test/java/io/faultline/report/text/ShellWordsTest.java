@@ -24,18 +24,18 @@ class ShellWordsTest {
                     "~/x*",
                     "Zürich\ttwo\nlines");
 
-    private final String command =
+    private final String quotedCommand =
             WORDS.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
 
     @Test
     void splittingAQuotedCommandReturnsTheOriginalWords() {
-        assertThat(ShellWords.split(command)).isEqualTo(WORDS);
+        assertThat(ShellWords.split(quotedCommand)).isEqualTo(WORDS);
         assertThat(ShellWords.split("  run  x ")).containsExactly("run", "x");
     }
 
     @Test
     void aRealShellSplitsAQuotedCommandIntoTheSameWords() throws IOException {
-        var shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + command).start();
+        var shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + quotedCommand).start();
         try (var out = shell.getInputStream()) {
             assertThat(new String(out.readAllBytes(), StandardCharsets.UTF_8))
                     .isEqualTo(String.join("\0", WORDS) + "\0");

@@ -14,19 +14,19 @@ import java.util.List;
 /// Assertions of programs, as the Antithesis SDK 1.4 writes them.
 class AssertionsTest {
 
-    private static final String LINE =
+    private static final String ASSERTION_TEMPLATE =
             """
             {"antithesis_assert":{"assert_type":"x","display_type":"%s","condition":%s,\
             "message":"m \\"1\\"","location":{"class":"class","begin_line":0},"hit":true,\
             "must_hit":true,"id":"m","details":{"hit":false,"message":[1,{}]}}}\
             """;
 
-    private static List<Judgement> judge(List<Assertion> known, String... lines) {
+    private static List<Judgement> checkAssertions(List<Assertion> known, String... lines) {
         var trace = new TraceBuilder();
         for (var line : lines) {
             trace.by("bank", 1_000, new Printed(line, true));
         }
-        return new Assertions(known, List.of()).judge(trace.build());
+        return new Assertions(known, List.of()).check(trace.build());
     }
 
     @ParameterizedTest
@@ -38,30 +38,30 @@ class AssertionsTest {
     })
     void aReachedAssertionIsCheckedAccordingToItsType(
             String type, boolean condition, Answer answer) {
-        assertThat(judge(List.of(), LINE.formatted(type, condition)))
+        assertThat(checkAssertions(List.of(), ASSERTION_TEMPLATE.formatted(type, condition)))
                 .singleElement()
                 .returns(answer, Judgement::answer);
     }
 
     @Test
     void oneFalseEvaluationViolatesAlwaysAndOneTrueEvaluationSatisfiesSometimes() {
-        var held = LINE.formatted("Always", true);
-        var failed = LINE.formatted("Always", false);
-        assertThat(judge(List.of(), held, failed, held))
+        var held = ASSERTION_TEMPLATE.formatted("Always", true);
+        var failed = ASSERTION_TEMPLATE.formatted("Always", false);
+        assertThat(checkAssertions(List.of(), held, failed, held))
                 .singleElement()
                 .returns(Answer.VIOLATED, Judgement::answer);
         assertThat(
-                        judge(
+                        checkAssertions(
                                 List.of(),
-                                LINE.formatted("Sometimes", false),
-                                LINE.formatted("Sometimes", true)))
+                                ASSERTION_TEMPLATE.formatted("Sometimes", false),
+                                ASSERTION_TEMPLATE.formatted("Sometimes", true)))
                 .singleElement()
                 .returns(Answer.HELD, Judgement::answer);
     }
 
     @Test
     void theFindingNamesProgramAndTime() {
-        assertThat(judge(List.of(), LINE.formatted("Always", false)))
+        assertThat(checkAssertions(List.of(), ASSERTION_TEMPLATE.formatted("Always", false)))
                 .singleElement()
                 .returns("always \"m \"1\"\"", Judgement::name)
                 .returns("bank failed the assertion at 1.000s", Judgement::finding);
@@ -70,7 +70,7 @@ class AssertionsTest {
     @Test
     void anUnreachedAssertionIsInconclusiveIfItsTypeMustBeReached() {
         for (var demand : AssertionType.values()) {
-            assertThat(judge(List.of(new Assertion(demand, "m"))))
+            assertThat(checkAssertions(List.of(new Assertion(demand, "m"))))
                     .singleElement()
                     .returns(
                             demand.mustBeReached() ? Answer.INCONCLUSIVE : Answer.HELD,
@@ -79,9 +79,9 @@ class AssertionsTest {
     }
 
     @Test
-    void theEndOfSetupIsReachedLikeAnAssertion() {
+    void aSetupCompleteMessageSatisfiesTheSetupAssertion() {
         var line = "{\"antithesis_setup\":{\"status\":\"complete\",\"details\":null}}";
-        assertThat(judge(List.of(Assertion.SETUP_COMPLETE), line))
+        assertThat(checkAssertions(List.of(Assertion.SETUP_COMPLETE), line))
                 .singleElement()
                 .returns(Answer.HELD, Judgement::answer);
     }
@@ -89,7 +89,7 @@ class AssertionsTest {
     @Test
     void linesThatAreNotAssertionsAreIgnored() {
         assertThat(
-                        judge(
+                        checkAssertions(
                                 List.of(),
                                 "{\"antithesis_sdk\":{\"language\":{\"name\":\"Java\"}}}",
                                 "a line"))
@@ -97,11 +97,12 @@ class AssertionsTest {
     }
 
     @Test
-    void aDeclaredAssertionMustBeReached() {
+    void anAlwaysAssertionThatIsDeclaredButNeverReachedIsInconclusive() {
         assertThat(
-                        judge(
+                        checkAssertions(
                                 List.of(),
-                                LINE.formatted("Always", false)
+                                ASSERTION_TEMPLATE
+                                        .formatted("Always", false)
                                         .replace("\"hit\":true", "\"hit\":false")))
                 .singleElement()
                 .returns(Answer.INCONCLUSIVE, Judgement::answer);
@@ -109,8 +110,8 @@ class AssertionsTest {
 
     @Test
     void aTruncatedAssertionIsInconclusive() {
-        assertThat(judge(List.of(), "{\"antithesis_assert\":"))
+        assertThat(checkAssertions(List.of(), "{\"antithesis_assert\":"))
                 .singleElement()
-                .returns(CheckKind.ASSERTIONS_UNDERSTOOD.id(), Judgement::check);
+                .returns(CheckKind.ASSERTIONS_UNDERSTOOD.idWithoutKey(), Judgement::check);
     }
 }

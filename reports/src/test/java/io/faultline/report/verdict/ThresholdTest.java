@@ -39,7 +39,7 @@ class ThresholdTest {
         assertThat(Threshold.parse("suspicion.latency", condition).judge(LATENCY))
                 .isEqualTo(
                         new Judgement(
-                                CheckKind.THRESHOLD.of("suspicion.latency " + condition),
+                                CheckKind.THRESHOLD.idWithKey("suspicion.latency " + condition),
                                 Concern.THRESHOLD,
                                 answer,
                                 finding));

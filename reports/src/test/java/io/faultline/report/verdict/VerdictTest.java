@@ -19,15 +19,15 @@ import java.util.List;
 class VerdictTest {
 
     private static final Judgement SAFE =
-            new Judgement(CheckKind.INVARIANT.of("safe"), SAFETY, HELD, "");
+            new Judgement(CheckKind.INVARIANT.idWithKey("safe"), SAFETY, HELD, "");
     private static final Judgement UNSAFE =
-            new Judgement(CheckKind.INVARIANT.of("unsafe"), SAFETY, VIOLATED, "");
+            new Judgement(CheckKind.INVARIANT.idWithKey("unsafe"), SAFETY, VIOLATED, "");
     private static final Judgement STUCK =
-            new Judgement(CheckKind.INVARIANT.of("stuck"), LIVENESS, VIOLATED, "");
+            new Judgement(CheckKind.INVARIANT.idWithKey("stuck"), LIVENESS, VIOLATED, "");
     private static final Judgement SLOW =
-            new Judgement(CheckKind.INVARIANT.of("slow"), THRESHOLD, VIOLATED, "");
+            new Judgement(CheckKind.INVARIANT.idWithKey("slow"), THRESHOLD, VIOLATED, "");
     private static final Judgement OPEN =
-            new Judgement(CheckKind.INVARIANT.of("open"), COVERAGE, INCONCLUSIVE, "");
+            new Judgement(CheckKind.INVARIANT.idWithKey("open"), COVERAGE, INCONCLUSIVE, "");
 
     @Test
     void gravestViolationDecidesAboutTheExitCode() {
@@ -51,7 +51,8 @@ class VerdictTest {
 
     @Test
     void aFailedAssertionComesBeforeOtherViolations() {
-        var failed = new Judgement(CheckKind.NEVER.of("assertion-failed"), SAFETY, VIOLATED, "");
+        var failed =
+                new Judgement(CheckKind.NEVER.idWithKey("assertion-failed"), SAFETY, VIOLATED, "");
 
         assertThat(new Verdict(List.of(SAFE, SLOW, UNSAFE, failed)).byUrgency())
                 .containsExactly(failed, UNSAFE, SLOW, SAFE);
@@ -60,7 +61,8 @@ class VerdictTest {
     @Test
     void coverageIsNeverViolated() {
         assertThatThrownBy(() ->
-                        new Judgement(CheckKind.INVARIANT.of("faults"), COVERAGE, VIOLATED, ""))
+                        new Judgement(
+                                CheckKind.INVARIANT.idWithKey("faults"), COVERAGE, VIOLATED, ""))
                 .hasMessageContaining("inconclusive");
     }
 
@@ -70,7 +72,9 @@ class VerdictTest {
 
     @Test
     void aRunThatMayProveNothingEndsWellIfThatIsAllThatIsOpen() {
-        var cut = new Judgement(CheckKind.INVARIANT.of("completed"), COMPLETION, INCONCLUSIVE, "");
+        var cut =
+                new Judgement(
+                        CheckKind.INVARIANT.idWithKey("completed"), COMPLETION, INCONCLUSIVE, "");
 
         assertThat(new Verdict(List.of(SAFE, OPEN)).exitCode()).isEqualTo(2);
         assertThat(new Verdict(List.of(SAFE, OPEN)).exitCodeAllowingVacuous()).isZero();

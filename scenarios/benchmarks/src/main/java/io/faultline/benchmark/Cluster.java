@@ -91,7 +91,7 @@ record Cluster(HeartbeatTopology heartbeats, int partitions) {
                   recovery: { maxConcurrent: %s, lockTimeout: 1h, spread: 16 }
                 observe: { messages: false }
                 """
-                        .formatted(partitions, heartbeats.detector(), partitions);
+                        .formatted(partitions, heartbeats.detectorSettings(), partitions);
         return new ScenarioParser().parse(new Source("benchmark.yaml", yaml + more), Map.of());
     }
 

@@ -31,7 +31,7 @@ import java.util.concurrent.Executors;
 final class DefectBenchmark implements Callable<Integer> {
 
     private static final int SEED_RANGES = 5;
-    private static final int MAJORITY = SEED_RANGES / 2 + 1;
+    private static final int MAJORITY_OF_RANGES = SEED_RANGES / 2 + 1;
 
     @Parameters(paramLabel = "DEFECT", description = "The defects to search for; by default all.")
     private List<String> names;
@@ -81,10 +81,10 @@ final class DefectBenchmark implements Callable<Integer> {
         require(cap > 0, "--cap must be at least 1; got " + cap);
         require(parallel > 0, "--parallel must be at least 1; got " + parallel);
         require(out == null || Files.notExists(out), "--out must not exist yet; got " + out);
-        var defects = defects();
+        var defects = selectedDefects();
         System.out.printf(
                 "%s%n%s search%s, at most %s CPU seconds for each range%n",
-                ForkedJvm.describe(), launcher, guided ? " --guided" : "", cap);
+                ForkedJvm.describeEnvironment(), launcher, guided ? " --guided" : "", cap);
         try (var scratch = new ScratchDirectory()) {
             var trials = new LinkedHashMap<DefectSearch, List<DefectTrial>>();
             for (var defect : defects) {
@@ -94,13 +94,13 @@ final class DefectBenchmark implements Callable<Integer> {
                         new DefectSearch(defect, scenario, launcher, guided, directory),
                         new CopyOnWriteArrayList<>());
             }
-            measure(trials);
-            print(trials);
+            runTrials(trials);
+            printResults(trials);
         }
         return 0;
     }
 
-    private List<DefectSuite.Entry> defects() throws IOException {
+    private List<DefectSuite.Entry> selectedDefects() throws IOException {
         var all = DefectSuite.read(suite).defects();
         if (names == null) {
             return all;
@@ -119,7 +119,7 @@ final class DefectBenchmark implements Callable<Integer> {
     }
 
     /// Takes the defects in turn, so that a defect's earlier ranges can shorten its later ones.
-    private void measure(Map<DefectSearch, List<DefectTrial>> trials)
+    private void runTrials(Map<DefectSearch, List<DefectTrial>> trials)
             throws InterruptedException, ExecutionException {
         var warmUps = new ArrayList<Callable<Void>>();
         for (var search : trials.keySet()) {
@@ -160,7 +160,7 @@ final class DefectBenchmark implements Callable<Integer> {
     /// Searches a range only as long as it can still change the median.
     private void searchRange(DefectSearch search, long first, List<DefectTrial> trials)
             throws IOException, InterruptedException {
-        if (trials.stream().filter(it -> it.cpuSeconds() >= cap).count() >= MAJORITY) {
+        if (trials.stream().filter(it -> it.cpuSeconds() >= cap).count() >= MAJORITY_OF_RANGES) {
             return;
         }
         double limit =
@@ -168,10 +168,10 @@ final class DefectBenchmark implements Callable<Integer> {
                         .filter(DefectTrial::found)
                         .mapToDouble(DefectTrial::cpuSeconds)
                         .sorted()
-                        .skip(MAJORITY - 1)
+                        .skip(MAJORITY_OF_RANGES - 1)
                         .findFirst()
                         .orElse(cap);
-        var trial = search.trial(first, limit);
+        var trial = search.runTrial(first, limit);
         trials.add(trial);
         System.out.printf(
                 Locale.ROOT,
@@ -180,14 +180,14 @@ final class DefectBenchmark implements Callable<Integer> {
                 search.defect().name(),
                 first,
                 trial.found() ? "found" : "not found",
-                trial.seeds(),
+                trial.seedCount(),
                 trial.cpuSeconds(),
-                trial.reportedSeconds(),
+                trial.cpuSecondsUntilReport(),
                 trial.controlFailures(),
                 trial.otherFailures());
     }
 
-    private static void print(Map<DefectSearch, List<DefectTrial>> results) {
+    private static void printResults(Map<DefectSearch, List<DefectTrial>> results) {
         System.out.println();
         printRow(
                 "defect",
@@ -202,8 +202,9 @@ final class DefectBenchmark implements Callable<Integer> {
         var seeds = new ArrayList<CensoredCost>();
         results.forEach((search, trials) -> {
             times.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::cpuSeconds));
-            reported.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::reportedSeconds));
-            seeds.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::seeds));
+            reported.add(
+                    CensoredCost.median(trials, SEED_RANGES, DefectTrial::cpuSecondsUntilReport));
+            seeds.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::seedCount));
             printRow(
                     search.defect().name(),
                     times.getLast().format(1),

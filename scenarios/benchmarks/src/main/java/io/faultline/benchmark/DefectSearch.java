@@ -13,7 +13,7 @@ import java.util.function.DoublePredicate;
 ///
 /// @param directory contains the results of each trial, in a directory named after its first seed
 record DefectSearch(
-        DefectSuite.Entry defect, Path scenario, Path launcher, boolean guided, Path directory) {
+        DefectSuite.Entry defect, Path scenario, Path launcher, boolean isGuided, Path directory) {
 
     static final int SEEDS_PER_RANGE = 100_000;
 
@@ -42,7 +42,7 @@ record DefectSearch(
     }
 
     /// Searches until a failure is the defect. If the control fails too, the search is resumed.
-    DefectTrial trial(long firstSeed, double cap) throws IOException, InterruptedException {
+    DefectTrial runTrial(long firstSeed, double cap) throws IOException, InterruptedException {
         var results = directory.resolve(Long.toString(firstSeed));
         var watch = new RunWatch(results.resolve("runs.ndjson"), defect.check().orElse(""));
         double cpuSeconds = 0;
@@ -52,7 +52,7 @@ record DefectSearch(
             var search =
                     runFaultline(
                             searchArguments(firstSeed, controlFailures > 0, results),
-                            seconds -> seconds >= left || watch.advance(),
+                            seconds -> seconds >= left || watch.advanceToNextMatch(),
                             results);
             if (!search.wasStopped()) {
                 throw new IOException(
@@ -62,17 +62,17 @@ record DefectSearch(
             double reportedSeconds =
                     cpuSeconds
                             + search.cpuSecondsUntil(
-                                    "failures/seed-" + watch.seed() + "/report.html");
+                                    "failures/seed-" + watch.failingSeed() + "/report.html");
             cpuSeconds += search.cpuSeconds();
             boolean isCapped = search.cpuSeconds() >= left;
-            if (isCapped || controlPasses(watch.seed(), results)) {
+            if (isCapped || controlPasses(watch.failingSeed(), results)) {
                 return new DefectTrial(
                         isCapped ? cap : cpuSeconds,
                         isCapped ? cap : reportedSeconds,
                         watch.runCount(),
                         !isCapped,
                         controlFailures,
-                        watch.otherFailures());
+                        watch.otherFailureCount());
             }
             controlFailures++;
             watch.rewind();
@@ -89,7 +89,7 @@ record DefectSearch(
                                 "--jobs=1",
                                 "--recheck=0%",
                                 (isResumed ? "--resume=" : "--out=") + results));
-        if (guided) {
+        if (isGuided) {
             arguments.add("--guided");
         }
         return arguments;
@@ -98,7 +98,7 @@ record DefectSearch(
     private boolean controlPasses(long seed, Path search) throws IOException, InterruptedException {
         var results = directory.resolve("control-" + seed);
         var arguments = new ArrayList<>(List.of("run", "--out=" + results));
-        if (guided) {
+        if (isGuided) {
             arguments.add(search.resolve("failures/seed-" + seed + "/scenario.yaml").toString());
         } else {
             arguments.addAll(List.of(scenario.toString(), "--seed=" + seed));

@@ -13,7 +13,7 @@ final class ForkedJvm {
 
     /// A 4 GB heap, a collector without concurrent barriers, and a young generation that is not
     /// much larger than the CPU caches.
-    private static final List<String> OPTIONS =
+    private static final List<String> JVM_OPTIONS =
             List.of(
                     "-Xmx4g",
                     "-XX:+UseParallelGC",
@@ -36,7 +36,7 @@ final class ForkedJvm {
             throws IOException, InterruptedException {
         var command = new ArrayList<String>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
-        command.addAll(OPTIONS);
+        command.addAll(JVM_OPTIONS);
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(arguments));
@@ -47,7 +47,7 @@ final class ForkedJvm {
     }
 
     /// Describes this JVM, the machine and its current load.
-    static String describe() {
+    static String describeEnvironment() {
         var system = ManagementFactory.getOperatingSystemMXBean();
         return String.format(
                 Locale.ROOT,

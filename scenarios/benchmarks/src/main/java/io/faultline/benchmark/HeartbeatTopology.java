@@ -10,14 +10,14 @@ enum HeartbeatTopology {
     VIEWS("views, 9 rings, 10 rounds a second", "{ kind: views, tolerance: 4 }", 10_000);
 
     private final String title;
-    private final String detector;
+    private final String detectorSettings;
     private final int maxClusterSize;
 
-    /// @param detector the detector settings, in scenario file syntax
+    /// @param detectorSettings the detector settings, in scenario file syntax
     /// @param maxClusterSize the largest number of shards to measure
-    HeartbeatTopology(String title, String detector, int maxClusterSize) {
+    HeartbeatTopology(String title, String detectorSettings, int maxClusterSize) {
         this.title = title;
-        this.detector = detector;
+        this.detectorSettings = detectorSettings;
         this.maxClusterSize = maxClusterSize;
     }
 
@@ -25,8 +25,8 @@ enum HeartbeatTopology {
         return "{ kind: heartbeat-timeout, heartbeat: 500ms, watch: " + watch + " }";
     }
 
-    String detector() {
-        return detector;
+    String detectorSettings() {
+        return detectorSettings;
     }
 
     int maxClusterSize() {

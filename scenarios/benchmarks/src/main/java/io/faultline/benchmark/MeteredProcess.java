@@ -22,18 +22,19 @@ import java.util.stream.Stream;
 ///
 /// @param wasStopped whether it was stopped before its end; the CPU time is that until then
 /// @param output its standard output and error
-/// @param timeline the CPU seconds at which the output was first seen with each size in bytes
+/// @param cpuSecondsByOutputSize the CPU seconds at which the output was first seen with each size
+///   in bytes
 record MeteredProcess(
         int exitCode,
         double cpuSeconds,
         boolean wasStopped,
         String output,
-        NavigableMap<Long, Double> timeline) {
+        NavigableMap<Long, Double> cpuSecondsByOutputSize) {
 
-    private static final long SAMPLE_MILLIS = 100;
+    private static final long SAMPLE_INTERVAL_MILLIS = 100;
 
     /// How long a stopped command has to write its results.
-    private static final long GRACE_MILLIS = 30_000;
+    private static final long STOP_GRACE_MILLIS = 30_000;
 
     /// Runs a command to its end, or until a condition holds.
     ///
@@ -51,7 +52,7 @@ record MeteredProcess(
         double seconds = 0;
         boolean wasStopped = false;
         try {
-            while (!wasStopped && !process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+            while (!wasStopped && !process.waitFor(SAMPLE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
                 long size = Files.size(log);
                 seconds = sampleCpuSeconds(process, times);
                 timeline.putIfAbsent(size, seconds);
@@ -71,7 +72,7 @@ record MeteredProcess(
             return cpuSeconds;
         }
         long size = output.substring(0, start + text.length()).getBytes(UTF_8).length;
-        var sample = timeline.ceilingEntry(size);
+        var sample = cpuSecondsByOutputSize.ceilingEntry(size);
         return sample == null ? cpuSeconds : sample.getValue();
     }
 
@@ -86,7 +87,7 @@ record MeteredProcess(
         if (process.isAlive()) {
             var family = processTree(process);
             process.destroy();
-            process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            process.waitFor(STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
             family.forEach(ProcessHandle::destroyForcibly);
         }
     }

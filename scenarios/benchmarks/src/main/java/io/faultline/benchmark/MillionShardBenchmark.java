@@ -24,7 +24,7 @@ public final class MillionShardBenchmark {
     /// Keeps the whole JVM under 8 GiB, with a young generation large enough for the events.
     static final List<String> HEAP_OPTIONS = List.of("-Xmx7500m", "-Xmn2g");
 
-    private static final int PARTITIONS = 1_000_000;
+    private static final int SHARD_COUNT = 1_000_000;
     private static final int CRASHED_SHARDS = 1_000;
 
     private long lastStageNanos = System.nanoTime();
@@ -79,7 +79,7 @@ public final class MillionShardBenchmark {
     }
 
     private static Scenario scenario() {
-        int apart = PARTITIONS / CRASHED_SHARDS;
+        int apart = SHARD_COUNT / CRASHED_SHARDS;
         var lost =
                 IntStream.range(0, CRASHED_SHARDS)
                         .mapToObj(i -> "P" + (i * apart + apart / 20))
@@ -105,7 +105,7 @@ public final class MillionShardBenchmark {
                   never: [quorum-lost]
                 limits: { events: 2000000000 }
                 """
-                        .formatted(PARTITIONS, PARTITIONS, lost);
+                        .formatted(SHARD_COUNT, SHARD_COUNT, lost);
         return new ScenarioParser().parse(new Source("million.yaml", yaml), Map.of());
     }
 

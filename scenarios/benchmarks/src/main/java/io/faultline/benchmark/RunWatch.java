@@ -20,40 +20,40 @@ final class RunWatch {
     private static final Set<Long> NON_FAILURE_EXIT_CODES = Set.of(0L, 2L);
 
     private final Path log;
-    private final String check;
+    private final String wantedCheck;
     private final Set<Long> seenSeeds = new HashSet<>();
-    private long position;
-    private long seed;
-    private int otherFailures;
+    private long readPosition;
+    private long failingSeed;
+    private int otherFailureCount;
 
-    /// @param check part of the signature of the failures to look for
-    RunWatch(Path log, String check) {
+    /// @param wantedCheck part of the signature of the failures to look for
+    RunWatch(Path log, String wantedCheck) {
         this.log = log;
-        this.check = check;
+        this.wantedCheck = wantedCheck;
     }
 
     /// Reads the runs that have finished since the last call, up to the next matching failure.
     ///
     /// @return whether there is such a failure
-    boolean advance() {
+    boolean advanceToNextMatch() {
         var bytes = readNewBytes();
         int start = 0;
         for (int end = 0; end < bytes.length; end++) {
             if (bytes[end] == '\n') {
                 var run =
                         Fields.read(new String(bytes, start, end - start, StandardCharsets.UTF_8));
-                position += end + 1 - start;
+                readPosition += end + 1 - start;
                 start = end + 1;
                 if (!seenSeeds.add(run.number("seed"))) {
                     continue;
                 }
                 long exitCode = run.number("exitCode");
                 if (VIOLATION_EXIT_CODES.contains(exitCode)
-                        && run.text("signature").contains(check)) {
-                    seed = run.number("seed");
+                        && run.text("signature").contains(wantedCheck)) {
+                    failingSeed = run.number("seed");
                     return true;
                 }
-                otherFailures += NON_FAILURE_EXIT_CODES.contains(exitCode) ? 0 : 1;
+                otherFailureCount += NON_FAILURE_EXIT_CODES.contains(exitCode) ? 0 : 1;
             }
         }
         return false;
@@ -61,7 +61,7 @@ final class RunWatch {
 
     /// Reads the file from its start again, because a resumed search may rewrite it.
     void rewind() {
-        position = 0;
+        readPosition = 0;
     }
 
     private byte[] readNewBytes() {
@@ -69,7 +69,7 @@ final class RunWatch {
             return new byte[0];
         }
         try (var in = Files.newInputStream(log)) {
-            in.skipNBytes(position);
+            in.skipNBytes(readPosition);
             return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -77,15 +77,15 @@ final class RunWatch {
     }
 
     /// The seed of the latest matching failure.
-    long seed() {
-        return seed;
+    long failingSeed() {
+        return failingSeed;
     }
 
     long runCount() {
         return seenSeeds.size();
     }
 
-    int otherFailures() {
-        return otherFailures;
+    int otherFailureCount() {
+        return otherFailureCount;
     }
 }

@@ -35,19 +35,21 @@ public final class Scale {
 
     private static final double MILLIS_PER_SECOND = 1_000;
 
-    private final Map<Cluster, List<Double>> costs = new HashMap<>(); // looked up, never iterated
+    private final Map<Cluster, List<Double>> costSamplesByCluster =
+            new HashMap<>(); // looked up, never iterated
     private Optional<ZoneLoss> zoneLoss = Optional.empty();
     private final boolean quick;
     private final int rounds;
-    private final List<String> lengths;
-    private boolean failed;
+    private final List<String> measurementLengthArguments;
+    private boolean hasFailedMeasurement;
 
     /// @param quick whether to run only a short smoke test
     private Scale(boolean quick) {
         this.quick = quick;
         rounds = quick ? 1 : 3;
         // Milliseconds of warm-up, iterations, and milliseconds of each.
-        lengths = quick ? List.of("500", "2", "200") : List.of("2000", "5", "400");
+        measurementLengthArguments =
+                quick ? List.of("500", "2", "200") : List.of("2000", "5", "400");
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -87,7 +89,7 @@ public final class Scale {
 
     /// @return whether all measurements completed, regardless of whether the targets were met
     private boolean measure(Path folder) throws IOException, InterruptedException {
-        var before = ForkedJvm.describe();
+        var before = ForkedJvm.describeEnvironment();
         System.out.println(before);
         for (int round = 1; round <= rounds; round++) {
             for (var cluster : Cluster.all()) {
@@ -97,15 +99,15 @@ public final class Scale {
         }
         System.err.println(ZoneLoss.TITLE);
         zoneLoss = ZoneLoss.measure();
-        failed |= zoneLoss.isEmpty();
-        System.out.println(table());
+        hasFailedMeasurement |= zoneLoss.isEmpty();
+        System.out.println(markdownTable());
         performanceTargets().forEach(System.out::println);
-        var after = ForkedJvm.describe();
+        var after = ForkedJvm.describeEnvironment();
         System.out.println(after);
         Files.writeString(folder.resolve("scale.md"), markdownPage(before, after));
         Files.writeString(folder.resolve("scale.csv"), csv());
-        Files.writeString(folder.resolve("scale.svg"), ScalePlot.svg(curves()));
-        return !failed;
+        Files.writeString(folder.resolve("scale.svg"), ScalePlot.svg(plotCurves()));
+        return !hasFailedMeasurement;
     }
 
     private void measure(Cluster cluster) throws IOException, InterruptedException {
@@ -114,19 +116,21 @@ public final class Scale {
                         Cluster.class,
                         cluster.heartbeats().name(),
                         Integer.toString(cluster.partitions()),
-                        lengths.get(0),
-                        lengths.get(1),
-                        lengths.get(2));
-        failed |= answer.isEmpty();
+                        measurementLengthArguments.get(0),
+                        measurementLengthArguments.get(1),
+                        measurementLengthArguments.get(2));
+        hasFailedMeasurement |= answer.isEmpty();
         answer.stream()
                 .flatMap(String::lines)
                 .map(Double::valueOf)
-                .forEach(costs.computeIfAbsent(cluster, _ -> new ArrayList<>())::add);
+                .forEach(
+                        costSamplesByCluster.computeIfAbsent(cluster, _ -> new ArrayList<>())::add);
     }
 
     /// Returns the median wall-clock milliseconds per second of virtual time.
     private OptionalDouble medianCostMillis(Cluster cluster) {
-        var sorted = costs.getOrDefault(cluster, List.of()).stream().sorted().toList();
+        var sorted =
+                costSamplesByCluster.getOrDefault(cluster, List.of()).stream().sorted().toList();
         int size = sorted.size();
         return sorted.stream()
                 .skip(Math.max(0, (size - 1) / 2))
@@ -136,7 +140,7 @@ public final class Scale {
     }
 
     /// Returns the median speed as a multiple of real time.
-    private OptionalDouble speed(Cluster cluster) {
+    private OptionalDouble medianSpeed(Cluster cluster) {
         return medianCostMillis(cluster).stream().map(cost -> MILLIS_PER_SECOND / cost).findFirst();
     }
 
@@ -154,7 +158,8 @@ public final class Scale {
     }
 
     private PerformanceTarget speedTarget(Cluster cluster, double times) {
-        return PerformanceTarget.minimum(cluster.toString(), times, "× real time", speed(cluster));
+        return PerformanceTarget.minimum(
+                cluster.toString(), times, "× real time", medianSpeed(cluster));
     }
 
     private List<Cluster> measuredClusters() {
@@ -163,7 +168,7 @@ public final class Scale {
                 .toList();
     }
 
-    private String table() {
+    private String markdownTable() {
         return measuredClusters().stream()
                 .map(cluster ->
                         "| %s | %s | %s | %s |\n"
@@ -173,7 +178,7 @@ public final class Scale {
                                         PerformanceTarget.formatNumber(
                                                 medianCostMillis(cluster).getAsDouble()),
                                         PerformanceTarget.formatNumber(
-                                                speed(cluster).getAsDouble())))
+                                                medianSpeed(cluster).getAsDouble())))
                 .collect(
                         Collectors.joining(
                                 "",
@@ -197,7 +202,7 @@ public final class Scale {
                                 "", "heartbeats,partitions,ms_per_virtual_second\n", ""));
     }
 
-    private List<ScalePlot.Curve> curves() {
+    private List<ScalePlot.Curve> plotCurves() {
         return Arrays.stream(HeartbeatTopology.values())
                 .map(heartbeats ->
                         new ScalePlot.Curve(
@@ -241,7 +246,7 @@ public final class Scale {
         with a final load of %s. Medians of %s JVM(s) per size. Compare only figures from the same benchmark run.
         """
                 .formatted(
-                        table(),
+                        markdownTable(),
                         zoneLoss(),
                         performanceTargets().stream()
                                 .map(PerformanceTarget::toString)

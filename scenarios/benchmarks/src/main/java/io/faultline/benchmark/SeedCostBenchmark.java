@@ -25,7 +25,7 @@ import java.util.Map;
 public final class SeedCostBenchmark {
 
     private static final String SCENARIO = "chaos/random-crash";
-    private static final int WARMUP = 400;
+    private static final int WARM_UP_SEEDS = 400;
     private static final int ROUNDS = 9;
     private static final int SEEDS_PER_ROUND = 40;
 
@@ -35,8 +35,8 @@ public final class SeedCostBenchmark {
     public static void main(String[] args) {
         var scenario = new ScenarioParser().parse(Catalogue.load().find(SCENARIO), Map.of());
         long seed = 1;
-        for (; seed <= WARMUP; seed++) {
-            runBareHeartbeats(run(scenario, seed));
+        for (; seed <= WARM_UP_SEEDS; seed++) {
+            runBareHeartbeats(runAndCountEvents(scenario, seed));
         }
         var seeds = new ArrayList<Double>();
         var ratios = new ArrayList<Double>();
@@ -44,7 +44,7 @@ public final class SeedCostBenchmark {
             long events = 0;
             long begin = System.nanoTime();
             for (int i = 0; i < SEEDS_PER_ROUND; i++) {
-                events += run(scenario, seed++);
+                events += runAndCountEvents(scenario, seed++);
             }
             long between = System.nanoTime();
             for (int i = 0; i < SEEDS_PER_ROUND; i++) {
@@ -72,7 +72,7 @@ public final class SeedCostBenchmark {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    private static long run(Scenario scenario, long seed) {
+    private static long runAndCountEvents(Scenario scenario, long seed) {
         return Run.of(scenario.withSeed(seed), "benchmark", "benchmark")
                 .result()
                 .outcome()
@@ -98,9 +98,9 @@ public final class SeedCostBenchmark {
     /// Sends periodic heartbeats to the first entity.
     @Entity
     static final class Heart {
-        private static final long PERIOD = Duration.ofMillis(500).toNanos();
-        private static final long LATENCY = Duration.ofMillis(1).toNanos();
-        private static final Exponential JITTER = new Exponential(LATENCY);
+        private static final long PERIOD_NANOS = Duration.ofMillis(500).toNanos();
+        private static final long LATENCY_NANOS = Duration.ofMillis(1).toNanos();
+        private static final Exponential JITTER = new Exponential(LATENCY_NANOS);
 
         private final Heart[] hearts;
         private final long[] lastHeartbeatTimes = new long[12];
@@ -112,11 +112,11 @@ public final class SeedCostBenchmark {
 
         public void beat(int index) {
             Kronos.timer(0, () -> this.send(index));
-            Kronos.timer(PERIOD, () -> this.beat(index));
+            Kronos.timer(PERIOD_NANOS, () -> this.beat(index));
         }
 
         public void send(int index) {
-            Kronos.after(LATENCY + JITTER.sampleNanos(random), () -> hearts[0].hear(index));
+            Kronos.after(LATENCY_NANOS + JITTER.sampleNanos(random), () -> hearts[0].hear(index));
         }
 
         public void hear(int index) {

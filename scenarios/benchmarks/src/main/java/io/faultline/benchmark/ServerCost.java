@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /// Usage, from the root of the repository: `ServerCost [EXAMPLE]...`
 public final class ServerCost {
     private static final int ROUNDS = 5;
-    private static final int SEEDS = 6;
+    private static final int SEEDS_PER_ROUND = 6;
     private static final double TICKS_PER_SECOND = 100;
 
     /// The fields `utime` to `cstime` of `/proc/PID/stat`, counted after the command's name.
@@ -48,8 +48,8 @@ public final class ServerCost {
                     Locale.ROOT,
                     "%-12s real %s  substitute %s  ratio %.2f%n",
                     example,
-                    text(one),
-                    text(other),
+                    formatMedianAndRange(one),
+                    formatMedianAndRange(other),
                     one.get(ROUNDS / 2) / other.get(ROUNDS / 2));
         }
     }
@@ -58,7 +58,7 @@ public final class ServerCost {
         var programs = sketch.scenario().programs().orElseThrow();
         var changed = sketch;
         for (var name : programs.programs().keySet()) {
-            if (programs.service(name).filter(it -> it.hasSubstitute()).isPresent()) {
+            if (programs.serviceKind(name).filter(it -> it.hasSubstitute()).isPresent()) {
                 changed =
                         changed.with("programs." + name + ".server", "{ substitute: " + use + " }");
             }
@@ -67,15 +67,15 @@ public final class ServerCost {
     }
 
     private static double secondsPerSeed(Sketch sketch) throws IOException {
-        double before = processorSeconds();
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        double before = totalCpuSeconds();
+        for (int seed = 1; seed <= SEEDS_PER_ROUND; seed++) {
             sketch.run(seed).mustHold();
         }
-        return (processorSeconds() - before) / SEEDS;
+        return (totalCpuSeconds() - before) / SEEDS_PER_ROUND;
     }
 
     /// Sums the CPU time of this JVM, its workers, and all processes that they have reaped.
-    private static double processorSeconds() throws IOException {
+    private static double totalCpuSeconds() throws IOException {
         var processes = new ArrayList<>(ProcessHandle.current().children().toList());
         processes.add(ProcessHandle.current());
         long ticks = 0;
@@ -97,7 +97,7 @@ public final class ServerCost {
         return rounds.stream().skip(1).sorted().toList();
     }
 
-    private static String text(List<Double> sorted) {
+    private static String formatMedianAndRange(List<Double> sorted) {
         return String.format(
                 Locale.ROOT,
                 "%.2f s (%.2f to %.2f)",

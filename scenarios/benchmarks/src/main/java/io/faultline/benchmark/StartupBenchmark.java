@@ -21,14 +21,14 @@ final class StartupBenchmark {
     private static final int ROUNDS = 31;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Path script;
+    private final Path launcherScript;
     private final Path folder;
 
     /// Seconds from the start of a process.
     private record Times(double firstLineSeconds, double exitSeconds) {}
 
-    private StartupBenchmark(Path script, Path folder) {
-        this.script = script;
+    private StartupBenchmark(Path launcherScript, Path folder) {
+        this.launcherScript = launcherScript;
         this.folder = folder;
     }
 
@@ -48,18 +48,18 @@ final class StartupBenchmark {
         var named = new ArrayList<Times>();
         var filed = new ArrayList<Times>();
         for (int round = 0; round < ROUNDS; round++) {
-            versions.add(time("version").exitSeconds);
-            named.add(time("run", SCENARIO));
-            filed.add(time("run", file));
+            versions.add(timeCommand("version").exitSeconds);
+            named.add(timeCommand("run", SCENARIO));
+            filed.add(timeCommand("run", file));
         }
         printRow("version", versions, versions);
-        print("run " + SCENARIO, named, versions);
-        print("run " + file, filed, versions);
+        printTimes("run " + SCENARIO, named, versions);
+        printTimes("run " + file, filed, versions);
     }
 
-    private Times time(String... arguments) throws IOException, InterruptedException {
+    private Times timeCommand(String... arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(arguments));
-        command.addFirst(script.toString());
+        command.addFirst(launcherScript.toString());
         var builder =
                 new ProcessBuilder(command)
                         .directory(folder.toFile())
@@ -80,7 +80,7 @@ final class StartupBenchmark {
         }
     }
 
-    private static void print(String command, List<Times> times, List<Double> versions) {
+    private static void printTimes(String command, List<Times> times, List<Double> versions) {
         printRow(
                 command + ", verdict",
                 times.stream().map(Times::firstLineSeconds).toList(),

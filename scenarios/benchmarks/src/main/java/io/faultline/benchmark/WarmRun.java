@@ -18,8 +18,8 @@ import java.util.Map;
 public final class WarmRun {
 
     private static final String SCENARIO = "three-regions";
-    private static final int WARMUP = 150;
-    private static final int RUNS = 50;
+    private static final int WARM_UP_RUNS = 150;
+    private static final int MEASURED_RUNS = 50;
 
     private WarmRun() {}
 
@@ -29,9 +29,9 @@ public final class WarmRun {
         try (var scratch = new ScratchDirectory()) {
             var verdicts = new ArrayList<Double>();
             var files = new ArrayList<Double>();
-            for (int i = 0; i < WARMUP + RUNS; i++) {
-                var times = measure(scenario, scratch.folder());
-                if (i >= WARMUP) {
+            for (int i = 0; i < WARM_UP_RUNS + MEASURED_RUNS; i++) {
+                var times = measureRunMillis(scenario, scratch.folder());
+                if (i >= WARM_UP_RUNS) {
                     verdicts.add(times[0]);
                     files.add(times[1]);
                 }
@@ -46,7 +46,7 @@ public final class WarmRun {
     }
 
     /// Milliseconds to the verdict, and to the last file.
-    private static double[] measure(Scenario scenario, Path folder) throws IOException {
+    private static double[] measureRunMillis(Scenario scenario, Path folder) throws IOException {
         long begin = System.nanoTime();
         var result = Run.of(scenario, "benchmark", "benchmark").result();
         long judged = System.nanoTime();

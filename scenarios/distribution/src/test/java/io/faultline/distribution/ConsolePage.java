@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// blocks with a command and its output.
 final class ConsolePage {
 
-    private static final Pattern STEP =
+    private static final Pattern STEP_PATTERN =
             Pattern.compile(
                     "(?ms)^`([\\w.-]+)`:\\n\\n```\\w+\\n(.*?)^```$|^```console\\n\\$ ([^\\n]+?)(?:"
                             + " +# exit code (\\d+))?\\n(.*?)^```$");
@@ -39,11 +39,11 @@ final class ConsolePage {
         }
     }
 
-    static List<Step> steps(String page) {
-        return STEP.matcher(page).results().map(ConsolePage::step).toList();
+    static List<Step> parseSteps(String page) {
+        return STEP_PATTERN.matcher(page).results().map(ConsolePage::parseStep).toList();
     }
 
-    private static Step step(MatchResult block) {
+    private static Step parseStep(MatchResult block) {
         if (block.group(1) != null) {
             return new ShownFile(block.group(1), block.group(2));
         }

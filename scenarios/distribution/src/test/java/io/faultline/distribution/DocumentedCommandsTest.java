@@ -24,23 +24,24 @@ import java.util.regex.Pattern;
 /// else with 0. On the pages about applications, it must also print what the page shows.
 class DocumentedCommandsTest {
 
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT_ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     /// On a line of a block, perhaps after a prompt, or in backquotes.
-    private static final Pattern COMMAND =
+    private static final Pattern COMMAND_PATTERN =
             Pattern.compile("(?m)(?<=^|^\\$ )\\./faultline .*$|(?<=`)\\./faultline [^`]*");
 
-    private static final Pattern EXIT_CODE = Pattern.compile("#.*exit code (\\d+)");
+    private static final Pattern EXIT_CODE_PATTERN = Pattern.compile("#.*exit code (\\d+)");
 
-    private static final Pattern MAVEN_SET_UP = Pattern.compile("```sh\n(\\./mvnw [^`]*)```");
+    private static final Pattern MAVEN_SETUP_PATTERN =
+            Pattern.compile("```sh\n(\\./mvnw [^`]*)```");
 
-    private static final Pattern OLDER_JDK_TEST =
+    private static final Pattern OLDER_JDK_TEST_PATTERN =
             Pattern.compile("(?s)## Projects on an older JDK.*?```java\n(.*?)```");
 
-    private static final Path JDK_17 =
+    private static final Path JDK_17_HOME =
             Path.of("/usr/lib/jvm/java-17-openjdk-" + System.getProperty("os.arch"));
 
-    private static final Path POSTGRES = Path.of("/usr/lib/postgresql/15");
+    private static final Path POSTGRES_HOME = Path.of("/usr/lib/postgresql/15");
 
     @TempDir private static Path installed;
 
@@ -57,15 +58,17 @@ class DocumentedCommandsTest {
     void everyCommandEndsWithItsExitCode(String page, @TempDir Path checkout) throws Exception {
         linkLauncherAndDocs(checkout);
         var commands =
-                COMMAND.matcher(Files.readString(ROOT.resolve(page)))
+                COMMAND_PATTERN
+                        .matcher(Files.readString(CHECKOUT_ROOT.resolve(page)))
                         .results()
                         .map(MatchResult::group)
                         .map(command -> command.replace('\n', ' '))
                         .toList();
         assertThat(commands).hasSizeGreaterThan(3);
         for (var command : commands) {
-            var expected = EXIT_CODE.matcher(command);
-            run(command, expected.find() ? Integer.parseInt(expected.group(1)) : 0, checkout);
+            var expected = EXIT_CODE_PATTERN.matcher(command);
+            runExpectingExitCode(
+                    command, expected.find() ? Integer.parseInt(expected.group(1)) : 0, checkout);
         }
     }
 
@@ -75,7 +78,7 @@ class DocumentedCommandsTest {
     @ValueSource(
             strings = {"applications", "client-metrics", "guided-search", "logs", "root-cause"})
     void everyExamplePrintsWhatThePageShows(String page, @TempDir Path checkout) throws Exception {
-        replay(page, checkout);
+        replayGuidePage(page, checkout);
     }
 
     /// Other builds of the servers and interpreters have other timings. The pages show Debian 12's.
@@ -94,8 +97,8 @@ class DocumentedCommandsTest {
             })
     void everyNativeExamplePrintsWhatThePageShows(String page, @TempDir Path checkout)
             throws Exception {
-        assumeTrue(Files.isDirectory(POSTGRES), "Debian 12's PostgreSQL 15 is not installed");
-        replay(page, checkout);
+        assumeTrue(Files.isDirectory(POSTGRES_HOME), "Debian 12's PostgreSQL 15 is not installed");
+        replayGuidePage(page, checkout);
     }
 
     /// Runs in a copy of the checkout, and installs into a temporary Maven repository that falls
@@ -103,18 +106,19 @@ class DocumentedCommandsTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void theEntitiesOfTheReadmeRunInAProjectOutsideTheCheckout(@TempDir Path home)
+    void theReadmeEntityExampleRunsInAProjectOutsideTheCheckout(@TempDir Path home)
             throws Exception {
         var checkout = Files.createDirectory(home.resolve("faultline"));
-        run(
+        runExpectingExitCode(
                 "tar c -C '%s' --exclude=target --exclude=.git --exclude=./out . | tar x"
-                        .formatted(ROOT),
+                        .formatted(CHECKOUT_ROOT),
                 0,
                 checkout);
-        var readme = Files.readString(ROOT.resolve("README.md"));
-        var setUp = MAVEN_SET_UP.matcher(readme).results().findFirst().orElseThrow().group(1);
+        var readme = Files.readString(CHECKOUT_ROOT.resolve("README.md"));
+        var setUp =
+                MAVEN_SETUP_PATTERN.matcher(readme).results().findFirst().orElseThrow().group(1);
         var command =
-                ConsolePage.steps(readme).stream()
+                ConsolePage.parseSteps(readme).stream()
                         .map(ConsolePage.Command.class::cast)
                         .filter(it -> it.line().startsWith("mvn "))
                         .findFirst()
@@ -128,9 +132,10 @@ class DocumentedCommandsTest {
                         .formatted(
                                 home.resolve("repository"), System.getProperty("localRepository"));
 
-        run(environment + setUp, 0, checkout);
+        runExpectingExitCode(environment + setUp, 0, checkout);
 
-        assertThat(run(environment + command.line(), 0, checkout)).endsWith(command.output());
+        assertThat(runExpectingExitCode(environment + command.line(), 0, checkout))
+                .endsWith(command.output());
     }
 
     /// The example service loses acknowledged writes unless it opens its file with `DSYNC`.
@@ -139,14 +144,15 @@ class DocumentedCommandsTest {
     @Tag("commands")
     void aJUnitTestOnJdk17FailsForEachViolatedSeedAndPassesAfterTheFix(@TempDir Path project)
             throws Exception {
-        assumeTrue(Files.isDirectory(JDK_17), "Debian's JDK 17 is not installed");
-        var page = Files.readString(ROOT.resolve("docs/guide/junit.md"));
-        var test = OLDER_JDK_TEST.matcher(page).results().findFirst().orElseThrow().group(1);
+        assumeTrue(Files.isDirectory(JDK_17_HOME), "Debian's JDK 17 is not installed");
+        var page = Files.readString(CHECKOUT_ROOT.resolve("docs/guide/junit.md"));
+        var test =
+                OLDER_JDK_TEST_PATTERN.matcher(page).results().findFirst().orElseThrow().group(1);
         Files.writeString(
                 Files.createDirectories(project.resolve("src/test/java"))
                         .resolve("FaultsTest.java"),
                 test);
-        run(
+        runExpectingExitCode(
                 """
                 set -e
                 cp '%1$s/scenarios/distribution/src/test/resources/jdk-17/pom.xml' .
@@ -156,24 +162,28 @@ class DocumentedCommandsTest {
                 cp "$example/Client.java" client
                 sed 's|main: Server.java|project: ., main: Server|; s|Client.java|client/&|' "$example/my-service.yaml" >faultline.yaml
                 """
-                        .formatted(ROOT),
+                        .formatted(CHECKOUT_ROOT),
                 0,
                 project);
         var maven =
                 "env -u FAULTLINE_JAVA_HOME JAVA_HOME='%s' PATH='%s':\"$PATH\" mvn -B -V test"
-                        .formatted(JDK_17, installed);
+                        .formatted(JDK_17_HOME, installed);
 
-        assertThat(run(maven, 1, project))
+        assertThat(runExpectingExitCode(maven, 1, project))
                 .contains("Java version: 17", "Tests run: 3, Failures: 3, Errors: 0")
                 .contains("no-acknowledged-write-lost", "faultline.yaml --seed 2");
 
-        run("sed -i 's/Option.APPEND/&, StandardOpenOption.DSYNC/' src/main/java/*", 0, project);
+        runExpectingExitCode(
+                "sed -i 's/Option.APPEND/&, StandardOpenOption.DSYNC/' src/main/java/*",
+                0,
+                project);
 
-        assertThat(run(maven, 0, project)).contains("Tests run: 3, Failures: 0, Errors: 0");
+        assertThat(runExpectingExitCode(maven, 0, project))
+                .contains("Tests run: 3, Failures: 0, Errors: 0");
     }
 
     @Test
-    void anOmissionStandsForWholeLinesAndAllOtherLinesMustBeEqual() {
+    void anEllipsisInExpectedOutputMatchesAnyLinesAndOtherLinesMustBeEqual() {
         var command = new ConsolePage.Command("", 0, "first\n…\nlast\n");
         assertThat(command.matchesOutput("first\nlast\n")).isTrue();
         assertThat(command.matchesOutput("first \nsecond\nthird\nlast\n")).isTrue();
@@ -181,16 +191,19 @@ class DocumentedCommandsTest {
         assertThat(command.matchesOutput("first\nlast\nmore\n")).isFalse();
     }
 
-    private static void replay(String page, Path checkout) throws Exception {
+    private static void replayGuidePage(String page, Path checkout) throws Exception {
         linkLauncherAndDocs(checkout);
-        var steps = ConsolePage.steps(Files.readString(ROOT.resolve("docs/guide/" + page + ".md")));
+        var steps =
+                ConsolePage.parseSteps(
+                        Files.readString(CHECKOUT_ROOT.resolve("docs/guide/" + page + ".md")));
         assertThat(steps).hasAtLeastOneElementOfType(ConsolePage.Command.class);
         for (var step : steps) {
             switch (step) {
                 case ConsolePage.ShownFile(var name, var content) ->
                         Files.writeString(checkout.resolve(name), content);
                 case ConsolePage.Command command -> {
-                    var printed = run(command.line(), command.exitCode(), checkout);
+                    var printed =
+                            runExpectingExitCode(command.line(), command.exitCode(), checkout);
                     assertThat(command.matchesOutput(printed))
                             .as(
                                     "%s: %s%nshows:%n%s%nprints:%n%s",
@@ -203,11 +216,11 @@ class DocumentedCommandsTest {
 
     private static void linkLauncherAndDocs(Path checkout) throws IOException {
         Files.createSymbolicLink(checkout.resolve("faultline"), installed.resolve("faultline"));
-        Files.createSymbolicLink(checkout.resolve("docs"), ROOT.resolve("docs"));
+        Files.createSymbolicLink(checkout.resolve("docs"), CHECKOUT_ROOT.resolve("docs"));
     }
 
     /// Returns standard output and error, with the launcher's path as a checkout has it.
-    private static String run(String command, int exitCode, Path directory)
+    private static String runExpectingExitCode(String command, int exitCode, Path directory)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder("sh", "-c", command).directory(directory.toFile());
         builder.environment().put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));

@@ -33,21 +33,23 @@ class InstalledTest {
                     Map.of("CI", "true", "FAULTLINE_JAVA_HOME", System.getProperty("java.home")));
 
     @TempDir private Path folder;
-    private Path home;
+    private Path installDirectory;
 
     @BeforeEach
     void unpack() throws Exception {
         var archive = Path.of("target", System.getProperty("archive") + ".tar.gz").toAbsolutePath();
-        assertThat(output(folder, "tar", "xzf", archive.toString())).isEmpty();
-        home = folder.resolve(System.getProperty("archive"));
+        assertThat(runAndReadOutput(folder, "tar", "xzf", archive.toString())).isEmpty();
+        installDirectory = folder.resolve(System.getProperty("archive"));
     }
 
     @Test
     void theLauncherRunsInAnyDirectoryAndLeavesTheInstallationUnchanged() throws Exception {
         var before = modificationTimes();
         var working = Files.createDirectory(folder.resolve("elsewhere"));
-        var example = home.resolve("example.yaml").toString();
-        var said = output(working, home.resolve("faultline").toString(), "run", example);
+        var example = installDirectory.resolve("example.yaml").toString();
+        var said =
+                runAndReadOutput(
+                        working, installDirectory.resolve("faultline").toString(), "run", example);
         assertThat(said).startsWith("HELD  example").contains("results: out/example/");
         var report = said.replaceFirst("(?s).*results: ", "").strip();
         assertThat(working.resolve(report)).isNotEmptyFile();
@@ -62,16 +64,28 @@ class InstalledTest {
         var earlier = Files.createFile(stored.resolveSibling("faultline-1.aot"));
         environment.put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
         environment.remove("CI");
-        output(folder, home.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
+        runAndReadOutput(
+                folder,
+                installDirectory.resolve("faultline").toString(),
+                "run",
+                "failures/gray-failure-fixed");
         processesMentioning(stored).forEach(process -> process.onExit().join());
         assertThat(stored).isNotEmptyFile();
         assertThat(earlier).doesNotExist();
-        output(folder, home.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
+        runAndReadOutput(
+                folder,
+                installDirectory.resolve("faultline").toString(),
+                "run",
+                "failures/gray-failure-fixed");
         assertThat(processesMentioning(stored)).isEmpty();
 
         // The JVM takes the stored classes wherever the jars are now.
-        var moved = Files.move(home, folder.resolve("moved"));
-        output(folder, moved.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
+        var moved = Files.move(installDirectory, folder.resolve("moved"));
+        runAndReadOutput(
+                folder,
+                moved.resolve("faultline").toString(),
+                "run",
+                "failures/gray-failure-fixed");
         processesMentioning(stored).forEach(process -> process.onExit().join());
     }
 
@@ -103,20 +117,22 @@ class InstalledTest {
                                         : ""));
         var run =
                 "'"
-                        + home.resolve("faultline")
+                        + installDirectory.resolve("faultline")
                         + "' run app.yaml --json --out ../out 2>/dev/null || true";
         var stored = aotCache();
         environment.put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
         environment.remove("CI");
 
-        var first = output(project, "sh", "-c", "umask 077; export LC_ALL=C; " + run);
+        var first = runAndReadOutput(project, "sh", "-c", "umask 077; export LC_ALL=C; " + run);
         processesMentioning(stored).forEach(process -> process.onExit().join());
 
         try (var ready =
                 Files.find(folder.resolve("cache"), 3, (file, _) -> file.endsWith("ready"))) {
             assertThat(ready).hasSize(1);
         }
-        assertThat(output(project, "sh", "-c", "umask 022; export LC_ALL=C.UTF-8; " + run))
+        assertThat(
+                        runAndReadOutput(
+                                project, "sh", "-c", "umask 022; export LC_ALL=C.UTF-8; " + run))
                 .contains("fingerprint")
                 .isEqualTo(first);
     }
@@ -137,9 +153,10 @@ class InstalledTest {
         if ("root".equals(System.getProperty("user.name"))) {
             command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
         }
-        command.addAll(List.of(home.resolve("faultline").toString(), "run", "three-regions"));
+        command.addAll(
+                List.of(installDirectory.resolve("faultline").toString(), "run", "three-regions"));
 
-        var said = output(locked, command.toArray(String[]::new));
+        var said = runAndReadOutput(locked, command.toArray(String[]::new));
 
         assertThat(said).startsWith("HELD  three-regions").contains("results: " + temporary);
         assertThat(Path.of(said.replaceFirst("(?s).*results: ", "").strip())).isNotEmptyFile();
@@ -155,7 +172,12 @@ class InstalledTest {
     @Tag("commands")
     void anUnwritableOutputDirectoryIsAnErrorThatSuggestsTheOutOption() throws Exception {
         Files.writeString(folder.resolve("out"), "in the way");
-        var run = start(folder, home.resolve("faultline").toString(), "run", "three-regions");
+        var run =
+                start(
+                        folder,
+                        installDirectory.resolve("faultline").toString(),
+                        "run",
+                        "three-regions");
         assertThat(readOutput(run))
                 .startsWith("faultline: cannot write ")
                 .endsWith("; choose another directory with --out\n");
@@ -165,31 +187,32 @@ class InstalledTest {
     @Test
     void c2IsDisabledForModelsOnlyIfTheCommandIsKnownToBeShort() throws Exception {
         var firstOnly = "-XX:TieredStopAtLevel=1";
-        var example = home.resolve("example.yaml").toString();
+        var example = installDirectory.resolve("example.yaml").toString();
 
-        assertThat(javaArguments("run", "three-regions")).contains(firstOnly);
-        assertThat(javaArguments("lint", example)).contains(firstOnly);
-        assertThat(javaArguments("run", example)).doesNotContain(firstOnly);
-        assertThat(javaArguments("run", "three-regions", "--set=a=b")).doesNotContain(firstOnly);
-        assertThat(javaArguments("search", "three-regions")).doesNotContain(firstOnly);
+        assertThat(captureJavaArguments("run", "three-regions")).contains(firstOnly);
+        assertThat(captureJavaArguments("lint", example)).contains(firstOnly);
+        assertThat(captureJavaArguments("run", example)).doesNotContain(firstOnly);
+        assertThat(captureJavaArguments("run", "three-regions", "--set=a=b"))
+                .doesNotContain(firstOnly);
+        assertThat(captureJavaArguments("search", "three-regions")).doesNotContain(firstOnly);
     }
 
     @Test
     void aSearchOfProgramsDisablesC2() throws Exception {
         var scenario = Files.writeString(folder.resolve("service.yaml"), "programs:\n");
 
-        assertThat(javaArguments("search", scenario.toString()))
+        assertThat(captureJavaArguments("search", scenario.toString()))
                 .contains("-XX:TieredStopAtLevel=1");
     }
 
     @Test
     void onlyCampaignsLimitC2Inlining() throws Exception {
         var smallerPieces = "-XX:FreqInlineSize=100";
-        var example = home.resolve("example.yaml").toString();
+        var example = installDirectory.resolve("example.yaml").toString();
 
-        assertThat(javaArguments("search", example)).contains(smallerPieces);
-        assertThat(javaArguments("tune", example)).contains(smallerPieces);
-        assertThat(javaArguments("run", example)).doesNotContain(smallerPieces);
+        assertThat(captureJavaArguments("search", example)).contains(smallerPieces);
+        assertThat(captureJavaArguments("tune", example)).contains(smallerPieces);
+        assertThat(captureJavaArguments("run", example)).doesNotContain(smallerPieces);
     }
 
     /// An event cannot wait inside a native call.
@@ -197,30 +220,30 @@ class InstalledTest {
     void nativeReflectionIsNotForcedWithAUserClassPath() throws Exception {
         var onlyNative = "-Djdk.reflect.useNativeAccessorOnly=true";
 
-        assertThat(javaArguments("run", "my.yaml")).contains(onlyNative);
+        assertThat(captureJavaArguments("run", "my.yaml")).contains(onlyNative);
         for (var option : List.of("-cp=my.jar", "--class-path=my.jar", "@arguments")) {
-            assertThat(javaArguments("run", "my.yaml", option)).doesNotContain(onlyNative);
+            assertThat(captureJavaArguments("run", "my.yaml", option)).doesNotContain(onlyNative);
         }
         environment.put("FAULTLINE_CLASSPATH", "my.jar");
-        assertThat(javaArguments("search", "my.yaml")).doesNotContain(onlyNative);
+        assertThat(captureJavaArguments("search", "my.yaml")).doesNotContain(onlyNative);
     }
 
     /// The JVM itself would accept it, and run the classes of the earlier build.
     @Test
     void theAotCacheOfAnotherBuildIsNotLoaded() throws Exception {
         var cache = Files.createFile(aotCache());
-        assertThat(javaArguments("version")).contains("-XX:AOTCache=" + cache);
+        assertThat(captureJavaArguments("version")).contains("-XX:AOTCache=" + cache);
 
-        try (var jar = FileSystems.newFileSystem(home.resolve("faultline.jar"))) {
+        try (var jar = FileSystems.newFileSystem(installDirectory.resolve("faultline.jar"))) {
             Files.writeString(jar.getPath("io/faultline/scenario/cli/commit"), "0123456789ab");
         }
 
-        assertThat(javaArguments("version")).noneMatch(it -> it.startsWith("-XX:AOTCache="));
+        assertThat(captureJavaArguments("version")).noneMatch(it -> it.startsWith("-XX:AOTCache="));
     }
 
     private Path aotCache() throws Exception {
         var option = "-Dfaultline.cache=";
-        return javaArguments("version").stream()
+        return captureJavaArguments("version").stream()
                 .filter(it -> it.startsWith(option))
                 .map(it -> Path.of(it.substring(option.length())))
                 .findFirst()
@@ -228,21 +251,21 @@ class InstalledTest {
     }
 
     /// What the script hands to a Java that only prints its arguments.
-    private List<String> javaArguments(String... arguments) throws Exception {
+    private List<String> captureJavaArguments(String... arguments) throws Exception {
         var jdk = folder.resolve("jdk");
         var java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
         setPermissions(Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"), "rwxr-xr-x");
         environment.put("FAULTLINE_JAVA_HOME", jdk.toString());
         var command = new ArrayList<>(List.of(arguments));
-        command.addFirst(home.resolve("faultline").toString());
-        return output(folder, command.toArray(String[]::new)).lines().toList();
+        command.addFirst(installDirectory.resolve("faultline").toString());
+        return runAndReadOutput(folder, command.toArray(String[]::new)).lines().toList();
     }
 
     @Test
-    void theManualAndTheCompletionKnowEveryCommand() throws IOException {
-        var manual = Files.readString(home.resolve("faultline.1"));
-        var completion = Files.readString(home.resolve("completion.sh"));
+    void theManualAndTheShellCompletionListEveryCommand() throws IOException {
+        var manual = Files.readString(installDirectory.resolve("faultline.1"));
+        var completion = Files.readString(installDirectory.resolve("completion.sh"));
         for (var command : Main.commands().getSubcommands().keySet()) {
             assertThat(manual).contains("Usage: faultline " + command + " ");
             assertThat(completion).contains("_picocli_faultline_" + command + "()");
@@ -253,7 +276,7 @@ class InstalledTest {
     /// All that is in the folder of the installation, with the time of its last change.
     private Map<Path, String> modificationTimes() throws IOException {
         var files = new TreeMap<Path, String>();
-        try (var all = Files.walk(home)) {
+        try (var all = Files.walk(installDirectory)) {
             for (var file : (Iterable<Path>) all::iterator) {
                 files.put(file, Files.getLastModifiedTime(file) + " " + Files.size(file));
             }
@@ -269,7 +292,7 @@ class InstalledTest {
     }
 
     /// What a command prints; it must succeed.
-    private String output(Path working, String... command) throws Exception {
+    private String runAndReadOutput(Path working, String... command) throws Exception {
         var process = start(working, command);
         var said = readOutput(process);
         assertThat(process.waitFor()).as(said).isZero();

@@ -15,7 +15,7 @@ final class AnyCertificate extends X509ExtendedTrustManager {
 
     private AnyCertificate() {}
 
-    static SSLContext context() throws GeneralSecurityException {
+    static SSLContext trustAllContext() throws GeneralSecurityException {
         var context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new AnyCertificate()}, null);
         return context;

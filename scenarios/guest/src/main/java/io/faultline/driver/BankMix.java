@@ -18,31 +18,31 @@ final class BankMix implements OperationMix {
     private final UniqueIds ids;
     private final List<String> accounts;
     private final ServiceOperation transfer;
-    private final ServiceOperation balances;
+    private final ServiceOperation balancesOperation;
     private boolean knowsTotal;
 
     BankMix(UniqueIds ids, List<String> accounts, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
         this.accounts = accounts;
         transfer = endpoints.get("transfer");
-        balances = endpoints.get("balances");
+        balancesOperation = endpoints.get("balances");
     }
 
     @Override
-    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+    public void warmUp(ClientSession session) throws RequestException, InterruptedException {
         if (!knowsTotal) {
-            for (var server : balances.servers()) {
-                var response = balances.send(server, Map.of());
-                balances.shape().learn(response);
-                if (balances.values(response).size() < accounts.size()) {
+            for (var server : balancesOperation.servers()) {
+                var response = balancesOperation.send(server, Map.of());
+                balancesOperation.responseShape().learn(response);
+                if (balancesOperation.selectValues(response).size() < accounts.size()) {
                     throw RequestException.rejected(
                             "'balances' must return a number for each of the %s accounts; check 'values'; got %s"
                                     .formatted(
                                             accounts.size(),
-                                            RequestException.quote(response.getFirst())));
+                                            RequestException.quoteExcerpt(response.getFirst())));
                 }
             }
-            read(session, balances.servers().getFirst());
+            readBalances(session, balancesOperation.servers().getFirst());
             knowsTotal = true;
         }
         transfer(session);
@@ -55,11 +55,11 @@ final class BankMix implements OperationMix {
         var to = accounts.get((index + random.nextInt(1, accounts.size())) % accounts.size());
         var amount = Integer.toString(1 + random.nextInt(MAX_AMOUNT));
         session.call(
-                String.join(" ", "transfer", ids.client(), from, to, amount),
+                String.join(" ", "transfer", ids.clientName(), from, to, amount),
                 transfer,
                 Map.of(
                         Placeholders.ID,
-                        ids.client() + "-" + ids.nextNumber(),
+                        ids.clientName() + "-" + ids.nextNumber(),
                         Placeholders.FROM,
                         from,
                         Placeholders.TO,
@@ -69,43 +69,49 @@ final class BankMix implements OperationMix {
                 Decoder.NO_RESULT);
     }
 
-    private void read(ClientSession session, String server)
+    private void readBalances(ClientSession session, String server)
             throws RequestException, InterruptedException {
         session.call(
-                "balances " + ids.client() + " " + server,
-                balances,
+                "balances " + ids.clientName() + " " + server,
+                balancesOperation,
                 List.of(server),
                 Map.of(),
                 this::extractBalances);
     }
 
     private String extractBalances(List<String> response) throws RequestException {
-        var values = balances.values(response);
-        if (values.isEmpty() && !response.stream().allMatch(balances.shape()::matches)) {
-            throw RequestException.unreadable(
+        var values = balancesOperation.selectValues(response);
+        if (values.isEmpty()
+                && !response.stream().allMatch(balancesOperation.responseShape()::matches)) {
+            throw RequestException.unreadableResponse(
                     "'balances' must return numbers; got "
-                            + RequestException.quote(response.getFirst()));
+                            + RequestException.quoteExcerpt(response.getFirst()));
         }
         try {
             return String.join(
                     " ", values.stream().map(it -> new BigDecimal(it).toString()).toList());
         } catch (NumberFormatException _) {
-            throw RequestException.unreadable(
+            throw RequestException.unreadableResponse(
                     "'balances' must return numbers; check 'values'; got "
-                            + RequestException.quote(response.getFirst()));
+                            + RequestException.quoteExcerpt(response.getFirst()));
         }
     }
 
     @Override
-    public void write(ClientSession session) throws RequestException, InterruptedException {
+    public void sendWrite(ClientSession session) throws RequestException, InterruptedException {
         transfer(session);
     }
 
     @Override
-    public void step(ClientSession session) throws RequestException, InterruptedException {
+    public void runNextOperation(ClientSession session)
+            throws RequestException, InterruptedException {
         var random = ThreadLocalRandom.current();
         if (random.nextInt(CALLS_PER_READ) == 0) {
-            read(session, balances.servers().get(random.nextInt(balances.servers().size())));
+            readBalances(
+                    session,
+                    balancesOperation
+                            .servers()
+                            .get(random.nextInt(balancesOperation.servers().size())));
         } else {
             transfer(session);
         }
@@ -113,8 +119,8 @@ final class BankMix implements OperationMix {
 
     @Override
     public List<Action> finalReads() {
-        return balances.servers().stream()
-                .<Action>map(server -> session -> read(session, server))
+        return balancesOperation.servers().stream()
+                .<Action>map(server -> session -> readBalances(session, server))
                 .toList();
     }
 }

@@ -11,10 +11,10 @@ import java.util.function.UnaryOperator;
 
 /// Encodes and decodes the named JSON fields as Base64 in the HTTP test client's requests and
 /// responses, as gRPC gateways such as etcd's require.
-record Base64Fields(List<String> names) {
+record Base64Fields(List<String> fieldNames) {
 
     String encode(String json) {
-        return convert(
+        return convertFields(
                 json,
                 it -> Base64.getEncoder().encodeToString(it.getBytes(StandardCharsets.UTF_8)));
     }
@@ -23,40 +23,40 @@ record Base64Fields(List<String> names) {
     String decode(String body) throws RequestException {
         try {
             return body.stripLeading().startsWith("{")
-                    ? convert(
+                    ? convertFields(
                             body,
                             it ->
                                     new String(
                                             Base64.getDecoder().decode(it), StandardCharsets.UTF_8))
                     : body;
         } catch (IllegalArgumentException | JsonPathException _) {
-            throw RequestException.unreadable(
+            throw RequestException.unreadableResponse(
                     "the fields %s of a response must be Base64; got %s"
-                            .formatted(names, RequestException.quote(body)));
+                            .formatted(fieldNames, RequestException.quoteExcerpt(body)));
         }
     }
 
-    private String convert(String json, UnaryOperator<String> conversion) {
-        if (names.isEmpty()) {
+    private String convertFields(String json, UnaryOperator<String> conversion) {
+        if (fieldNames.isEmpty()) {
             return json;
         }
         var document = JsonPath.parse(json);
-        convertIn(document.json(), conversion);
+        convertFieldsInPlace(document.json(), conversion);
         return document.jsonString();
     }
 
     @SuppressWarnings("unchecked") // The keys of a JSON object are strings.
-    private void convertIn(Object node, UnaryOperator<String> conversion) {
+    private void convertFieldsInPlace(Object node, UnaryOperator<String> conversion) {
         if (node instanceof List<?> elements) {
-            elements.forEach(it -> convertIn(it, conversion));
+            elements.forEach(it -> convertFieldsInPlace(it, conversion));
         } else if (node instanceof Map<?, ?> fields) {
             for (var field : ((Map<String, Object>) fields).entrySet()) {
-                if (names.contains(field.getKey())
+                if (fieldNames.contains(field.getKey())
                         && (field.getValue() instanceof String
                                 || field.getValue() instanceof Number)) {
                     field.setValue(conversion.apply(field.getValue().toString()));
                 } else {
-                    convertIn(field.getValue(), conversion);
+                    convertFieldsInPlace(field.getValue(), conversion);
                 }
             }
         }

@@ -22,24 +22,27 @@ final class BodyCheck {
     /// @param account the request and its status
     void requireSuccess(String account, String body, DriverArguments request)
             throws RequestException {
-        var condition = request.optional("ok");
+        var condition = request.optionalText("ok");
         if (condition.isPresent()) {
             if (!selectsValue(condition.get(), body, isWrite(request))) {
-                throw failure(
+                throw unknownOutcomeFailure(
                         "%s, but %s selects nothing in %s"
-                                .formatted(account, condition.get(), RequestException.quote(body)));
+                                .formatted(
+                                        account,
+                                        condition.get(),
+                                        RequestException.quoteExcerpt(body)));
             }
             return;
         }
-        var operation = request.text("operation");
+        var operation = request.requiredText("operation");
         if (isWrite(request)
-                ? isErrorOfWrite(operation, body, request)
-                : isWholeList(request) && ErrorBody.isReadError(body)) {
-            throw failure(
+                ? reportsWriteError(operation, body, request)
+                : requestsWholeList(request) && ErrorBody.isReadError(body)) {
+            throw unknownOutcomeFailure(
                     "%s with an error in its body, %s%s"
                             .formatted(
                                     account,
-                                    RequestException.quote(body),
+                                    RequestException.quoteExcerpt(body),
                                     RunPhase.current() == RunPhase.WARMUP
                                             ? "; if that means success, give '"
                                                     + operation
@@ -49,14 +52,15 @@ final class BodyCheck {
     }
 
     /// A look-up, or a page beyond the last, may report with an error that it has found nothing.
-    private static boolean isWholeList(DriverArguments request) {
-        return List.of("list", "copy").contains(request.text("operation"))
-                && request.optional("pageParameter").isEmpty();
+    private static boolean requestsWholeList(DriverArguments request) {
+        return List.of("list", "copy").contains(request.requiredText("operation"))
+                && request.optionalText("pageParameter").isEmpty();
     }
 
-    private boolean isErrorOfWrite(String operation, String body, DriverArguments request) {
+    private boolean reportsWriteError(String operation, String body, DriverArguments request) {
         if (ErrorBody.isWriteError(
-                body, request.optional("json").or(() -> request.optional("body")).orElse(""))) {
+                body,
+                request.optionalText("json").or(() -> request.optionalText("body")).orElse(""))) {
             return true;
         }
         var first = firstSuccessBodies.computeIfAbsent(operation, _ -> body);
@@ -76,25 +80,25 @@ final class BodyCheck {
         try {
             Object selected = JsonPath.parse(body).read(path);
             // A read succeeds if the array that the path names is empty.
-            return isValue(selected)
+            return isTruthy(selected)
                     || !isWrite && selected instanceof List<?> && JsonPath.isPathDefinite(path);
         } catch (JsonPathException | IllegalArgumentException _) {
             return false;
         }
     }
 
-    private static boolean isValue(Object selected) {
+    private static boolean isTruthy(Object selected) {
         return selected != null
                 && !Boolean.FALSE.equals(selected)
                 && !(selected instanceof List<?> matches
-                        && matches.stream().noneMatch(BodyCheck::isValue));
+                        && matches.stream().noneMatch(BodyCheck::isTruthy));
     }
 
-    private static RequestException failure(String message) {
+    private static RequestException unknownOutcomeFailure(String message) {
         return new RequestException(Cause.UNAVAILABLE, message, false);
     }
 
     private static boolean isWrite(DriverArguments request) {
-        return WRITE_OPERATIONS.contains(request.text("operation"));
+        return WRITE_OPERATIONS.contains(request.requiredText("operation"));
     }
 }

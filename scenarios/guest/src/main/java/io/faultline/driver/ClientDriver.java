@@ -32,8 +32,8 @@ public final class ClientDriver {
 
     private final DriverArguments settings;
     private final boolean isRestart = RunPhase.CHAOS.hasBegun();
-    private final OperationMix mix;
-    private final Optional<VariedLoad> load;
+    private final OperationMix workload;
+    private final Optional<VariedLoad> variedLoad;
     private final Duration sessionPollInterval;
 
     /// The earliest time of the next final write; empty before the first.
@@ -43,9 +43,9 @@ public final class ClientDriver {
         this.settings = settings;
         sessionPollInterval =
                 POLL_INTERVAL.multipliedBy(
-                        Math.ceilDiv(settings.number("concurrency"), SESSIONS_PER_POLL));
+                        Math.ceilDiv(settings.requiredInt("concurrency"), SESSIONS_PER_POLL));
         // A restarted client cannot tell how much of the profile has passed.
-        load = settings.optional("load").filter(_ -> !isRestart).map(VariedLoad::new);
+        variedLoad = settings.optionalText("load").filter(_ -> !isRestart).map(VariedLoad::new);
         var http =
                 settings.hasSection("http")
                         ? new HttpTransport(
@@ -60,34 +60,36 @@ public final class ClientDriver {
                         ? mongoDbTransport(settings.section("mongodb"))
                         : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
-        for (var name : settings.words("operations")) {
+        for (var name : settings.spaceSeparatedValues("operations")) {
             var request = settings.section(name);
             var other =
-                    request.optional("topic").isPresent()
+                    request.optionalText("topic").isPresent()
                             ? kafka
                             : request.hasSection("command")
                                     ? redis
-                                    : request.optional("collection").isPresent() ? mongoDb : sql;
+                                    : request.optionalText("collection").isPresent()
+                                            ? mongoDb
+                                            : sql;
             endpoints.put(
                     name,
                     new ServiceOperation(
-                            request.optional("path").isPresent() ? http : other, request));
+                            request.optionalText("path").isPresent() ? http : other, request));
         }
         var ids =
                 new UniqueIds(
-                        settings.text("name"),
-                        settings.number("index"),
-                        IdFormat.valueOf(settings.text("id")),
-                        settings.number("keys"),
+                        settings.requiredText("name"),
+                        settings.requiredInt("index"),
+                        IdFormat.valueOf(settings.requiredText("id")),
+                        settings.requiredInt("keys"),
                         isRestart);
         if (endpoints.containsKey("transfer")) {
-            mix = new BankMix(ids, settings.words("accounts"), endpoints);
+            workload = new BankMix(ids, settings.spaceSeparatedValues("accounts"), endpoints);
         } else if (endpoints.containsKey("transaction")) {
-            mix = new TransactionMix(ids, endpoints);
+            workload = new TransactionMix(ids, endpoints);
         } else if (endpoints.size() == 1) {
-            mix = new AvailabilityMix(endpoints.get("read"));
+            workload = new AvailabilityMix(endpoints.get("read"));
         } else {
-            mix =
+            workload =
                     endpoints.containsKey("list")
                             ? new SetMix(ids, endpoints)
                             : new KeyValueMix(ids, endpoints);
@@ -116,7 +118,7 @@ public final class ClientDriver {
         if (!driver.isRestart) {
             driver.awaitService();
         }
-        if (driver.settings.optional("arrivals").isPresent()) {
+        if (driver.settings.optionalText("arrivals").isPresent()) {
             driver.sendOpenLoop();
         } else {
             driver.sendLoad();
@@ -131,9 +133,9 @@ public final class ClientDriver {
         var session = new ClientSession("setup", 0);
         for (var reported = ""; true; Thread.sleep(RETRY_DELAY)) {
             try {
-                connect(settings.section("http"));
-                connect(settings.section("kafka"));
-                mix.prepare(session);
+                probeHosts(settings.section("http"));
+                probeHosts(settings.section("kafka"));
+                workload.warmUp(session);
                 ClientSession.reportStatus(Status.READY, "");
                 return;
             } catch (RequestException e) {
@@ -147,23 +149,23 @@ public final class ClientDriver {
         }
     }
 
-    private static void connect(DriverArguments service) throws RequestException {
-        for (var host : service.words("hosts")) {
+    private static void probeHosts(DriverArguments service) throws RequestException {
+        for (var host : service.spaceSeparatedValues("hosts")) {
             try (var socket = new Socket()) {
                 socket.connect(
-                        new InetSocketAddress(host, service.number("port")),
+                        new InetSocketAddress(host, service.requiredInt("port")),
                         CONNECT_TIMEOUT_MILLIS);
             } catch (IOException e) {
                 throw new RequestException(
                         "cannot connect to %s:%s: %s"
-                                .formatted(host, service.text("port"), e.getMessage()));
+                                .formatted(host, service.requiredText("port"), e.getMessage()));
             }
         }
     }
 
     /// Each arrival takes an idle session, or a new one.
     private void sendOpenLoop() throws InterruptedException {
-        var arrivals = new OpenLoop(settings, load, isRestart);
+        var arrivals = new OpenLoop(settings, variedLoad, isRestart);
         var idle = new ConcurrentLinkedQueue<ClientSession>();
         for (int count = 0; arrivals.awaitArrival(); ) {
             var session =
@@ -173,15 +175,15 @@ public final class ClientDriver {
             startThread(
                     "session-" + session.name(),
                     () -> {
-                        step(session);
+                        runNextOperation(session);
                         idle.add(session);
                     });
         }
     }
 
     private void sendLoad() {
-        int concurrency = settings.number("concurrency");
-        double meanNanos = 1e9 * concurrency / Double.parseDouble(settings.text("rate"));
+        int concurrency = settings.requiredInt("concurrency");
+        double meanNanos = 1e9 * concurrency / Double.parseDouble(settings.requiredText("rate"));
 
         for (int i = 1; i <= concurrency; i++) {
             var session = new ClientSession(Integer.toString(i), i);
@@ -196,9 +198,9 @@ public final class ClientDriver {
         while (awaitNextOperation(
                 began + (long) (meanNanos * ThreadLocalRandom.current().nextExponential()))) {
             began = System.nanoTime();
-            step(session);
+            runNextOperation(session);
         }
-        if (settings.optional("probes").isPresent()) {
+        if (settings.optionalText("probes").isPresent()) {
             probeWrite(session);
         }
     }
@@ -210,7 +212,7 @@ public final class ClientDriver {
         boolean isDone = RunPhase.VERIFY.hasBegun();
         while (!isDone) {
             try {
-                mix.write(session);
+                workload.sendWrite(session);
                 isDone = true;
             } catch (RequestException _) {
                 Thread.sleep(RETRY_DELAY);
@@ -222,8 +224,8 @@ public final class ClientDriver {
     /// Keeps the final writes of all sessions together to the client's rate. A few sessions cannot
     /// exceed it, because each waits before it retries.
     private void awaitProbeTurn() throws InterruptedException {
-        long interval = (long) (1e9 / Double.parseDouble(settings.text("rate")));
-        if (settings.number("concurrency") <= RETRY_DELAY.toNanos() / Math.max(1, interval)) {
+        long interval = (long) (1e9 / Double.parseDouble(settings.requiredText("rate")));
+        if (settings.requiredInt("concurrency") <= RETRY_DELAY.toNanos() / Math.max(1, interval)) {
             return;
         }
         long wait;
@@ -237,17 +239,18 @@ public final class ClientDriver {
         }
     }
 
-    private void step(ClientSession session) throws InterruptedException {
+    private void runNextOperation(ClientSession session) throws InterruptedException {
         try {
-            mix.step(session);
+            workload.runNextOperation(session);
         } catch (RequestException _) {
             // The history has the outcome.
         }
     }
 
     private boolean awaitNextOperation(long due) throws InterruptedException {
-        return load.isPresent()
-                ? load.get()
+        return variedLoad.isPresent()
+                ? variedLoad
+                        .get()
                         .awaitUnlessQuiet(
                                 Duration.ofNanos(due - System.nanoTime()), sessionPollInterval)
                 : awaitUnlessQuiet(due);
@@ -265,7 +268,7 @@ public final class ClientDriver {
     }
 
     private void readFinalState() {
-        List<OperationMix.Action> reads = mix.finalReads();
+        List<OperationMix.Action> reads = workload.finalReads();
         var left = new AtomicInteger(reads.size());
         for (int i = 0; i < reads.size(); i++) {
             var read = reads.get(i);

@@ -60,27 +60,30 @@ final class ClientSession {
         for (int left = endpoint.transport().maxRetries(); true; left--) {
             try {
                 var server = servers.get(Math.floorMod(nextServerIndex++, servers.size()));
-                report(endpoint, new AttemptSent(id, server));
+                reportAttempt(endpoint, new AttemptSent(id, server));
                 var answer = endpoint.exchange(server, values);
                 var result = decoder.decode(answer.documents());
-                report(
+                reportAttempt(
                         endpoint,
                         new AttemptEnded(id, false, answer.description().replace('\n', ' ')));
-                var verb = endpoint.request().hasSection("save") ? " was assigned " : " returned ";
+                var verb =
+                        endpoint.requestTemplate().hasSection("save")
+                                ? " was assigned "
+                                : " returned ";
                 System.out.println(("call " + id + verb + result).stripTrailing());
 
                 return result;
             } catch (RequestException e) {
-                report(endpoint, new AttemptEnded(id, e.isRefused(), e.getMessage()));
+                reportAttempt(endpoint, new AttemptEnded(id, e.isRefused(), e.getMessage()));
                 isRefused &= e.isRefused();
                 if (e.reason() == RequestException.Cause.UNREADABLE) {
                     reportStatus(Status.MISREAD, e.logText());
                 }
-                if (left == 0 || !isRefused && !endpoint.isRepeatable()) {
+                if (left == 0 || !isRefused && !endpoint.isSafeToRetry()) {
                     failCall(id, isRefused, e);
                     throw e;
                 }
-                if (!isRefused && endpoint.overwrites()) {
+                if (!isRefused && endpoint.overwritesValue()) {
                     failCall(id, false, e);
                     id = beginCall(what);
                     isRefused = true;
@@ -93,7 +96,7 @@ final class ClientSession {
         }
     }
 
-    private static void report(ServiceOperation endpoint, GuestReport attempt) {
+    private static void reportAttempt(ServiceOperation endpoint, GuestReport attempt) {
         if (endpoint.reportsAttempts()) {
             attempt.send();
         }

@@ -39,24 +39,24 @@ record DriverArguments(Map<String, String> values) {
         return !section(section).values.isEmpty();
     }
 
-    Optional<String> optional(String key) {
+    Optional<String> optionalText(String key) {
         return Optional.ofNullable(values.get(key));
     }
 
-    String text(String key) {
-        return optional(key).orElseThrow();
+    String requiredText(String key) {
+        return optionalText(key).orElseThrow();
     }
 
-    int number(String key) {
-        return Integer.parseInt(text(key));
+    int requiredInt(String key) {
+        return Integer.parseInt(requiredText(key));
     }
 
     Duration duration(String key) {
-        return Duration.parse(text(key));
+        return Duration.parse(requiredText(key));
     }
 
-    List<String> words(String key) {
-        return optional(key)
+    List<String> spaceSeparatedValues(String key) {
+        return optionalText(key)
                 .filter(it -> !it.isEmpty())
                 .map(it -> List.of(it.split(" ")))
                 .orElse(List.of());

@@ -50,14 +50,15 @@ final class ErrorBody {
     private static final int MAX_ERROR_STATUS = 599;
 
     /// The depth of `Envelope/Body/Fault` in SOAP. XML-RPC has `methodResponse/fault`.
-    private static final int FAULT_DEPTH = 3;
+    private static final int MAX_XML_FAULT_DEPTH = 3;
 
     private ErrorBody() {}
 
     /// Whether the response to a read reports an error. Only its top level counts, because the rest
     /// is the user's data.
     static boolean isReadError(String body) {
-        return ERROR_KEYWORDS.matcher(body).find() && hasError(ResponseShape.fields(body), "");
+        return ERROR_KEYWORDS.matcher(body).find()
+                && hasErrorField(ResponseShape.parseFields(body), "");
     }
 
     /// Whether the response to a write reports an error.
@@ -71,7 +72,7 @@ final class ErrorBody {
         if (text.startsWith("<")) {
             return isXmlFault(text);
         }
-        return switch (ResponseShape.parse(text).orElse(text)) {
+        return switch (ResponseShape.tryParseJson(text).orElse(text)) {
             case Map<?, ?> fields -> isError(fields, request);
             case List<?> batch ->
                     batch.stream()
@@ -84,7 +85,7 @@ final class ErrorBody {
     /// Whether it has a field such as `"code": 500`. That may also be a field of the stored item.
     static boolean hasErrorCode(String body) {
         return ERROR_KEYWORDS.matcher(body).find()
-                && ResponseShape.fields(body).entrySet().stream()
+                && ResponseShape.parseFields(body).entrySet().stream()
                         .anyMatch(it ->
                                 CODE_FIELDS.contains(normalisedFieldName(it.getKey()))
                                         && it.getValue() instanceof Integer code
@@ -99,16 +100,16 @@ final class ErrorBody {
                 fields.get("data") instanceof Map<?, ?> data
                         ? data.values().stream()
                         : Stream.empty();
-        return hasError(fields, request)
+        return hasErrorField(fields, request)
                 || Boolean.FALSE.equals(fields.get("result"))
                 || results.anyMatch(it ->
                         Boolean.FALSE.equals(it) && request.contains("mutation")
                                 || it instanceof Map<?, ?> result
                                         && request.contains("mutation")
-                                        && hasError(result, request));
+                                        && hasErrorField(result, request));
     }
 
-    private static boolean hasError(Map<?, ?> fields, String request) {
+    private static boolean hasErrorField(Map<?, ?> fields, String request) {
         return fields.entrySet().stream()
                 .filter(it -> it.getValue() != null && !request.contains("\"" + it.getKey() + "\""))
                 .anyMatch(it -> isError(normalisedFieldName(it.getKey()), it.getValue()));
@@ -146,7 +147,7 @@ final class ErrorBody {
                     depth++;
                     var name = normalisedFieldName(xml.getLocalName());
                     if (depth == 1 && "error".equals(name)
-                            || depth <= FAULT_DEPTH && "fault".equals(name)) {
+                            || depth <= MAX_XML_FAULT_DEPTH && "fault".equals(name)) {
                         return true;
                     }
                 }

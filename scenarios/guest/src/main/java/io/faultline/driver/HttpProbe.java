@@ -23,8 +23,8 @@ final class HttpProbe {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_REDIRECTS = 5;
-    private static final int REDIRECTION = 300;
-    private static final int SERVER_ERROR = 500;
+    private static final int MIN_REDIRECT_STATUS = 300;
+    private static final int MIN_SERVER_ERROR_STATUS = 500;
     private static final String LOCALHOST = "localhost";
 
     private final HttpClient client;
@@ -52,8 +52,8 @@ final class HttpProbe {
     /// Whether the application has started. Until then, a proxy in front of it answers with 502.
     boolean isUp(List<String> paths) throws InterruptedException {
         for (var path : paths) {
-            var status = send(path).map(HttpResponse::statusCode);
-            if (status.isEmpty() || status.get() < SERVER_ERROR) {
+            var status = sendGet(path).map(HttpResponse::statusCode);
+            if (status.isEmpty() || status.get() < MIN_SERVER_ERROR_STATUS) {
                 return status.isPresent();
             }
         }
@@ -79,16 +79,16 @@ final class HttpProbe {
             }
         }
         server = plain;
-        int own = status("/");
+        int own = fetchStatus("/");
         server = new Server(plain.host(), plain.port(), plain.usesTls(), LOCALHOST);
-        if (status("/") == own) {
+        if (fetchStatus("/") == own) {
             server = plain;
         }
         return Optional.empty();
     }
 
-    private int status(String path) throws InterruptedException {
-        return send(path).map(HttpResponse::statusCode).orElse(0);
+    private int fetchStatus(String path) throws InterruptedException {
+        return sendGet(path).map(HttpResponse::statusCode).orElse(0);
     }
 
     /// The successful response to a request, after its redirects within this server. A document or
@@ -97,7 +97,7 @@ final class HttpProbe {
     Optional<Page> fetchPage(Purpose purpose, String first) throws InterruptedException {
         var path = first;
         for (int i = 0; i <= MAX_REDIRECTS; i++) {
-            var response = send(path);
+            var response = sendGet(path);
             boolean isProtected =
                     purpose != Purpose.HEALTH
                             && authorization.isPresent()
@@ -105,9 +105,9 @@ final class HttpProbe {
                                             it.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED)
                                     .isPresent();
             if (isProtected) {
-                response = send(path, authorization);
+                response = sendGet(path, authorization);
             }
-            if (response.isPresent() && response.get().statusCode() < REDIRECTION) {
+            if (response.isPresent() && response.get().statusCode() < MIN_REDIRECT_STATUS) {
                 return Optional.of(
                         new Page(server, purpose, path, response.get().body(), isProtected));
             }
@@ -129,11 +129,11 @@ final class HttpProbe {
         return Optional.empty();
     }
 
-    private Optional<HttpResponse<String>> send(String path) throws InterruptedException {
-        return send(path, Optional.empty());
+    private Optional<HttpResponse<String>> sendGet(String path) throws InterruptedException {
+        return sendGet(path, Optional.empty());
     }
 
-    private Optional<HttpResponse<String>> send(String path, Optional<String> authorization)
+    private Optional<HttpResponse<String>> sendGet(String path, Optional<String> authorization)
             throws InterruptedException {
         var address = server.host() + ":" + server.port() + path;
         var request =

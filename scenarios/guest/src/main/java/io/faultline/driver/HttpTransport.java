@@ -45,25 +45,25 @@ final class HttpTransport implements Transport {
     private static final int NOT_FOUND = 404;
     private static final int REQUEST_TIMEOUT = 408;
     private static final int TOO_MANY_REQUESTS = 429;
-    private static final int SERVER_ERROR = 500;
+    private static final int MIN_SERVER_ERROR_STATUS = 500;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final DriverArguments settings;
     private final SessionSetup setup;
     private final Duration timeout;
     private final HttpClient client;
-    private final RedirectPolicy redirects;
+    private final RedirectPolicy redirectPolicy;
     private final boolean usesTls;
-    private final Base64Fields base64;
+    private final Base64Fields base64Fields;
     private final BodyCheck bodyCheck = new BodyCheck();
 
     HttpTransport(DriverArguments settings, SessionSetup setup) throws GeneralSecurityException {
         this.settings = settings;
         this.setup = setup;
         timeout = settings.duration("timeout");
-        redirects = new RedirectPolicy(settings.words("hosts"));
-        usesTls = settings.optional("tls").isPresent();
-        base64 = new Base64Fields(settings.words("base64"));
+        redirectPolicy = new RedirectPolicy(settings.spaceSeparatedValues("hosts"));
+        usesTls = settings.optionalText("tls").isPresent();
+        base64Fields = new Base64Fields(settings.spaceSeparatedValues("base64"));
         var builder = HttpClient.newBuilder();
         if (!setup.isEmpty()) {
             builder.cookieHandler(new CookieManager(null, CookiePolicy.ACCEPT_ALL));
@@ -75,19 +75,21 @@ final class HttpTransport implements Transport {
                         .connectTimeout(timeout.minus(timeout.dividedBy(100)))
                         // The default context would load all trusted certificates in every run.
                         .sslContext(
-                                usesTls ? AnyCertificate.context() : SSLContext.getInstance("TLS"))
+                                usesTls
+                                        ? AnyCertificate.trustAllContext()
+                                        : SSLContext.getInstance("TLS"))
                         .sslParameters(new SSLParameters())
                         .build();
     }
 
     @Override
     public List<String> servers(DriverArguments request) {
-        return settings.words("hosts");
+        return settings.spaceSeparatedValues("hosts");
     }
 
     @Override
     public int maxRetries() {
-        return settings.number("retries");
+        return settings.requiredInt("retries");
     }
 
     @Override
@@ -99,14 +101,15 @@ final class HttpTransport implements Transport {
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         if (setup.isEmpty()) {
-            return toAnswer(attempt(server, request, values), request);
+            return toAnswer(attemptRequest(server, request, values), request);
         }
         SessionSetup.Sender sender =
-                step -> readDocuments(attempt(server, step, Map.of()), step).getFirst();
+                step -> readDocuments(attemptRequest(server, step, Map.of()), step).getFirst();
         int completions = setup.runUnlessCompletedSince(0, sender);
-        var reply = attempt(server, request, values);
+        var reply = attemptRequest(server, request, values);
         boolean isUnauthorised =
-                reply.response.statusCode() == UNAUTHORIZED && isListed(UNAUTHORIZED, "refused");
+                reply.response.statusCode() == UNAUTHORIZED
+                        && isStatusListedIn(UNAUTHORIZED, "refused");
         if (isUnauthorised || reply.redirectStep == Step.LOG_IN) {
             // A write may have taken effect before its redirect, as a registration does.
             boolean isHarmless = isUnauthorised || RedirectPolicy.isReadOnly(request);
@@ -116,7 +119,7 @@ final class HttpTransport implements Transport {
                 throw new RequestException(e.reason(), e.getMessage(), isHarmless);
             }
             if (isHarmless) {
-                reply = attempt(server, request, values);
+                reply = attemptRequest(server, request, values);
             }
         }
         return toAnswer(reply, request);
@@ -125,15 +128,18 @@ final class HttpTransport implements Transport {
     private Answer toAnswer(Reply reply, DriverArguments request) throws RequestException {
         var documents = readDocuments(reply, request);
         var body = reply.response.body().strip();
-        if (reply.response.statusCode() == ACCEPTED && request.text("operation").equals("write")) {
+        if (reply.response.statusCode() == ACCEPTED
+                && request.requiredText("operation").equals("write")) {
             new GuestReport.WriteDeferred().send();
         }
         return new Answer(
                 reply.requestLine
                         + " got status "
                         + reply.response.statusCode()
-                        + (body.isEmpty() ? "" : " " + RequestException.quote(body)),
-                request.optional("save.id").filter(SavedValues.LOCATION::equals).isPresent()
+                        + (body.isEmpty() ? "" : " " + RequestException.quoteExcerpt(body)),
+                request.optionalText("save.id")
+                                .filter(SavedValues.LOCATION_HEADER::equals)
+                                .isPresent()
                         ? idFromLocation(reply)
                         : documents);
     }
@@ -158,19 +164,19 @@ final class HttpTransport implements Transport {
     /// @param redirectStep what it means, if it is a redirect
     private record Reply(String requestLine, HttpResponse<String> response, Step redirectStep) {}
 
-    private Reply attempt(String server, DriverArguments request, Map<String, String> values)
+    private Reply attemptRequest(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         var path =
                 setup.savedValues()
-                        .fill(
-                                Placeholders.fill(request.text("path"), values),
+                        .substitute(
+                                Placeholders.substitute(request.requiredText("path"), values),
                                 it ->
                                         URLEncoder.encode(it, StandardCharsets.UTF_8)
                                                 .replace("+", "%20"));
-        var target = server + ":" + settings.text("port") + path;
+        var target = server + ":" + settings.requiredText("port") + path;
         return sendFollowingRedirects(
-                build(target, request, values),
-                request.text("method") + " " + target,
+                buildRequest(target, request, values),
+                request.requiredText("method") + " " + target,
                 request,
                 values);
     }
@@ -182,22 +188,22 @@ final class HttpTransport implements Transport {
         var sent = first;
         var account = what;
         while (routes.size() <= MAX_REDIRECTS) {
-            var response = exchange(sent, account);
+            var response = sendWithTimeout(sent, account);
             int status = response.statusCode();
-            var redirect = Redirect.in(response).filter(_ -> !isListed(status, "refused"));
+            var redirect = Redirect.in(response).filter(_ -> !isStatusListedIn(status, "refused"));
             var step = Step.STOP;
             if (redirect.isPresent()) {
                 routes.add(redirect.get().normalisedRoute(values.values()));
                 step =
-                        isListed(status, "ok")
-                                ? redirects.stepForListedStatus(
+                        isStatusListedIn(status, "ok")
+                                ? redirectPolicy.stepForListedStatus(
                                         redirect.get(), routes.getLast(), request)
-                                : redirects.stepForUnlistedStatus(
+                                : redirectPolicy.stepForUnlistedStatus(
                                         redirect.get(), routes.getLast(), request, account);
             }
             if (step != Step.REPEAT && step != Step.GET) {
-                if (step == Step.ACCEPT || step == Step.STOP && isListed(status, "ok")) {
-                    redirects.recordRoutes(request, routes);
+                if (step == Step.ACCEPT || step == Step.STOP && isStatusListedIn(status, "ok")) {
+                    redirectPolicy.recordRoutes(request, routes);
                 }
                 return new Reply(account, response, step);
             }
@@ -216,9 +222,9 @@ final class HttpTransport implements Transport {
         var response = reply.response;
         int status = response.statusCode();
         if (status == NOT_FOUND
-                && request.optional("mustExist").isEmpty()
-                && (request.text("operation").equals("read")
-                        || request.optional("mayBeMissing").isPresent())) {
+                && request.optionalText("mustExist").isEmpty()
+                && (request.requiredText("operation").equals("read")
+                        || request.optionalText("mayBeMissing").isPresent())) {
             return List.of();
         }
         if (reply.redirectStep == Step.LOG_IN) {
@@ -230,9 +236,9 @@ final class HttpTransport implements Transport {
                                     ? ""
                                     : ", or add the status to http.ok if it means success"));
         }
-        if (reply.redirectStep != Step.ACCEPT && !isListed(status, "ok")) {
+        if (reply.redirectStep != Step.ACCEPT && !isStatusListedIn(status, "ok")) {
             boolean isTransient =
-                    status >= SERVER_ERROR
+                    status >= MIN_SERVER_ERROR_STATUS
                             || status == REQUEST_TIMEOUT
                             || status == TOO_MANY_REQUESTS;
             throw new RequestException(
@@ -241,13 +247,13 @@ final class HttpTransport implements Transport {
                             .formatted(
                                     what,
                                     status,
-                                    RequestException.quote(response.body()),
-                                    Redirect.mayReportChange(status)
+                                    RequestException.quoteExcerpt(response.body()),
+                                    Redirect.mayAcknowledgeWrite(status)
                                                     && !RedirectPolicy.isReadOnly(request)
                                             ? "; if that means success, add %s to http.ok"
                                                     .formatted(status)
                                             : ""),
-                    isListed(status, "refused"));
+                    isStatusListedIn(status, "refused"));
         }
         var body =
                 response.body().startsWith(BYTE_ORDER_MARK)
@@ -256,47 +262,49 @@ final class HttpTransport implements Transport {
         if (reply.redirectStep != Step.ACCEPT) {
             bodyCheck.requireSuccess(what + " got status " + status, body, request);
         }
-        if (List.of("list", "copy").contains(request.text("operation"))
-                && request.optional("pageParameter").isEmpty()
-                && (Pagination.linksToNext(response.headers().allValues("Link"))
+        if (List.of("list", "copy").contains(request.requiredText("operation"))
+                && request.optionalText("pageParameter").isEmpty()
+                && (Pagination.linksToNextPage(response.headers().allValues("Link"))
                         || Pagination.hasNextPageField(body))) {
-            throw RequestException.unreadable(
+            throw RequestException.unreadableResponse(
                     "%s got only the first page of a list, %s; set pageParameter, or request all items at once"
-                            .formatted(what, RequestException.quote(body)));
+                            .formatted(what, RequestException.quoteExcerpt(body)));
         }
-        return List.of(base64.decode(body));
+        return List.of(base64Fields.decode(body));
     }
 
-    private boolean isListed(int status, String list) {
-        var statuses = settings.words(list);
+    private boolean isStatusListedIn(int status, String list) {
+        var statuses = settings.spaceSeparatedValues(list);
         var exact = Integer.toString(status);
-        var other = settings.words(list.equals("ok") ? "refused" : "ok");
+        var other = settings.spaceSeparatedValues(list.equals("ok") ? "refused" : "ok");
         return statuses.contains(exact)
                 || statuses.contains(exact.charAt(0) + "xx") && !other.contains(exact);
     }
 
-    private HttpRequest build(String target, DriverArguments request, Map<String, String> values)
+    private HttpRequest buildRequest(
+            String target, DriverArguments request, Map<String, String> values)
             throws RequestException {
         var saved = setup.savedValues();
         var builder =
                 HttpRequest.newBuilder(URI.create((usesTls ? "https://" : "http://") + target));
         var json =
-                request.optional("json")
+                request.optionalText("json")
                         .map(it ->
-                                saved.fill(
-                                        Placeholders.fillJson(it, values),
+                                saved.substitute(
+                                        Placeholders.substituteInJson(it, values),
                                         HttpTransport::escapeJson))
-                        .map(base64::encode);
+                        .map(base64Fields::encode);
         json.ifPresent(_ -> builder.header("Content-Type", "application/json"));
         var form = formBody(request, values);
         form.ifPresent(_ -> builder.header("Content-Type", "application/x-www-form-urlencoded"));
         var headers = new LinkedHashMap<>(settings.section("headers").values());
-        headers.values().removeIf(value -> !saved.canFill(value)); // The login comes first.
+        headers.values().removeIf(value -> !saved.canSubstitute(value)); // The login comes first.
         headers.putAll(request.section("headers").values());
         try {
             headers.forEach((name, value) ->
                     builder.setHeader(
-                            name, saved.fill(Placeholders.fill(value, values), it -> it)));
+                            name,
+                            saved.substitute(Placeholders.substitute(value, values), it -> it)));
         } catch (IllegalArgumentException e) {
             throw new RequestException(
                     Cause.REJECTED, "a saved value cannot be sent: " + e.getMessage(), true);
@@ -304,13 +312,13 @@ final class HttpTransport implements Transport {
         var body =
                 json.or(() -> form)
                         .or(() ->
-                                request.optional("body")
+                                request.optionalText("body")
                                         .map(it ->
-                                                saved.fill(
-                                                        Placeholders.fill(it, values),
+                                                saved.substitute(
+                                                        Placeholders.substitute(it, values),
                                                         value -> value)));
         return builder.method(
-                        request.text("method"),
+                        request.requiredText("method"),
                         body.map(BodyPublishers::ofString).orElse(BodyPublishers.noBody()))
                 .build();
     }
@@ -323,8 +331,9 @@ final class HttpTransport implements Transport {
                                 + "="
                                 + URLEncoder.encode(
                                         setup.savedValues()
-                                                .fill(
-                                                        Placeholders.fill(field.getValue(), values),
+                                                .substitute(
+                                                        Placeholders.substitute(
+                                                                field.getValue(), values),
                                                         it -> it),
                                         StandardCharsets.UTF_8))
                 .reduce((first, second) -> first + "&" + second);
@@ -336,7 +345,7 @@ final class HttpTransport implements Transport {
     }
 
     /// The timeout of a request would not cover the body of its response.
-    private HttpResponse<String> exchange(HttpRequest request, String what)
+    private HttpResponse<String> sendWithTimeout(HttpRequest request, String what)
             throws RequestException, InterruptedException {
         var response = client.sendAsync(request, BodyHandlers.ofString());
         try {

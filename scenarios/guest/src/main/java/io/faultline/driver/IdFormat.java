@@ -39,7 +39,7 @@ public enum IdFormat {
     /// The beginning of all ids of a client.
     ///
     /// @param index its position among the clients
-    String prefix(String client, int index) {
+    String clientPrefix(String client, int index) {
         return switch (this) {
             case TEXT -> client + "-k";
             case DIGITS -> Integer.toString(100 + index);
@@ -59,7 +59,7 @@ public enum IdFormat {
     }
 
     /// @param number unique among the client's ids
-    String id(String prefix, String key, long number) {
+    String formatId(String prefix, String key, long number) {
         return switch (this) {
             case TEXT -> key + "-" + number;
             case DIGITS -> prefix + Long.toString(IDS_PER_CLIENT + number).substring(1);

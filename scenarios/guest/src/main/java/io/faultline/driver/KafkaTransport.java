@@ -38,7 +38,7 @@ final class KafkaTransport implements Transport {
 
     @Override
     public List<String> servers(DriverArguments request) {
-        return List.of("topic:" + request.text("topic"));
+        return List.of("topic:" + request.requiredText("topic"));
     }
 
     /// The producer retries by itself.
@@ -50,21 +50,22 @@ final class KafkaTransport implements Transport {
     @Override
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
-        var topic = request.text("topic");
+        var topic = request.requiredText("topic");
         try {
-            if (!request.text("operation").equals("write")) {
+            if (!request.requiredText("operation").equals("write")) {
                 return new Answer(server, consume(topic));
             }
             var value =
-                    request.optional("json")
-                            .map(json -> Placeholders.fillJson(json, values))
+                    request.optionalText("json")
+                            .map(json -> Placeholders.substituteInJson(json, values))
                             .orElseGet(() ->
-                                    Placeholders.fill(
-                                            request.optional("body").orElse("$id"), values));
+                                    Placeholders.substitute(
+                                            request.optionalText("body").orElse("$id"), values));
             var record =
                     new ProducerRecord<>(
                             topic,
-                            Placeholders.fill(request.optional("key").orElse("$key"), values),
+                            Placeholders.substitute(
+                                    request.optionalText("key").orElse("$key"), values),
                             value);
             request.section("headers")
                     .values()
@@ -72,12 +73,12 @@ final class KafkaTransport implements Transport {
                             record.headers()
                                     .add(
                                             name,
-                                            Placeholders.fill(text, values)
+                                            Placeholders.substitute(text, values)
                                                     .getBytes(StandardCharsets.UTF_8)));
             producer().send(record).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return new Answer(server, List.of());
         } catch (TimeoutException _) {
-            throw timedOut(topic);
+            throw timeoutFailure(topic);
         } catch (KafkaException | ExecutionException e) {
             throw new RequestException(
                     "topic %s failed: %s"
@@ -85,7 +86,7 @@ final class KafkaTransport implements Transport {
         }
     }
 
-    private RequestException timedOut(String topic) {
+    private RequestException timeoutFailure(String topic) {
         return new RequestException(
                 "topic %s timed out after %s ms".formatted(topic, timeout.toMillis()));
     }
@@ -94,19 +95,20 @@ final class KafkaTransport implements Transport {
         if (producer == null) {
             producer =
                     new KafkaProducer<>(
-                            properties(Map.of("max.block.ms", Long.toString(timeout.toMillis()))),
+                            clientProperties(
+                                    Map.of("max.block.ms", Long.toString(timeout.toMillis()))),
                             new StringSerializer(),
                             new StringSerializer());
         }
         return producer;
     }
 
-    private Map<String, Object> properties(Map<String, String> defaults) {
+    private Map<String, Object> clientProperties(Map<String, String> defaults) {
         var properties = new HashMap<String, Object>(defaults);
         properties.put(
                 "bootstrap.servers",
-                settings.words("hosts").stream()
-                        .map(host -> host + ":" + settings.text("port"))
+                settings.spaceSeparatedValues("hosts").stream()
+                        .map(host -> host + ":" + settings.requiredText("port"))
                         .collect(Collectors.joining(",")));
         properties.put("enable.metrics.push", "false");
         properties.put("metric.reporters", "");
@@ -123,7 +125,9 @@ final class KafkaTransport implements Transport {
                         "default.api.timeout.ms", Long.toString(timeout.toMillis()));
         try (var consumer =
                 new KafkaConsumer<>(
-                        properties(defaults), new StringDeserializer(), new StringDeserializer())) {
+                        clientProperties(defaults),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
             var partitions =
                     consumer.partitionsFor(topic).stream()
                             .map(it -> new TopicPartition(topic, it.partition()))
@@ -157,7 +161,7 @@ final class KafkaTransport implements Transport {
                         ? new RequestException(
                                 "topic %s has an open transaction, which hides all later records until transaction.timeout.ms aborts it"
                                         .formatted(topic))
-                        : timedOut(topic);
+                        : timeoutFailure(topic);
             }
         }
         return values;
@@ -166,7 +170,8 @@ final class KafkaTransport implements Transport {
     /// For a consumer of committed records, a partition ends at its first open transaction.
     private Map<TopicPartition, Long> highWatermarks(List<TopicPartition> partitions) {
         var properties =
-                properties(Map.of("default.api.timeout.ms", Long.toString(timeout.toMillis())));
+                clientProperties(
+                        Map.of("default.api.timeout.ms", Long.toString(timeout.toMillis())));
         properties.put("isolation.level", "read_uncommitted");
         try (var consumer =
                 new KafkaConsumer<>(

@@ -14,31 +14,32 @@ import java.util.concurrent.ThreadLocalRandom;
 /// equal probability, reads it or updates it (overwrites or appends) with a unique value.
 final class KeyValueMix implements OperationMix {
 
-    private final UniqueIds ids;
+    private final UniqueIds idGenerator;
     private final ServiceOperation update;
     private final ServiceOperation read;
     private Map<String, String> warmUpWrite = Map.of();
 
-    KeyValueMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
-        this.ids = ids;
+    KeyValueMix(UniqueIds idGenerator, Map<String, ServiceOperation> endpoints) {
+        this.idGenerator = idGenerator;
         update = endpoints.getOrDefault("append", endpoints.get("write"));
         read = endpoints.get("read");
     }
 
     @Override
-    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+    public void warmUp(ClientSession session) throws RequestException, InterruptedException {
         if (warmUpWrite.isEmpty()) {
             warmUpWrite = update(session);
         }
-        read.requireVisible(warmUpWrite.get(ID), warmUpWrite);
+        read.requireIdVisible(warmUpWrite.get(ID), warmUpWrite);
         // A service may answer for a missing key with a default instead of status 404.
         for (var unwritten :
-                ids.keys().stream()
+                idGenerator.keys().stream()
                         .filter(it -> !it.equals(warmUpWrite.get(KEY)))
                         .limit(1)
                         .toList()) {
             try {
-                read.shape().learn(read.send(read.servers().getFirst(), Map.of(KEY, unwritten)));
+                read.responseShape()
+                        .learn(read.send(read.servers().getFirst(), Map.of(KEY, unwritten)));
             } catch (RequestException _) {
                 // Such reads fail during the load too, and the history has their outcome.
             }
@@ -47,7 +48,7 @@ final class KeyValueMix implements OperationMix {
 
     private Map<String, String> update(ClientSession session)
             throws RequestException, InterruptedException {
-        var values = ids.nextWriteValues(ids.randomKey());
+        var values = idGenerator.nextWriteValues(idGenerator.randomKey());
         session.call(
                 update.name() + " " + values.get(KEY) + " " + values.get(ID),
                 update,
@@ -62,25 +63,28 @@ final class KeyValueMix implements OperationMix {
                 "read " + key,
                 read,
                 Map.of(KEY, key),
-                response -> read.ids(response, ids::filterOwnIds));
+                response -> read.extractIds(response, idGenerator::filterOwnIds));
     }
 
     @Override
-    public void write(ClientSession session) throws RequestException, InterruptedException {
+    public void sendWrite(ClientSession session) throws RequestException, InterruptedException {
         update(session);
     }
 
     @Override
-    public void step(ClientSession session) throws RequestException, InterruptedException {
+    public void runNextOperation(ClientSession session)
+            throws RequestException, InterruptedException {
         if (ThreadLocalRandom.current().nextBoolean()) {
             update(session);
         } else {
-            read(session, ids.randomKey());
+            read(session, idGenerator.randomKey());
         }
     }
 
     @Override
     public List<Action> finalReads() {
-        return ids.keys().stream().<Action>map(key -> session -> read(session, key)).toList();
+        return idGenerator.keys().stream()
+                .<Action>map(key -> session -> read(session, key))
+                .toList();
     }
 }

@@ -39,7 +39,7 @@ final class MongoDbTransport implements Transport {
     private static final int BAD_VALUE_CODE = 2;
 
     /// An `ObjectId` is written as services show it, so that it can be an id.
-    private static final JsonWriterSettings JSON =
+    private static final JsonWriterSettings JSON_WRITER_SETTINGS =
             JsonWriterSettings.builder()
                     .outputMode(JsonMode.RELAXED)
                     .objectIdConverter((id, json) -> json.writeString(id.toHexString()))
@@ -57,8 +57,8 @@ final class MongoDbTransport implements Transport {
     private static MongoClient connect(DriverArguments settings) {
         long timeout = settings.duration("timeout").toMillis();
         var hosts =
-                settings.words("hosts").stream()
-                        .map(host -> new ServerAddress(host, settings.number("port")))
+                settings.spaceSeparatedValues("hosts").stream()
+                        .map(host -> new ServerAddress(host, settings.requiredInt("port")))
                         .toList();
         var builder =
                 MongoClientSettings.builder()
@@ -72,20 +72,22 @@ final class MongoDbTransport implements Transport {
                                         .readTimeout(timeout, TimeUnit.MILLISECONDS))
                         .applyToConnectionPoolSettings(
                                 it -> it.maxConnectionIdleTime(MAX_IDLE_SECONDS, TimeUnit.SECONDS));
-        settings.optional("user")
+        settings.optionalText("user")
                 .ifPresent(user ->
                         builder.credential(
                                 MongoCredential.createCredential(
                                         user,
-                                        settings.text("authSource"),
-                                        settings.optional("password").orElse("").toCharArray())));
+                                        settings.requiredText("authSource"),
+                                        settings.optionalText("password")
+                                                .orElse("")
+                                                .toCharArray())));
         return MongoClients.create(builder.build());
     }
 
     @Override
     public List<String> servers(DriverArguments request) {
-        var hosts = settings.words("hosts");
-        return hosts.size() == 1 ? hosts : List.of(PRIMARY);
+        var hosts = settings.spaceSeparatedValues("hosts");
+        return hosts.size() == 1 ? hosts : List.of(PRIMARY_PLACEHOLDER);
     }
 
     @Override
@@ -96,19 +98,19 @@ final class MongoDbTransport implements Transport {
     @Override
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException {
-        boolean isWrite = request.text("operation").equals("write");
-        var json = Placeholders.fillJson(request.optional("json").orElse("{}"), values);
+        boolean isWrite = request.requiredText("operation").equals("write");
+        var json = Placeholders.substituteInJson(request.optionalText("json").orElse("{}"), values);
         var what =
                 "%s %s in %s on %s"
                         .formatted(
                                 isWrite ? "insert" : "find",
-                                RequestException.quote(json),
-                                request.text("collection"),
+                                RequestException.quoteExcerpt(json),
+                                request.requiredText("collection"),
                                 server);
         var document = parse(json, what);
         var collection =
-                client.getDatabase(settings.text("database"))
-                        .getCollection(request.text("collection"), BsonDocument.class);
+                client.getDatabase(settings.requiredText("database"))
+                        .getCollection(request.requiredText("collection"), BsonDocument.class);
         try {
             if (isWrite) {
                 collection.insertOne(document);
@@ -116,7 +118,10 @@ final class MongoDbTransport implements Transport {
             }
             return new Answer(
                     what + " succeeded",
-                    collection.find(document).map(it -> it.toJson(JSON)).into(new ArrayList<>()));
+                    collection
+                            .find(document)
+                            .map(it -> it.toJson(JSON_WRITER_SETTINGS))
+                            .into(new ArrayList<>()));
         } catch (MongoTimeoutException | MongoSocketOpenException e) {
             throw new RequestException(
                     Cause.UNAVAILABLE, what + " could not connect: " + e.getMessage(), true);
@@ -140,7 +145,7 @@ final class MongoDbTransport implements Transport {
     }
 
     /// The collections in all databases of a server, except its own.
-    static List<Column> collections(DriverArguments settings) throws RequestException {
+    static List<Column> listCollections(DriverArguments settings) throws RequestException {
         var found = new ArrayList<Column>();
         try (var server = connect(settings)) {
             for (var database : server.listDatabaseNames().into(new TreeSet<>())) {
@@ -151,7 +156,11 @@ final class MongoDbTransport implements Transport {
                                     .into(new TreeSet<>())) {
                         found.add(
                                 new Column(
-                                        new Table(settings.text("hosts"), database, name, name),
+                                        new Table(
+                                                settings.requiredText("hosts"),
+                                                database,
+                                                name,
+                                                name),
                                         "_id",
                                         "_id",
                                         "objectId",

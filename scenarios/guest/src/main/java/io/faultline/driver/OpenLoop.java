@@ -17,22 +17,23 @@ final class OpenLoop {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final boolean isRegular;
-    private final Optional<VariedLoad> load;
+    private final boolean hasRegularArrivals;
+    private final Optional<VariedLoad> variedLoad;
 
     /// The rate per second from each time on, in nanoseconds since the start of chaos.
-    private final NavigableMap<Long, Double> rates = new TreeMap<>();
+    private final NavigableMap<Long, Double> ratesByStartNanos = new TreeMap<>();
 
     private OptionalLong chaosStartNanos = OptionalLong.empty();
 
     /// @param isRestart a restarted client cannot tell how much of its schedule has passed
-    OpenLoop(DriverArguments settings, Optional<VariedLoad> load, boolean isRestart) {
-        this.load = load;
-        isRegular = settings.text("arrivals").equals("REGULAR");
-        rates.put(Long.MIN_VALUE, Double.parseDouble(settings.text("rate")));
-        var schedule = isRestart ? List.<String>of() : settings.words("schedule");
+    OpenLoop(DriverArguments settings, Optional<VariedLoad> variedLoad, boolean isRestart) {
+        this.variedLoad = variedLoad;
+        hasRegularArrivals = settings.requiredText("arrivals").equals("REGULAR");
+        ratesByStartNanos.put(Long.MIN_VALUE, Double.parseDouble(settings.requiredText("rate")));
+        var schedule = isRestart ? List.<String>of() : settings.spaceSeparatedValues("schedule");
         for (int i = 0; i < schedule.size(); i += 2) {
-            rates.put(Long.parseLong(schedule.get(i)), Double.parseDouble(schedule.get(i + 1)));
+            ratesByStartNanos.put(
+                    Long.parseLong(schedule.get(i)), Double.parseDouble(schedule.get(i + 1)));
         }
     }
 
@@ -41,14 +42,14 @@ final class OpenLoop {
     /// @return false if the final reads begin first
     boolean awaitArrival() throws InterruptedException {
         // The expected number of arrivals until the next one.
-        double left = isRegular ? 1 : ThreadLocalRandom.current().nextExponential();
+        double left = hasRegularArrivals ? 1 : ThreadLocalRandom.current().nextExponential();
         for (var phase = RunPhase.current(); phase != RunPhase.VERIFY; phase = RunPhase.current()) {
             if (left <= 0) {
                 return true;
             }
             long now = nanosSinceChaosStart(phase);
-            double rate = rates.floorEntry(now).getValue() / NANOS_PER_SECOND;
-            var change = rates.higherKey(now);
+            double rate = ratesByStartNanos.floorEntry(now).getValue() / NANOS_PER_SECOND;
+            var change = ratesByStartNanos.higherKey(now);
             long step =
                     change == null || now < 0
                             ? POLL_INTERVAL_NANOS
@@ -69,8 +70,8 @@ final class OpenLoop {
     }
 
     private void sleep(Duration pause) throws InterruptedException {
-        if (load.isPresent()) {
-            load.get().awaitUnlessQuiet(pause, pause);
+        if (variedLoad.isPresent()) {
+            variedLoad.get().awaitUnlessQuiet(pause, pause);
         } else {
             Thread.sleep(pause);
         }

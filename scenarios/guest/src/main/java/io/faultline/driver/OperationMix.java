@@ -13,13 +13,13 @@ interface OperationMix {
     }
 
     /// Verifies that a write succeeds and can be read back. It is retried until it passes.
-    void prepare(ClientSession session) throws RequestException, InterruptedException;
+    void warmUp(ClientSession session) throws RequestException, InterruptedException;
 
     /// Executes the next operation.
-    void step(ClientSession session) throws RequestException, InterruptedException;
+    void runNextOperation(ClientSession session) throws RequestException, InterruptedException;
 
     /// Makes one call that changes the state.
-    void write(ClientSession session) throws RequestException, InterruptedException;
+    void sendWrite(ClientSession session) throws RequestException, InterruptedException;
 
     /// The reads that together cover all that was written.
     List<Action> finalReads();

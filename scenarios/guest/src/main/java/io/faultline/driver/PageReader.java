@@ -12,13 +12,13 @@ record PageReader(ServiceOperation operation, String pageParameter) {
     private static final int MAX_PAGES = 10_000;
 
     /// The pages, without any that repeats the one before it.
-    List<String> read(String server, Map<String, String> values)
+    List<String> readAllPages(String server, Map<String, String> values)
             throws RequestException, InterruptedException {
         var pages = new ArrayList<String>();
         List<String> previous = List.of();
         for (int number = 0; number < MAX_PAGES; number++) {
             var page = readPage(server, values, number);
-            var items = operation.values(page);
+            var items = operation.selectValues(page);
             boolean isNew = !items.isEmpty() && !items.equals(previous);
             if (isNew || items.isEmpty()) {
                 pages.addAll(page);
@@ -28,15 +28,15 @@ record PageReader(ServiceOperation operation, String pageParameter) {
             }
             previous = items;
         }
-        throw RequestException.unreadable(
+        throw RequestException.unreadableResponse(
                 "'%s' has more than %s pages; raise their size"
                         .formatted(operation.name(), MAX_PAGES));
     }
 
     private List<String> readPage(String server, Map<String, String> values, int number)
             throws RequestException, InterruptedException {
-        var request = operation.request();
-        var path = request.text("path");
+        var request = operation.requestTemplate();
+        var path = request.requiredText("path");
         var numbered =
                 request.with(
                         "path",

@@ -16,7 +16,7 @@ final class Pagination {
     private Pagination() {}
 
     /// Whether a `Link` header (RFC 8288) has the relation `next`.
-    static boolean linksToNext(List<String> headers) {
+    static boolean linksToNextPage(List<String> headers) {
         return headers.stream()
                 .flatMap(it -> Stream.of(it.split("[;,]")))
                 .map(it -> it.split("=", 2))
@@ -28,7 +28,7 @@ final class Pagination {
 
     /// Whether a JSON object has a field that announces a further page.
     static boolean hasNextPageField(String body) {
-        var fields = ResponseShape.fields(body);
+        var fields = ResponseShape.parseFields(body);
         return HAS_MORE_FIELDS.stream().map(fields::get).anyMatch(Boolean.TRUE::equals)
                 || CURSOR_FIELDS.stream()
                         .map(fields::get)

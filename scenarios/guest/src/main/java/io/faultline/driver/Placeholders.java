@@ -25,7 +25,7 @@ public final class Placeholders {
 
     private static final String REFERENCE_REGEX = referenceRegex(NAMES);
     private static final Pattern REFERENCE_PATTERN = Pattern.compile(REFERENCE_REGEX);
-    private static final Pattern WHOLE_STRING =
+    private static final Pattern WHOLE_STRING_PLACEHOLDER =
             Pattern.compile("(?<!\\\\)\"" + REFERENCE_REGEX + "\"(?!\\s*:)");
     private static final Pattern NUMBER_OR_ARRAY = Pattern.compile("0|[1-9]\\d*|\\[.*");
 
@@ -39,7 +39,7 @@ public final class Placeholders {
 
     /// The names that a text refers to.
     public static List<String> in(String text) {
-        return REFERENCE_PATTERN.matcher(text).results().map(Placeholders::name).toList();
+        return REFERENCE_PATTERN.matcher(text).results().map(Placeholders::referencedName).toList();
     }
 
     /// Doubles the dollar sign of each, so that it is not taken for a parameter of the scenario.
@@ -56,27 +56,27 @@ public final class Placeholders {
                                 it.group().equals("$$") ? "$$" : "$" + it.group()));
     }
 
-    static String fill(String text, Map<String, String> values) {
+    static String substitute(String text, Map<String, String> values) {
         return REFERENCE_PATTERN
                 .matcher(text)
-                .replaceAll(it -> Matcher.quoteReplacement(values.get(name(it))));
+                .replaceAll(it -> Matcher.quoteReplacement(values.get(referencedName(it))));
     }
 
     /// A string that consists of a placeholder becomes a number or an array if its value is one. No
     /// value needs escaping.
-    static String fillJson(String json, Map<String, String> values) {
+    static String substituteInJson(String json, Map<String, String> values) {
         var typed =
-                WHOLE_STRING
+                WHOLE_STRING_PLACEHOLDER
                         .matcher(json)
                         .replaceAll(it -> {
-                            var value = values.get(name(it));
+                            var value = values.get(referencedName(it));
                             return Matcher.quoteReplacement(
                                     NUMBER_OR_ARRAY.matcher(value).matches() ? value : it.group());
                         });
-        return fill(typed, values);
+        return substitute(typed, values);
     }
 
-    static String name(MatchResult reference) {
+    static String referencedName(MatchResult reference) {
         return reference.group(1) == null ? reference.group(2) : reference.group(1);
     }
 }

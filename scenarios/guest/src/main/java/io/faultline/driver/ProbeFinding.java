@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public sealed interface ProbeFinding {
 
     /// The words of its line, of which the first is its kind.
-    List<Object> words();
+    List<Object> lineWords();
 
     /// A port that speaks HTTP.
     ///
@@ -36,7 +36,7 @@ public sealed interface ProbeFinding {
     record Page(Server server, Purpose purpose, String path, String body, boolean isProtected)
             implements ProbeFinding {
         @Override
-        public List<Object> words() {
+        public List<Object> lineWords() {
             return List.of(
                     "page",
                     server.host,
@@ -70,7 +70,7 @@ public sealed interface ProbeFinding {
             boolean hasDefault)
             implements ProbeFinding {
         @Override
-        public List<Object> words() {
+        public List<Object> lineWords() {
             return List.of(
                     "column",
                     table.host,
@@ -89,13 +89,13 @@ public sealed interface ProbeFinding {
     /// Why a server has not answered.
     record Failure(String host, String reason) implements ProbeFinding {
         @Override
-        public List<Object> words() {
+        public List<Object> lineWords() {
             return List.of("failure", host, reason);
         }
     }
 
-    default String line() {
-        return words().stream()
+    default String toLine() {
+        return lineWords().stream()
                 .map(it -> URLEncoder.encode(it.toString(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("|"));
     }

@@ -47,12 +47,12 @@ record Redirect(int status, URI from, URI to) {
     }
 
     /// Whether the request must be sent again with its method and body.
-    boolean repeatsRequest() {
+    boolean preservesMethodAndBody() {
         return status == TEMPORARY_REDIRECT || status == PERMANENT_REDIRECT;
     }
 
     /// Whether a status may say that a change was made, as in post/redirect/get.
-    static boolean mayReportChange(int status) {
+    static boolean mayAcknowledgeWrite(int status) {
         return status == FOUND || status == SEE_OTHER;
     }
 

@@ -29,28 +29,28 @@ final class RedirectPolicy {
         LOG_IN
     }
 
-    private final List<String> hosts;
+    private final List<String> allowedHosts;
 
     /// The routes of the redirects in each operation's first success; never iterated.
     private final Map<String, List<String>> knownRoutes = new ConcurrentHashMap<>();
 
-    RedirectPolicy(List<String> hosts) {
-        this.hosts = hosts;
+    RedirectPolicy(List<String> allowedHosts) {
+        this.allowedHosts = allowedHosts;
     }
 
     static boolean isReadOnly(DriverArguments request) {
-        return request.text("method").equals("GET")
-                || READ_OPERATIONS.contains(request.text("operation"));
+        return request.requiredText("method").equals("GET")
+                || READ_OPERATIONS.contains(request.requiredText("operation"));
     }
 
     /// A request has succeeded after redirects with these routes.
     void recordRoutes(DriverArguments request, List<String> routes) {
-        knownRoutes.putIfAbsent(request.text("operation"), List.copyOf(routes));
+        knownRoutes.putIfAbsent(request.requiredText("operation"), List.copyOf(routes));
     }
 
     /// For a status that the client lists as a success.
     Step stepForListedStatus(Redirect redirect, String route, DriverArguments request) {
-        return redirect.leadsToLogin() && isNewRoute(route, request) && !isSetup(request)
+        return redirect.leadsToLogin() && isNewRoute(route, request) && !isSetupRequest(request)
                 ? Step.LOG_IN
                 : Step.STOP;
     }
@@ -62,44 +62,46 @@ final class RedirectPolicy {
     Step stepForUnlistedStatus(
             Redirect redirect, String route, DriverArguments request, String what)
             throws RequestException {
-        if (redirect.leadsToLogin() && !isSetup(request)) {
+        if (redirect.leadsToLogin() && !isSetupRequest(request)) {
             return Step.LOG_IN;
         }
         if (isReadOnly(request)) {
-            requireReachable(redirect, what);
-            return redirect.repeatsRequest() ? Step.REPEAT : Step.GET;
+            requireAllowedTarget(redirect, what);
+            return redirect.preservesMethodAndBody() ? Step.REPEAT : Step.GET;
         }
-        boolean isRelay = redirect.repeatsRequest() && redirect.keepsPath();
-        if (!isRelay && !isSetup(request) && isNewRoute(route, request)) {
+        boolean isRelay = redirect.preservesMethodAndBody() && redirect.keepsPath();
+        if (!isRelay && !isSetupRequest(request) && isNewRoute(route, request)) {
             throw failure(what, redirect, ", unlike its first success");
         }
-        if (Redirect.mayReportChange(redirect.status())) {
+        if (Redirect.mayAcknowledgeWrite(redirect.status())) {
             return Step.ACCEPT;
         }
-        if (!redirect.repeatsRequest()) {
+        if (!redirect.preservesMethodAndBody()) {
             throw failure(
                     what,
                     redirect,
                     "; only a read follows that status, so request the target directly");
         }
-        requireReachable(redirect, what);
+        requireAllowedTarget(redirect, what);
         return Step.REPEAT;
     }
 
-    private static boolean isSetup(DriverArguments request) {
-        return request.text("operation").startsWith("setup.");
+    private static boolean isSetupRequest(DriverArguments request) {
+        return request.requiredText("operation").startsWith("setup.");
     }
 
     private boolean isNewRoute(String route, DriverArguments request) {
-        return !knownRoutes.getOrDefault(request.text("operation"), List.of(route)).contains(route);
+        return !knownRoutes
+                .getOrDefault(request.requiredText("operation"), List.of(route))
+                .contains(route);
     }
 
     /// The headers of a request may hold credentials.
-    private void requireReachable(Redirect redirect, String what) throws RequestException {
+    private void requireAllowedTarget(Redirect redirect, String what) throws RequestException {
         if (!redirect.from().getScheme().equals(redirect.to().getScheme())) {
             throw failure(what, redirect, "; set http.tls and http.port to match it");
         }
-        if (!hosts.contains(String.valueOf(redirect.to().getHost()))) {
+        if (!allowedHosts.contains(String.valueOf(redirect.to().getHost()))) {
             throw failure(what, redirect, ", which is not in http.hosts");
         }
     }

@@ -37,12 +37,12 @@ final class RedisTransport implements Transport {
 
     RedisTransport(DriverArguments settings) {
         this.settings = settings;
-        hosts = settings.words("hosts");
+        hosts = settings.spaceSeparatedValues("hosts");
     }
 
     @Override
     public List<String> servers(DriverArguments request) {
-        return List.of(hosts.size() == 1 ? hosts.getFirst() : PRIMARY);
+        return List.of(hosts.size() == 1 ? hosts.getFirst() : PRIMARY_PLACEHOLDER);
     }
 
     @Override
@@ -55,9 +55,11 @@ final class RedisTransport implements Transport {
             throws RequestException {
         var words =
                 request.section("command").values().values().stream()
-                        .map(it -> Placeholders.fill(it, values))
+                        .map(it -> Placeholders.substitute(it, values))
                         .toList();
-        var what = "%s on %s".formatted(RequestException.quote(String.join(" ", words)), server);
+        var what =
+                "%s on %s"
+                        .formatted(RequestException.quoteExcerpt(String.join(" ", words)), server);
         var pooled = idleConnections.poll();
         var connection = pooled == null ? connect(what) : pooled;
         try {
@@ -99,10 +101,10 @@ final class RedisTransport implements Transport {
 
     private Connection connect(String what) throws RequestException {
         try {
-            var password = settings.optional("password").orElse(null);
-            return open(
+            var password = settings.optionalText("password").orElse(null);
+            return openConnection(
                     hosts.size() == 1
-                            ? new HostAndPort(hosts.getFirst(), settings.number("port"))
+                            ? new HostAndPort(hosts.getFirst(), settings.requiredInt("port"))
                             : findMaster(what),
                     password);
         } catch (JedisException e) {
@@ -113,7 +115,7 @@ final class RedisTransport implements Transport {
 
     private HostAndPort findMaster(String what) throws RequestException {
         var host = hosts.get(Math.floorMod(nextHostIndex.getAndIncrement(), hosts.size()));
-        try (var sentinel = open(new HostAndPort(host, SENTINEL_PORT), null)) {
+        try (var sentinel = openConnection(new HostAndPort(host, SENTINEL_PORT), null)) {
             var address =
                     execute(sentinel, List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));
             if (address.isEmpty()) {
@@ -126,7 +128,7 @@ final class RedisTransport implements Transport {
         }
     }
 
-    private Connection open(HostAndPort address, String password) {
+    private Connection openConnection(HostAndPort address, String password) {
         int timeout = Math.toIntExact(settings.duration("timeout").toMillis());
         return new Connection(
                 address,

@@ -36,7 +36,7 @@ final class RequestException extends Exception {
         return new RequestException(Cause.REJECTED, message, false);
     }
 
-    static RequestException unreadable(String message) {
+    static RequestException unreadableResponse(String message) {
         return new RequestException(Cause.UNREADABLE, message, false);
     }
 
@@ -54,7 +54,7 @@ final class RequestException extends Exception {
     }
 
     /// The beginning of a response.
-    static String quote(String body) {
+    static String quoteExcerpt(String body) {
         return "'"
                 + (body.length() > MAX_QUOTED_LENGTH
                         ? body.substring(0, MAX_QUOTED_LENGTH) + "…"

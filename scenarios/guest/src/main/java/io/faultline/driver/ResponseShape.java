@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /// one, such as an error page with status 200.
 final class ResponseShape {
 
-    private static final String ARRAY = "[";
-    private static final String OBJECT = "{";
-    private static final String MARKUP = "<";
+    private static final String ARRAY_PREFIX = "[";
+    private static final String OBJECT_PREFIX = "{";
+    private static final String MARKUP_PREFIX = "<";
 
     private final Set<String> traits = ConcurrentHashMap.newKeySet();
 
@@ -32,7 +32,7 @@ final class ResponseShape {
 
     /// Whether it is a web page, unlike the known responses.
     boolean isUnexpectedMarkup(String document) {
-        return document.strip().startsWith(MARKUP) && !traits.contains(MARKUP);
+        return document.strip().startsWith(MARKUP_PREFIX) && !traits.contains(MARKUP_PREFIX);
     }
 
     /// The type of a document, with the fields of its objects and its words other than ids.
@@ -41,27 +41,29 @@ final class ResponseShape {
         if (text.isEmpty() || List.of("null", "[]", "{}", "\"\"").contains(text)) {
             return List.of();
         }
-        if (text.startsWith(OBJECT)) {
-            return Stream.concat(Stream.of(OBJECT), names(fields(text))).toList();
+        if (text.startsWith(OBJECT_PREFIX)) {
+            return Stream.concat(Stream.of(OBJECT_PREFIX), fieldNameTraits(parseFields(text)))
+                    .toList();
         }
-        if (text.startsWith(ARRAY)) {
-            var elements = parse(text).orElse(null) instanceof List<?> list ? list : List.of();
+        if (text.startsWith(ARRAY_PREFIX)) {
+            var elements =
+                    tryParseJson(text).orElse(null) instanceof List<?> list ? list : List.of();
             return Stream.concat(
-                            Stream.of(ARRAY),
+                            Stream.of(ARRAY_PREFIX),
                             elements.stream()
                                     .flatMap(it ->
                                             it instanceof Map<?, ?> fields
-                                                    ? names(fields)
+                                                    ? fieldNameTraits(fields)
                                                     : words(String.valueOf(it))))
                     .toList();
         }
-        return text.startsWith(MARKUP) ? List.of(MARKUP) : words(text).toList();
+        return text.startsWith(MARKUP_PREFIX) ? List.of(MARKUP_PREFIX) : words(text).toList();
     }
 
-    private static Stream<String> names(Map<?, ?> fields) {
+    private static Stream<String> fieldNameTraits(Map<?, ?> fields) {
         return fields.entrySet().stream()
                 .filter(it -> it.getValue() != null)
-                .map(it -> OBJECT + it.getKey());
+                .map(it -> OBJECT_PREFIX + it.getKey());
     }
 
     private static Stream<String> words(String text) {
@@ -69,15 +71,15 @@ final class ResponseShape {
     }
 
     /// The fields of a JSON object; empty for any other document.
-    static Map<?, ?> fields(String document) {
-        return document.strip().startsWith(OBJECT)
-                        && parse(document).orElse(null) instanceof Map<?, ?> fields
+    static Map<?, ?> parseFields(String document) {
+        return document.strip().startsWith(OBJECT_PREFIX)
+                        && tryParseJson(document).orElse(null) instanceof Map<?, ?> fields
                 ? fields
                 : Map.of();
     }
 
     /// Empty for a document that is not JSON.
-    static Optional<Object> parse(String json) {
+    static Optional<Object> tryParseJson(String json) {
         try {
             return Optional.ofNullable(JsonPath.parse(json).json());
         } catch (JsonPathException _) {

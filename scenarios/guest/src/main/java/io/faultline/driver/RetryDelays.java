@@ -6,10 +6,10 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /// The delays before the retries of a call.
 ///
-/// @param nanos the delay after each failed attempt before jitter; the last one repeats
+/// @param delayNanos the delay after each failed attempt before jitter; the last one repeats
 /// @param hasFullJitter whether a delay is drawn uniformly from zero to its length
 /// @param backoffSlots a delay is multiplied by a random integer from 1 to this number
-record RetryDelays(List<Long> nanos, boolean hasFullJitter, int backoffSlots) {
+record RetryDelays(List<Long> delayNanos, boolean hasFullJitter, int backoffSlots) {
 
     static final RetryDelays DEFAULT =
             new RetryDelays(List.of(Duration.ofMillis(100).toNanos()), false, 1);
@@ -17,15 +17,17 @@ record RetryDelays(List<Long> nanos, boolean hasFullJitter, int backoffSlots) {
     static RetryDelays of(DriverArguments settings) {
         return settings.hasSection("backoff")
                 ? new RetryDelays(
-                        settings.words("backoff.delays").stream().map(Long::valueOf).toList(),
-                        settings.optional("backoff.uniform").isPresent(),
-                        settings.number("backoff.slots"))
+                        settings.spaceSeparatedValues("backoff.delays").stream()
+                                .map(Long::valueOf)
+                                .toList(),
+                        settings.optionalText("backoff.uniform").isPresent(),
+                        settings.requiredInt("backoff.slots"))
                 : DEFAULT;
     }
 
     /// @param attempt the attempt that has failed, from 1
     Duration after(int attempt) {
-        long delay = nanos.get(Math.min(attempt, nanos.size()) - 1);
+        long delay = delayNanos.get(Math.min(attempt, delayNanos.size()) - 1);
         if (hasFullJitter) {
             return Duration.ofNanos(ThreadLocalRandom.current().nextLong(delay + 1));
         }

@@ -13,14 +13,14 @@ public enum RunPhase {
     QUIET,
     VERIFY;
 
-    private static final String FILE = "phase";
+    private static final String PHASE_FILE = "phase";
 
     /// Called by the simulator, between events.
     ///
     /// @param directory the real location of the client's root directory
-    public void announce(Path directory) {
+    public void writePhaseFile(Path directory) {
         try {
-            Files.writeString(directory.resolve(FILE), name());
+            Files.writeString(directory.resolve(PHASE_FILE), name());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -28,7 +28,7 @@ public enum RunPhase {
 
     static RunPhase current() {
         try {
-            return valueOf(Files.readString(Path.of(FILE)));
+            return valueOf(Files.readString(Path.of(PHASE_FILE)));
         } catch (IOException _) {
             return CHAOS; // A fault has hit the client's disk.
         }

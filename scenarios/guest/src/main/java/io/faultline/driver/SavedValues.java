@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// as a login token, and substitutes them into later requests.
 public final class SavedValues {
     /// In place of a JSONPath, it takes the id of a write from the header of that name.
-    public static final String LOCATION = "Location";
+    public static final String LOCATION_HEADER = "Location";
 
     private final Pattern referencePattern;
     private final Map<String, String> values = new ConcurrentHashMap<>(); // never iterated
@@ -28,28 +28,28 @@ public final class SavedValues {
 
     /// The names that a text refers to.
     public List<String> in(String text) {
-        return referencePattern.matcher(text).results().map(Placeholders::name).toList();
+        return referencePattern.matcher(text).results().map(Placeholders::referencedName).toList();
     }
 
     void put(String name, String value) {
         values.put(name, value);
     }
 
-    boolean canFill(String text) {
+    boolean canSubstitute(String text) {
         return in(text).stream().allMatch(values::containsKey);
     }
 
     /// @param encoding makes a value fit its place
-    String fill(String text, UnaryOperator<String> encoding) {
+    String substitute(String text, UnaryOperator<String> encoding) {
         return referencePattern
                 .matcher(text)
                 .replaceAll(it ->
                         Matcher.quoteReplacement(
-                                encoding.apply(values.get(Placeholders.name(it)))));
+                                encoding.apply(values.get(Placeholders.referencedName(it)))));
     }
 
     /// The first value that a JSONPath selects in a body; `$` selects plain text too.
-    static String select(String body, String name, String path) throws RequestException {
+    static String selectFirstValue(String body, String name, String path) throws RequestException {
         Object value;
         try {
             value =
@@ -65,6 +65,7 @@ public final class SavedValues {
                 .orElseThrow(() ->
                         RequestException.rejected(
                                 "cannot save %s, because %s selects nothing in %s"
-                                        .formatted(name, path, RequestException.quote(body))));
+                                        .formatted(
+                                                name, path, RequestException.quoteExcerpt(body))));
     }
 }

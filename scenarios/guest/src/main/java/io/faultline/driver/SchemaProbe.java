@@ -41,12 +41,12 @@ final class SchemaProbe {
     private SchemaProbe() {}
 
     /// @param server the `sql` or `mongodb` settings of a client, with one host
-    static List<Column> columns(DriverArguments server) throws RequestException {
-        if (server.text("server").equals("MONGODB")) {
-            return MongoDbTransport.collections(server);
+    static List<Column> listColumns(DriverArguments server) throws RequestException {
+        if (server.requiredText("server").equals("MONGODB")) {
+            return MongoDbTransport.listCollections(server);
         }
         var rows = new ArrayList<String>();
-        if (server.text("server").equals("MARIADB")) {
+        if (server.requiredText("server").equals("MARIADB")) {
             rows.addAll(query(server, "information_schema", MARIADB_COLUMNS_QUERY));
         } else {
             for (var database : query(server, "postgres", POSTGRES_DATABASES_QUERY)) {
@@ -54,11 +54,13 @@ final class SchemaProbe {
             }
         }
         return rows.stream()
-                .map(row -> column(server.text("hosts"), List.of(row.split("\t")).iterator()))
+                .map(row ->
+                        parseColumn(
+                                server.requiredText("hosts"), List.of(row.split("\t")).iterator()))
                 .toList();
     }
 
-    private static Column column(String host, Iterator<String> row) {
+    private static Column parseColumn(String host, Iterator<String> row) {
         return new Column(
                 new Table(host, row.next(), row.next(), row.next()),
                 row.next(),
@@ -72,7 +74,10 @@ final class SchemaProbe {
     private static List<String> query(DriverArguments server, String database, String query)
             throws RequestException {
         return new SqlTransport(server.with("database", database))
-                .send(server.text("hosts"), new DriverArguments(Map.of("query", query)), Map.of())
+                .send(
+                        server.requiredText("hosts"),
+                        new DriverArguments(Map.of("query", query)),
+                        Map.of())
                 .documents();
     }
 }

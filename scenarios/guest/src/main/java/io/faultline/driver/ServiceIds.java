@@ -26,32 +26,35 @@ final class ServiceIds {
 
     private static final Pattern SPACE = Pattern.compile("\\s");
 
-    private final String selector;
+    private final String idSelector;
     private volatile Optional<Set<String>> excludedIds = Optional.empty();
 
-    /// @param selector where the response to a write has the id
-    ServiceIds(String selector) {
-        this.selector = selector;
+    /// @param idSelector where the response to a write has the id
+    ServiceIds(String idSelector) {
+        this.idSelector = idSelector;
     }
 
     /// The id in the response to a write.
     String assignedId(List<String> response) throws RequestException {
         var body = response.isEmpty() ? "" : response.getFirst();
-        boolean isInHeader = selector.equals(SavedValues.LOCATION);
+        boolean isInHeader = idSelector.equals(SavedValues.LOCATION_HEADER);
         if (isInHeader && body.isEmpty()) {
-            throw RequestException.unreadable(
+            throw RequestException.unreadableResponse(
                     "cannot save id, because the response has no Location header with a path");
         }
         String id;
         try {
-            id = isInHeader ? body : SavedValues.select(body, Placeholders.ID, selector);
+            id =
+                    isInHeader
+                            ? body
+                            : SavedValues.selectFirstValue(body, Placeholders.ID, idSelector);
         } catch (RequestException e) {
-            throw RequestException.unreadable(e.getMessage());
+            throw RequestException.unreadableResponse(e.getMessage());
         }
         if (!VALID_ID.matcher(id).matches()) {
-            throw RequestException.unreadable(
+            throw RequestException.unreadableResponse(
                     "cannot save id, because %s selects %s; an id consists of letters, digits and any of _.~:@=+-"
-                            .formatted(selector, RequestException.quote(id)));
+                            .formatted(idSelector, RequestException.quoteExcerpt(id)));
         }
         return id;
     }
@@ -76,12 +79,12 @@ final class ServiceIds {
     }
 
     /// Keeps the client's ids among some values, separated by spaces.
-    Function<List<String>, String> filter() throws RequestException {
+    Function<List<String>, String> ownIdsFilter() throws RequestException {
         if (excludedIds.isEmpty()) {
             try {
                 excludedIds = Optional.of(Set.copyOf(Files.readAllLines(EXCLUDED_IDS_FILE)));
             } catch (IOException e) {
-                throw RequestException.unreadable(
+                throw RequestException.unreadableResponse(
                         "the client has lost the ids that existed before its writes: " + e);
             }
         }

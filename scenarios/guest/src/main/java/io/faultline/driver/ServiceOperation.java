@@ -13,38 +13,40 @@ import java.util.stream.Stream;
 
 /// One operation that the test client can invoke on the service, such as `write` or `list`: its
 /// transport, its request template, and the JSONPath that extracts the result from a response.
-record ServiceOperation(Transport transport, DriverArguments request, ResponseShape shape) {
+record ServiceOperation(
+        Transport transport, DriverArguments requestTemplate, ResponseShape responseShape) {
 
-    ServiceOperation(Transport transport, DriverArguments request) {
-        this(transport, request, new ResponseShape());
+    ServiceOperation(Transport transport, DriverArguments requestTemplate) {
+        this(transport, requestTemplate, new ResponseShape());
     }
 
     /// Whether it replaces a value, so that a service cannot be expected to ignore a repetition.
-    boolean overwrites() {
-        return request.optional("overwrites").isPresent();
+    boolean overwritesValue() {
+        return requestTemplate.optionalText("overwrites").isPresent();
     }
 
     List<String> servers() {
-        return transport.servers(request);
+        return transport.servers(requestTemplate);
     }
 
     String name() {
-        return request.text("operation");
+        return requestTemplate.requiredText("operation");
     }
 
     /// Whether the request may be sent again although it may have had an effect.
-    boolean isRepeatable() {
-        return Boolean.parseBoolean(request.text("repeatable"));
+    boolean isSafeToRetry() {
+        return Boolean.parseBoolean(requestTemplate.requiredText("repeatable"));
     }
 
     boolean hasSelector() {
-        return request.optional("select").isPresent();
+        return requestTemplate.optionalText("select").isPresent();
     }
 
     /// Whether each of its attempts is one request that adds an id. Kafka's producer retries
     /// unseen.
     boolean reportsAttempts() {
-        return List.of("write", "append").contains(name()) && request.optional("topic").isEmpty();
+        return List.of("write", "append").contains(name())
+                && requestTemplate.optionalText("topic").isEmpty();
     }
 
     List<String> send(String server, Map<String, String> values)
@@ -54,11 +56,11 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
 
     Transport.Answer exchange(String server, Map<String, String> values)
             throws RequestException, InterruptedException {
-        var parameter = request.optional("pageParameter");
+        var parameter = requestTemplate.optionalText("pageParameter");
         return parameter.isPresent()
                 ? new Transport.Answer(
-                        server, new PageReader(this, parameter.get()).read(server, values))
-                : transport.send(server, request, values);
+                        server, new PageReader(this, parameter.get()).readAllPages(server, values))
+                : transport.send(server, requestTemplate, values);
     }
 
     /// The part of a document that the JSONPath selects. Without one it is the whole document,
@@ -73,21 +75,21 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
         }
         try {
             return Optional.ofNullable(
-                    JsonPath.parse(text).read(request.optional("select").orElse("$")));
+                    JsonPath.parse(text).read(requestTemplate.optionalText("select").orElse("$")));
         } catch (PathNotFoundException _) {
             return Optional.empty();
         } catch (JsonPathException _) {
-            throw RequestException.unreadable(
+            throw RequestException.unreadableResponse(
                     "'%s' must return JSON; got %s"
-                            .formatted(name(), RequestException.quote(document)));
+                            .formatted(name(), RequestException.quoteExcerpt(document)));
         }
     }
 
     /// All values that are selected in some documents, in order.
-    List<String> values(List<String> documents) throws RequestException {
+    List<String> selectValues(List<String> documents) throws RequestException {
         var values = new ArrayList<String>();
         for (var document : documents) {
-            for (var part : jsonLines(document)) {
+            for (var part : splitJsonLines(document)) {
                 select(part).stream().flatMap(ServiceOperation::flatten).forEach(values::add);
             }
         }
@@ -95,7 +97,7 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
     }
 
     /// The lines of a document if each is a JSON value by itself, or else the whole document.
-    private static List<String> jsonLines(String document) {
+    private static List<String> splitJsonLines(String document) {
         var lines = document.lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
         return lines.size() > 1
                         && lines.stream()
@@ -112,12 +114,12 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
     ///
     /// @param filter picks them from all values
     /// @throws RequestException if it has none, and is unlike the responses during the warm-up
-    String ids(List<String> response, Function<List<String>, String> filter)
+    String extractIds(List<String> response, Function<List<String>, String> filter)
             throws RequestException {
-        var own = filter.apply(values(response));
+        var own = filter.apply(selectValues(response));
         if (own.isEmpty()
-                && request.optional("path").isPresent()
-                && !response.stream().allMatch(shape::matches)) {
+                && requestTemplate.optionalText("path").isPresent()
+                && !response.stream().allMatch(responseShape::matches)) {
             throw unreadableResponseError(response);
         }
         return own;
@@ -128,11 +130,11 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
         if (ErrorBody.isReadError(response.getLast())) {
             return new RequestException(
                     "'%s' got an error in its body, %s"
-                            .formatted(name(), RequestException.quote(response.getLast())));
+                            .formatted(name(), RequestException.quoteExcerpt(response.getLast())));
         }
-        return RequestException.unreadable(
+        return RequestException.unreadableResponse(
                 "'%s' got %s, which has no id and is unlike the responses during the warm-up"
-                        .formatted(name(), RequestException.quote(response.getLast())));
+                        .formatted(name(), RequestException.quoteExcerpt(response.getLast())));
     }
 
     static Stream<String> flatten(Object value) {
@@ -143,14 +145,14 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
 
     /// Waits for every server, and requires that at least one return an acknowledged id. This tells
     /// a wrong path or selector from lost data.
-    void requireVisible(String id, Map<String, String> values)
+    void requireIdVisible(String id, Map<String, String> values)
             throws RequestException, InterruptedException {
         boolean isVisible = false;
         List<String> response = List.of();
         for (var server : servers()) {
             response = send(server, values);
-            if (values(response).contains(id)) {
-                shape.learn(response);
+            if (selectValues(response).contains(id)) {
+                responseShape.learn(response);
                 isVisible = true;
             }
         }
@@ -167,6 +169,6 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
                                 name(),
                                 response.isEmpty()
                                         ? "nothing"
-                                        : RequestException.quote(response.getLast())));
+                                        : RequestException.quoteExcerpt(response.getLast())));
     }
 }

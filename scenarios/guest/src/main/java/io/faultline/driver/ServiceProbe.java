@@ -95,17 +95,17 @@ public final class ServiceProbe {
         var client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
-                        .sslContext(AnyCertificate.context())
+                        .sslContext(AnyCertificate.trustAllContext())
                         .sslParameters(new SSLParameters())
                         .build();
-        for (var address : settings.words("addresses")) {
+        for (var address : settings.spaceSeparatedValues("addresses")) {
             var parts = address.split(":");
             int port = Integer.parseInt(parts[1]);
             servers.add(
                     new HttpProbe(
                             client,
                             new Server(parts[0], port, TLS_PORTS.contains(port), ""),
-                            settings.optional("account")));
+                            settings.optionalText("account")));
         }
     }
 
@@ -114,7 +114,7 @@ public final class ServiceProbe {
     ///   name
     public static void main(String... arguments)
             throws InterruptedException, GeneralSecurityException, IOException {
-        new ServiceProbe(DriverArguments.of(arguments)).examine();
+        new ServiceProbe(DriverArguments.of(arguments)).probeService();
         var finished = HttpServer.create(new InetSocketAddress(COMPLETION_PORT), 0);
         finished.createContext(
                 "/",
@@ -125,17 +125,20 @@ public final class ServiceProbe {
         finished.start();
     }
 
-    private void examine() throws InterruptedException {
+    private void probeService() throws InterruptedException {
         var paths =
-                Stream.concat(settings.words("health").stream(), HEALTH_PATHS.stream())
+                Stream.concat(
+                                settings.spaceSeparatedValues("health").stream(),
+                                HEALTH_PATHS.stream())
                         .distinct()
                         .toList();
         awaitHosts(paths);
         Thread.sleep(SETTLE_TIME);
         var tables = new LinkedHashSet<String>();
-        for (var database : settings.words("databases")) {
+        for (var database : settings.spaceSeparatedValues("databases")) {
             try {
-                for (var column : SchemaProbe.columns(settings.section("database." + database))) {
+                for (var column :
+                        SchemaProbe.listColumns(settings.section("database." + database))) {
                     print(column);
                     tables.add(column.table().name());
                 }
@@ -154,8 +157,8 @@ public final class ServiceProbe {
                 health.ifPresent(_ -> plainHosts.add(host));
                 health.ifPresentOrElse(
                         ServiceProbe::print, () -> print(new Failure(host, server.lastFailure())));
-                if (!printDocuments(server)) {
-                    printCollections(server, tables);
+                if (!printOpenApiDocuments(server)) {
+                    printCollectionRoutes(server, tables);
                 }
             } else {
                 print(new Failure(host, server.lastFailure()));
@@ -188,7 +191,7 @@ public final class ServiceProbe {
     }
 
     /// @return whether there is one
-    private static boolean printDocuments(HttpProbe server) throws InterruptedException {
+    private static boolean printOpenApiDocuments(HttpProbe server) throws InterruptedException {
         boolean isFound = false;
         for (var path : OPENAPI_PATHS) {
             var page =
@@ -203,7 +206,7 @@ public final class ServiceProbe {
     }
 
     /// Looks for routes that are named like a table and return JSON.
-    private static void printCollections(HttpProbe server, Set<String> tables)
+    private static void printCollectionRoutes(HttpProbe server, Set<String> tables)
             throws InterruptedException {
         var nouns =
                 tables.stream()
@@ -226,6 +229,6 @@ public final class ServiceProbe {
     }
 
     private static void print(ProbeFinding finding) {
-        System.out.println(finding.line());
+        System.out.println(finding.toLine());
     }
 }

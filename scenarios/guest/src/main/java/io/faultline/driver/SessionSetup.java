@@ -7,7 +7,7 @@ import java.util.Set;
 /// Runs the setup requests that precede the HTTP test client's operations, such as a registration
 /// and a login. They are repeated when the service responds with status 401.
 final class SessionSetup {
-    private final List<DriverArguments> steps;
+    private final List<DriverArguments> setupRequests;
     private final SavedValues savedValues;
 
     /// The steps that have succeeded once. A service may refuse them later, as a second
@@ -26,16 +26,17 @@ final class SessionSetup {
     /// @param isRestart whether an earlier process of the client may have run the steps
     SessionSetup(DriverArguments settings, boolean isRestart) {
         this.isRestart = isRestart;
-        steps = settings.words("steps").stream().map(settings::section).toList();
+        setupRequests =
+                settings.spaceSeparatedValues("steps").stream().map(settings::section).toList();
         savedValues =
                 new SavedValues(
-                        steps.stream()
+                        setupRequests.stream()
                                 .flatMap(it -> it.section("save").values().keySet().stream())
                                 .toList());
     }
 
     boolean isEmpty() {
-        return steps.isEmpty();
+        return setupRequests.isEmpty();
     }
 
     SavedValues savedValues() {
@@ -49,22 +50,23 @@ final class SessionSetup {
     synchronized int runUnlessCompletedSince(int known, Sender sender)
             throws RequestException, InterruptedException {
         if (completionCount == known) {
-            for (var step : steps) {
-                run(step, sender);
+            for (var step : setupRequests) {
+                runStep(step, sender);
             }
             completionCount++;
         }
         return completionCount;
     }
 
-    private void run(DriverArguments step, Sender sender)
+    private void runStep(DriverArguments step, Sender sender)
             throws RequestException, InterruptedException {
         var wanted = step.section("save").values();
         try {
             var body = sender.send(step);
             for (var each : wanted.entrySet()) {
                 savedValues.put(
-                        each.getKey(), SavedValues.select(body, each.getKey(), each.getValue()));
+                        each.getKey(),
+                        SavedValues.selectFirstValue(body, each.getKey(), each.getValue()));
             }
             succeededSteps.add(step);
         } catch (RequestException e) {

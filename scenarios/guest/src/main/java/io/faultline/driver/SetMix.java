@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 final class SetMix implements OperationMix {
 
     private final UniqueIds ids;
-    private final ServiceOperation write;
-    private final ServiceOperation list;
-    private final Optional<ServiceOperation> read;
-    private final Optional<ServiceOperation> copy;
+    private final ServiceOperation sendWrite;
+    private final ServiceOperation listOperation;
+    private final Optional<ServiceOperation> readOperation;
+    private final Optional<ServiceOperation> copyOperation;
 
     /// Present if the service assigns the ids.
     private final Optional<ServiceIds> serviceAssignedIds;
@@ -33,44 +33,45 @@ final class SetMix implements OperationMix {
 
     SetMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
-        write = endpoints.get("write");
-        list = endpoints.get("list");
-        read = Optional.ofNullable(endpoints.get("read"));
-        copy = Optional.ofNullable(endpoints.get("copy"));
-        serviceAssignedIds = write.request().optional("save.id").map(ServiceIds::new);
+        sendWrite = endpoints.get("write");
+        listOperation = endpoints.get("list");
+        readOperation = Optional.ofNullable(endpoints.get("read"));
+        copyOperation = Optional.ofNullable(endpoints.get("copy"));
+        serviceAssignedIds =
+                sendWrite.requestTemplate().optionalText("save.id").map(ServiceIds::new);
     }
 
     @Override
-    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+    public void warmUp(ClientSession session) throws RequestException, InterruptedException {
         if (warmUpWrite.isEmpty()) {
-            warmUpWrite = add(session);
+            warmUpWrite = addUniqueId(session);
         }
         try {
-            list.requireVisible(warmUpWrite.get(ID), warmUpWrite);
+            listOperation.requireIdVisible(warmUpWrite.get(ID), warmUpWrite);
         } catch (RequestException e) {
             if (e.reason() == RequestException.Cause.REJECTED) {
                 new GuestReport.WriteDeferred().send();
             }
             throw e;
         }
-        if (copy.isPresent()) {
-            copy.get().requireVisible(warmUpWrite.get(ID), warmUpWrite);
+        if (copyOperation.isPresent()) {
+            copyOperation.get().requireIdVisible(warmUpWrite.get(ID), warmUpWrite);
         }
         if (serviceAssignedIds.isPresent()) {
-            prepare(serviceAssignedIds.get());
-        } else if (read.isPresent()) {
-            prepare(read.get());
+            warmUp(serviceAssignedIds.get());
+        } else if (readOperation.isPresent()) {
+            warmUp(readOperation.get());
         }
     }
 
-    private void prepare(ServiceIds service) throws RequestException, InterruptedException {
-        if (read.isPresent()) {
-            read.get().requireVisible(warmUpWrite.get(ID), warmUpWrite);
+    private void warmUp(ServiceIds service) throws RequestException, InterruptedException {
+        if (readOperation.isPresent()) {
+            readOperation.get().requireIdVisible(warmUpWrite.get(ID), warmUpWrite);
         }
         var earlier = new ArrayList<String>();
-        for (var place : Stream.concat(Stream.of(list), copy.stream()).toList()) {
+        for (var place : Stream.concat(Stream.of(listOperation), copyOperation.stream()).toList()) {
             for (var server : place.servers()) {
-                earlier.addAll(place.values(place.send(server, Map.of())));
+                earlier.addAll(place.selectValues(place.send(server, Map.of())));
             }
         }
         earlier.removeIf(warmUpWrite.get(ID)::equals);
@@ -80,38 +81,38 @@ final class SetMix implements OperationMix {
     /// The client's ids in a response, separated by spaces.
     private String ownIds(ServiceOperation endpoint, List<String> response)
             throws RequestException {
-        return endpoint.ids(
+        return endpoint.extractIds(
                 response,
                 serviceAssignedIds.isPresent()
-                        ? serviceAssignedIds.get().filter()
+                        ? serviceAssignedIds.get().ownIdsFilter()
                         : ids::filterOwnIds);
     }
 
-    private void prepare(ServiceOperation lookup) throws RequestException, InterruptedException {
+    private void warmUp(ServiceOperation lookup) throws RequestException, InterruptedException {
         var unused = ids.nextWriteValues(ids.randomKey());
         boolean isVisible = false;
         List<String> response = List.of();
         for (var server : lookup.servers()) {
             var absent = lookup.send(server, unused);
-            lookup.shape().learn(absent);
-            if (isFound(unused, absent)) {
+            lookup.responseShape().learn(absent);
+            if (containsWrittenId(unused, absent)) {
                 throw RequestException.rejected(
                         "'read' finds %s, which was never written; it must return status 404, or have 'ids'"
                                 .formatted(unused.get(ID)));
             }
             response = lookup.send(server, warmUpWrite);
-            lookup.shape().learn(response);
+            lookup.responseShape().learn(response);
             lookupEchoesId |= ids.in(response).contains(warmUpWrite.get(ID));
-            isVisible |= isFound(warmUpWrite, response);
+            isVisible |= containsWrittenId(warmUpWrite, response);
         }
         if (!isVisible) {
             throw lookup.idNotVisibleError(warmUpWrite.get(ID), response);
         }
     }
 
-    private boolean isFound(Map<String, String> values, List<String> response)
+    private boolean containsWrittenId(Map<String, String> values, List<String> response)
             throws RequestException {
-        var lookup = read.orElseThrow();
+        var lookup = readOperation.orElseThrow();
         var id = values.get(ID);
         if (lookup.hasSelector() || serviceAssignedIds.isPresent()) {
             return List.of(ownIds(lookup, response).split(" ")).contains(id);
@@ -122,69 +123,70 @@ final class SetMix implements OperationMix {
                 && response.stream()
                         .anyMatch(it ->
                                 lookupEchoesId
-                                        ? !lookup.shape().matches(it)
-                                        : lookup.shape().isUnexpectedMarkup(it)
+                                        ? !lookup.responseShape().matches(it)
+                                        : lookup.responseShape().isUnexpectedMarkup(it)
                                                 || ErrorBody.isReadError(it)
-                                                        && !lookup.shape().matches(it))) {
+                                                        && !lookup.responseShape().matches(it))) {
             throw lookup.unreadableResponseError(response);
         }
         return lookupEchoesId ? found.contains(id) : !response.isEmpty();
     }
 
-    private Map<String, String> add(ClientSession session)
+    private Map<String, String> addUniqueId(ClientSession session)
             throws RequestException, InterruptedException {
         var values = ids.nextWriteValues(ids.randomKey());
-        var what = "add " + ids.client() + " " + values.get(ID);
+        var what = "add " + ids.clientName() + " " + values.get(ID);
         if (serviceAssignedIds.isEmpty()) {
-            session.call(what, write, values, Decoder.NO_RESULT);
+            session.call(what, sendWrite, values, Decoder.NO_RESULT);
             return values;
         }
         return Map.of(
                 KEY,
                 values.get(KEY),
                 ID,
-                session.call(what, write, values, serviceAssignedIds.get()::assignedId));
+                session.call(what, sendWrite, values, serviceAssignedIds.get()::assignedId));
     }
 
     @Override
-    public void write(ClientSession session) throws RequestException, InterruptedException {
-        add(session);
+    public void sendWrite(ClientSession session) throws RequestException, InterruptedException {
+        addUniqueId(session);
     }
 
     @Override
-    public void step(ClientSession session) throws RequestException, InterruptedException {
-        var values = add(session);
-        if (read.isPresent()) {
+    public void runNextOperation(ClientSession session)
+            throws RequestException, InterruptedException {
+        var values = addUniqueId(session);
+        if (readOperation.isPresent()) {
             session.call(
-                    "contains " + ids.client() + " " + values.get(ID),
-                    read.get(),
+                    "contains " + ids.clientName() + " " + values.get(ID),
+                    readOperation.get(),
                     values,
-                    response -> Boolean.toString(isFound(values, response)));
+                    response -> Boolean.toString(containsWrittenId(values, response)));
         }
     }
 
     @Override
     public List<Action> finalReads() {
-        var reads = new ArrayList<>(finalListActions("list", list));
-        copy.ifPresent(endpoint -> reads.addAll(finalListActions("scan", endpoint)));
+        var reads = new ArrayList<>(finalListActions("list", listOperation));
+        copyOperation.ifPresent(endpoint -> reads.addAll(finalListActions("scan", endpoint)));
         return reads;
     }
 
     private List<Action> finalListActions(String verb, ServiceOperation endpoint) {
         // A copy on the same server is another place.
-        var request = endpoint.request();
+        var request = endpoint.requestTemplate();
         var place =
-                request.optional("path")
+                request.optionalText("path")
                         .or(() ->
-                                request.optional("query")
-                                        .or(() -> request.optional("collection"))
+                                request.optionalText("query")
+                                        .or(() -> request.optionalText("collection"))
                                         .map(_ -> "/copy"));
         var suffix = verb.equals("scan") ? place.orElse("") : "";
         return endpoint.servers().stream()
                 .<Action>map(server ->
                         session ->
                                 session.call(
-                                        verb + " " + ids.client() + " " + server + suffix,
+                                        verb + " " + ids.clientName() + " " + server + suffix,
                                         endpoint,
                                         List.of(server),
                                         Map.of(),

@@ -52,8 +52,8 @@ final class SqlTransport implements Transport {
 
     @Override
     public List<String> servers(DriverArguments request) {
-        var hosts = settings.words("hosts");
-        return hosts.size() == 1 || isMariaDb() ? hosts : List.of(PRIMARY);
+        var hosts = settings.spaceSeparatedValues("hosts");
+        return hosts.size() == 1 || isMariaDb() ? hosts : List.of(PRIMARY_PLACEHOLDER);
     }
 
     @Override
@@ -64,8 +64,8 @@ final class SqlTransport implements Transport {
     @Override
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException {
-        var query = Placeholders.fill(request.text("query"), values);
-        var what = "%s on %s".formatted(RequestException.quote(query), server);
+        var query = Placeholders.substitute(request.requiredText("query"), values);
+        var what = "%s on %s".formatted(RequestException.quoteExcerpt(query), server);
         var pool = idleConnections.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
         var pooled = pool.poll();
         while (pooled != null && System.nanoTime() - pooled.sinceNanos() > IDLE_TIMEOUT.toNanos()) {
@@ -117,19 +117,21 @@ final class SqlTransport implements Transport {
     }
 
     private boolean isMariaDb() {
-        return settings.text("server").equals("MARIADB");
+        return settings.requiredText("server").equals("MARIADB");
     }
 
     /// Tries the hosts of a cluster in turn, the last known primary first. Each gets the whole
     /// timeout: in a URL with several hosts, a dead first one can use it up.
     private Connection connect(String server, String what) throws RequestException {
-        boolean mustBePrimary = server.equals(PRIMARY);
+        boolean mustBePrimary = server.equals(PRIMARY_PLACEHOLDER);
         var failures = new ArrayList<String>();
-        var hosts = new ArrayList<>(mustBePrimary ? settings.words("hosts") : List.of(server));
+        var hosts =
+                new ArrayList<>(
+                        mustBePrimary ? settings.spaceSeparatedValues("hosts") : List.of(server));
         Collections.rotate(hosts, -Math.max(0, hosts.indexOf(lastConnectedHost)));
         for (var host : hosts) {
             try {
-                var connection = open(host, mustBePrimary);
+                var connection = openConnection(host, mustBePrimary);
                 lastConnectedHost = host;
                 return connection;
             } catch (SQLException e) {
@@ -142,15 +144,15 @@ final class SqlTransport implements Transport {
                 true);
     }
 
-    private Connection open(String host, boolean mustBePrimary) throws SQLException {
+    private Connection openConnection(String host, boolean mustBePrimary) throws SQLException {
         boolean isMariaDb = isMariaDb();
         // PostgreSQL's driver takes whole seconds here.
         var wait =
                 Long.toString(
                         isMariaDb ? timeout.toMillis() : Math.ceilDiv(timeout.toMillis(), 1000));
         var properties = new Properties();
-        properties.setProperty("user", settings.text("user"));
-        settings.optional("password").ifPresent(it -> properties.setProperty("password", it));
+        properties.setProperty("user", settings.requiredText("user"));
+        settings.optionalText("password").ifPresent(it -> properties.setProperty("password", it));
         properties.setProperty("connectTimeout", wait);
         properties.setProperty("socketTimeout", wait);
         properties.setProperty(isMariaDb ? "sslMode" : "sslmode", "disable");
@@ -168,8 +170,8 @@ final class SqlTransport implements Transport {
                                 .formatted(
                                         isMariaDb ? "mariadb" : "postgresql",
                                         host,
-                                        settings.text("port"),
-                                        settings.text("database")),
+                                        settings.requiredText("port"),
+                                        settings.requiredText("database")),
                         properties);
         try {
             connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));

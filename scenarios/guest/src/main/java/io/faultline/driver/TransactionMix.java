@@ -40,7 +40,7 @@ final class TransactionMix implements OperationMix {
     }
 
     private final UniqueIds ids;
-    private final ServiceOperation transaction;
+    private final ServiceOperation transactionOperation;
     private final List<String> usedKeys = new ArrayList<>();
     private final String[] activeKeys;
     private final int[] appendCounts;
@@ -48,15 +48,15 @@ final class TransactionMix implements OperationMix {
 
     TransactionMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
-        transaction = endpoints.get("transaction");
+        transactionOperation = endpoints.get("transaction");
         activeKeys = new String[ids.keys().size()];
         appendCounts = new int[activeKeys.length];
     }
 
-    private synchronized Step next(boolean isRead) {
+    private synchronized Step nextRandomStep(boolean isRead) {
         int slot = ThreadLocalRandom.current().nextInt(activeKeys.length);
         if (activeKeys[slot] == null || appendCounts[slot] == MAX_LIST_LENGTH) {
-            activeKeys[slot] = ids.client() + "-k" + ids.nextNumber();
+            activeKeys[slot] = ids.clientName() + "-k" + ids.nextNumber();
             appendCounts[slot] = 0;
             usedKeys.add(activeKeys[slot]);
         }
@@ -65,17 +65,20 @@ final class TransactionMix implements OperationMix {
     }
 
     @Override
-    public void prepare(ClientSession session) throws RequestException, InterruptedException {
+    public void warmUp(ClientSession session) throws RequestException, InterruptedException {
         if (warmUpAppend == null) {
-            var append = next(false);
-            run(session, List.of(append));
+            var append = nextRandomStep(false);
+            runTransaction(session, List.of(append));
             warmUpAppend = append;
         }
         var read = List.of(new Step(warmUpAppend.key, 0));
         boolean isVisible = false;
-        for (var server : transaction.servers()) {
+        for (var server : transactionOperation.servers()) {
             isVisible |=
-                    !extractReadLists(read, transaction.send(server, values(read))).equals("[]");
+                    !extractReadLists(
+                                    read,
+                                    transactionOperation.send(server, placeholderValues(read)))
+                            .equals("[]");
         }
         if (!isVisible) {
             throw new RequestException(
@@ -85,53 +88,54 @@ final class TransactionMix implements OperationMix {
     }
 
     @Override
-    public void write(ClientSession session) throws RequestException, InterruptedException {
-        run(session, List.of(next(false)));
+    public void sendWrite(ClientSession session) throws RequestException, InterruptedException {
+        runTransaction(session, List.of(nextRandomStep(false)));
     }
 
     @Override
-    public void step(ClientSession session) throws RequestException, InterruptedException {
+    public void runNextOperation(ClientSession session)
+            throws RequestException, InterruptedException {
         var random = ThreadLocalRandom.current();
-        run(
+        runTransaction(
                 session,
-                Stream.generate(() -> next(random.nextBoolean()))
+                Stream.generate(() -> nextRandomStep(random.nextBoolean()))
                         .limit(1 + random.nextInt(MAX_TRANSACTION_STEPS))
                         .toList());
     }
 
-    private void run(ClientSession session, List<Step> steps)
+    private void runTransaction(ClientSession session, List<Step> steps)
             throws RequestException, InterruptedException {
         session.call(
                 "transaction "
-                        + ids.client()
+                        + ids.clientName()
                         + " "
                         + steps.stream().map(Step::toString).collect(Collectors.joining(", ")),
-                transaction,
-                values(steps),
+                transactionOperation,
+                placeholderValues(steps),
                 response -> extractReadLists(steps, response));
     }
 
-    private Map<String, String> values(List<Step> steps) {
+    private Map<String, String> placeholderValues(List<Step> steps) {
         return Map.of(
                 Placeholders.ID,
-                ids.client() + "-" + ids.nextNumber(),
+                ids.clientName() + "-" + ids.nextNumber(),
                 Placeholders.OPERATIONS,
                 steps.stream().map(Step::json).collect(Collectors.joining(",", "[", "]")));
     }
 
     private String extractReadLists(List<Step> steps, List<String> response)
             throws RequestException {
-        var completed = transaction.select(response.getFirst()).orElse(List.of());
+        var completed = transactionOperation.select(response.getFirst()).orElse(List.of());
         var lists = new ArrayList<String>();
         for (int i = 0; i < steps.size(); i++) {
             if (!(completed instanceof List<?> all
                     && all.size() == steps.size()
                     && all.get(i) instanceof List<?> step
                     && step.size() == 3)) {
-                throw RequestException.unreadable(
+                throw RequestException.unreadableResponse(
                         "'transaction' must return its operations, as in [[\"r\",\"k\",[1,2]]];"
                                 + " check 'values'; got "
-                                + RequestException.quote(response.getFirst()));
+                                + RequestException.quoteExcerpt(response.getFirst()));
             }
             if (steps.get(i).isRead()) {
                 lists.add(
@@ -148,7 +152,7 @@ final class TransactionMix implements OperationMix {
         return usedKeys.stream()
                 .map(key -> new Step(key, 0))
                 .gather(Gatherers.windowFixed(READS_PER_FINAL_TRANSACTION))
-                .<Action>map(reads -> session -> run(session, reads))
+                .<Action>map(reads -> session -> runTransaction(session, reads))
                 .toList();
     }
 }

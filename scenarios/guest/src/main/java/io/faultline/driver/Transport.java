@@ -8,7 +8,7 @@ import java.util.Map;
 interface Transport {
 
     /// The placeholder server name for a cluster in which the transport finds the primary itself.
-    String PRIMARY = "the primary";
+    String PRIMARY_PLACEHOLDER = "the primary";
 
     /// Where a request can be sent, in the order of failover.
     List<String> servers(DriverArguments request);

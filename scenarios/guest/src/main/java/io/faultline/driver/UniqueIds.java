@@ -15,19 +15,19 @@ final class UniqueIds {
 
     private static final long IDS_PER_RESTART = 1_000_000_000;
 
-    private final String client;
+    private final String clientName;
     private final IdFormat format;
     private final String prefix;
     private final List<String> keys;
-    private final AtomicLong count;
+    private final AtomicLong lastNumber;
     private final Pattern idPattern;
 
     /// @param isRestart whether an earlier process may have used the first numbers
     /// @param index its position among the clients
-    UniqueIds(String client, int index, IdFormat format, int keys, boolean isRestart) {
-        this.client = client;
+    UniqueIds(String clientName, int index, IdFormat format, int keys, boolean isRestart) {
+        this.clientName = clientName;
         this.format = format;
-        prefix = format.prefix(client, index);
+        prefix = format.clientPrefix(clientName, index);
         var pattern = Pattern.quote(prefix) + format.suffixPattern();
         idPattern =
                 Pattern.compile(
@@ -35,16 +35,16 @@ final class UniqueIds {
                                 ? pattern
                                 : "(?<!\\p{Alnum})" + pattern + "(?!\\p{Alnum})");
         long restarts = format == IdFormat.TEXT ? IDS_PER_RESTART : IdFormat.IDS_PER_CLIENT / 3;
-        this.keys = IntStream.rangeClosed(1, keys).mapToObj(i -> client + "-k" + i).toList();
-        count =
+        this.keys = IntStream.rangeClosed(1, keys).mapToObj(i -> clientName + "-k" + i).toList();
+        lastNumber =
                 new AtomicLong(
                         isRestart
                                 ? ThreadLocalRandom.current().nextLong(restarts, 2 * restarts)
                                 : 0);
     }
 
-    String client() {
-        return client;
+    String clientName() {
+        return clientName;
     }
 
     List<String> keys() {
@@ -56,12 +56,13 @@ final class UniqueIds {
     }
 
     long nextNumber() {
-        return count.incrementAndGet();
+        return lastNumber.incrementAndGet();
     }
 
     /// The placeholders of a new write.
     Map<String, String> nextWriteValues(String key) {
-        return Map.of(Placeholders.KEY, key, Placeholders.ID, format.id(prefix, key, nextNumber()));
+        return Map.of(
+                Placeholders.KEY, key, Placeholders.ID, format.formatId(prefix, key, nextNumber()));
     }
 
     /// The client's ids anywhere in some documents.

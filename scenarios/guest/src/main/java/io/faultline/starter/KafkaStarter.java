@@ -33,7 +33,7 @@ public final class KafkaStarter {
     /// @param arguments the file with the broker's settings
     /// @throws Throwable what Kafka throws, such as its error for an invalid setting
     public static void main(String[] arguments) throws Throwable {
-        var directories = directories(Path.of(arguments[0]));
+        var directories = readLogDirectories(Path.of(arguments[0]));
         try {
             if (Files.exists(FORMATTING_MARKER)
                     || directories.stream().noneMatch(KafkaStarter::isFormatted)) {
@@ -51,7 +51,7 @@ public final class KafkaStarter {
         return Files.exists(directory.resolve(META_PROPERTIES));
     }
 
-    private static List<Path> directories(Path file) throws IOException {
+    private static List<Path> readLogDirectories(Path file) throws IOException {
         var settings = new Properties();
         try (var in = Files.newInputStream(file)) {
             settings.load(in);
@@ -67,7 +67,7 @@ public final class KafkaStarter {
     private static void format(String settings, List<Path> directories)
             throws IOException, ReflectiveOperationException {
         Files.write(FORMATTING_MARKER, new byte[0]);
-        sync(FORMATTING_MARKER.getParent());
+        fsync(FORMATTING_MARKER.getParent());
         for (var directory : directories) {
             Files.deleteIfExists(directory.resolve(META_PROPERTIES));
         }
@@ -82,18 +82,18 @@ public final class KafkaStarter {
         for (var directory : directories) {
             try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
-                    sync(file);
+                    fsync(file);
                 }
             }
             for (var at = directory; at != null; at = at.getParent()) {
-                sync(at);
+                fsync(at);
             }
         }
         Files.delete(FORMATTING_MARKER);
-        sync(FORMATTING_MARKER.getParent());
+        fsync(FORMATTING_MARKER.getParent());
     }
 
-    private static void sync(Path path) throws IOException {
+    private static void fsync(Path path) throws IOException {
         try (var channel = FileChannel.open(path)) {
             channel.force(true);
         }

@@ -12,7 +12,7 @@ public final class DataDirectory {
 
     /// Persists its entries, and its own entry in the parent. A real installation has persisted the
     /// latter long before the server starts.
-    public static void sync(Path directory) throws IOException {
+    public static void fsyncWithParent(Path directory) throws IOException {
         try (var own = FileChannel.open(directory);
                 var parent = FileChannel.open(directory.getParent())) {
             own.force(true);

@@ -19,23 +19,23 @@ public enum Substitute {
     ROCKSDB("RocksDB", "the simulated disk");
 
     private final String serviceName;
-    private final String library;
+    private final String underlyingLibrary;
 
-    Substitute(String serviceName, String library) {
+    Substitute(String serviceName, String underlyingLibrary) {
         this.serviceName = serviceName;
-        this.library = library;
+        this.underlyingLibrary = underlyingLibrary;
     }
 
     /// Printed at every start.
-    public String banner() {
-        return "Faultline's substitute for " + serviceName + ", built on " + library;
+    public String startupBanner() {
+        return "Faultline's substitute for " + serviceName + ", built on " + underlyingLibrary;
     }
 
     /// Tells the reader of a summary or report what was substituted on a host.
-    public String notice(String host) {
+    public String substitutionNotice(String host) {
         return this == ROCKSDB
                 ? host + " uses Faultline's substitute for RocksDB, not the native library"
-                : host + " is " + banner() + ", not the real server";
+                : host + " is " + startupBanner() + ", not the real server";
     }
 
     /// The beginning of every line about an unsupported request.
@@ -52,18 +52,18 @@ public enum Substitute {
         var line =
                 String.join(
                         " ", (unsupportedPrefix() + what + ": " + request).strip().split("\\s+"));
-        print(line);
+        printToRawStderr(line);
         new RequestUnsupported(line).send();
         return line;
     }
 
     /// Prints the banner.
     public void printBanner() {
-        print(banner());
+        printToRawStderr(startupBanner());
     }
 
     /// Bypasses `System.err`, which an application may have redirected to its log.
-    private static void print(String line) {
+    private static void printToRawStderr(String line) {
         new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
                 .println(line);
     }

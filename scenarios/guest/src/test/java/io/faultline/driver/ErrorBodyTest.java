@@ -50,7 +50,7 @@ class ErrorBodyTest {
     }
 
     @Test
-    void aFieldThatRepeatsTheRequestIsData() {
+    void anErrorFieldEchoedFromTheRequestIsNotAnError() {
         var item = "{\"error\":\"disk full\"}";
 
         assertThat(ErrorBody.isWriteError(item, item)).isFalse();

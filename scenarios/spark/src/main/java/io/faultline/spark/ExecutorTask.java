@@ -40,7 +40,7 @@ record ExecutorTask(List<SeedBatch> batches) implements Serializable {
                     batches.stream()
                             .flatMap(SeedBatch::tasks)
                             .map(ExecutorTask::withFiles)
-                            .map(Here.WORKER::record)
+                            .map(Here.WORKER::produceRecord)
                             .flatMap(Optional::stream)
                             .map(RunRecord::toJson)
                             .toList();

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 
 /// Measures the real processor time of programs, and turns it into their `cpu` settings.
 ///
-/// @param costs by program; only those that have served requests
-public record CpuCalibration(SequencedMap<String, Costs> costs) {
+/// @param costsByProgram by program; only those that have served requests
+public record CpuCalibration(SequencedMap<String, Costs> costsByProgram) {
 
     private static final MathContext PRECISION = new MathContext(2);
 
@@ -64,7 +64,9 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
         var costs = new LinkedHashMap<String, Costs>();
         for (var name : programs.programs().keySet()) {
             var own =
-                    usages.stream().filter(it -> programs.hosts(name).contains(it.host())).toList();
+                    usages.stream()
+                            .filter(it -> programs.expandName(name).contains(it.host()))
+                            .toList();
             var kinds = mergeRequests(own);
             if (!kinds.isEmpty()) {
                 int cores =
@@ -75,7 +77,7 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
                                 .mapToLong(CpuUsage::start)
                                 .min()
                                 .orElseThrow();
-                costs.put(name, new Costs(settings(cores, start, kinds), kinds));
+                costs.put(name, new Costs(deriveSettings(cores, start, kinds), kinds));
             }
         }
         return new CpuCalibration(costs);
@@ -94,7 +96,7 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
 
     /// The most frequent kind sets the usual cost. A kind is listed unless its longest listed
     /// prefix already gives it about the right cost.
-    private static CpuSettings settings(int cores, long start, List<Requests> kinds) {
+    private static CpuSettings deriveSettings(int cores, long start, List<Requests> kinds) {
         long usual =
                 kinds.stream()
                         .filter(it -> it.kind().isEmpty())
@@ -125,7 +127,7 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
     /// The settings as overrides, by path.
     public SequencedMap<String, String> overrides() {
         var overrides = new LinkedHashMap<String, String>();
-        costs.forEach(
+        costsByProgram.forEach(
                 (name, it) -> overrides.put("programs." + name + ".cpu", toFlowYaml(it.settings)));
         return overrides;
     }
@@ -138,11 +140,11 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
     }
 
     /// A table of the measurements, and the settings.
-    public String text() {
+    public String formatText() {
         var rows =
                 new ArrayList<List<String>>(
                         List.of(List.of("program", "request", "count", "mean", "median")));
-        costs.forEach((name, it) ->
+        costsByProgram.forEach((name, it) ->
                 it.requests.forEach(kind ->
                         rows.add(
                                 List.of(
@@ -153,25 +155,26 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
                                         Quantity.count(kind.count()),
                                         Quantity.time(kind.mean()),
                                         Quantity.time(kind.median())))));
-        var lines = new ArrayList<>(TextColumns.aligned(rows));
+        var lines = new ArrayList<>(TextColumns.alignColumns(rows));
         lines.add("");
         lines.add("programs:");
-        costs.forEach(
+        costsByProgram.forEach(
                 (name, it) -> lines.add("  " + name + ":\n    cpu: " + toFlowYaml(it.settings)));
         return String.join("\n", lines) + "\n";
     }
 
-    public String json(String scenario) {
+    public String toJson(String scenario) {
         return new JsonObject()
                 .with("schemaVersion", 1)
                 .with("scenario", scenario)
                 .with(
                         "programs",
-                        costs.entrySet().stream().map(it -> json(it.getKey(), it.getValue())))
+                        costsByProgram.entrySet().stream()
+                                .map(it -> toJson(it.getKey(), it.getValue())))
                 .toIndentedJson();
     }
 
-    private static JsonObject json(String program, Costs costs) {
+    private static JsonObject toJson(String program, Costs costs) {
         return new JsonObject()
                 .with("name", program)
                 .with("cpu", toFlowYaml(costs.settings))

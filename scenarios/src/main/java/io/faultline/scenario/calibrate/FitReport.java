@@ -17,11 +17,14 @@ import java.util.stream.IntStream;
 /// Renders the result of `faultline calibrate` as text, JSON or HTML: measured and simulated
 /// latency percentiles, whether they differ significantly, and timeouts that would close the gap.
 ///
-/// @param name the name of the scenario
+/// @param scenarioName the name of the scenario
 /// @param metric the latency metric that was compared
 /// @param suggestions the timeout changes that would explain a difference, best first
 public record FitReport(
-        String name, String metric, GoodnessOfFit fit, List<TimeoutSuggestion> suggestions) {
+        String scenarioName,
+        String metric,
+        GoodnessOfFit fit,
+        List<TimeoutSuggestion> suggestions) {
 
     private static final int MAX_SUGGESTIONS = 3;
     private static final double MIN_SHOWN_P_VALUE = 0.001;
@@ -31,11 +34,11 @@ public record FitReport(
 
     private record Row(String label, String measured, String predicted, String difference) {}
 
-    private List<Row> rows() {
+    private List<Row> percentileRows() {
         return List.of(
-                row("median", 50),
-                row("90th percentile", 90),
-                row("longest", 100),
+                percentileRow("median", 50),
+                percentileRow("90th percentile", 90),
+                percentileRow("longest", 100),
                 new Row(
                         "samples",
                         Quantity.count(fit.measured().length),
@@ -43,7 +46,7 @@ public record FitReport(
                         ""));
     }
 
-    private Row row(String figure, double percent) {
+    private Row percentileRow(String figure, double percent) {
         return new Row(
                 figure,
                 Quantity.time(Math.round(GoodnessOfFit.percentile(percent, fit.measured()))),
@@ -71,7 +74,7 @@ public record FitReport(
     }
 
     private static String setOption(TimeoutSuggestion explanation) {
-        return "--set %s=%s".formatted(explanation.path(), explanation.value());
+        return "--set %s=%s".formatted(explanation.settingPath(), explanation.value());
     }
 
     private List<TimeoutSuggestion> bestSuggestions() {
@@ -84,8 +87,8 @@ public record FitReport(
                 : "With one of these settings, the difference would not be significant:";
     }
 
-    public String text() {
-        var rows = rows();
+    public String formatText() {
+        var rows = percentileRows();
         int[] widths =
                 IntStream.of(0, 1)
                         .map(column ->
@@ -101,7 +104,7 @@ public record FitReport(
                         + "s  %"
                         + Math.max(widths[1], "predicted".length())
                         + "s  %9s";
-        var text = new StringBuilder(name + ": " + conclusion() + "\n    " + metric + "\n");
+        var text = new StringBuilder(scenarioName + ": " + conclusion() + "\n    " + metric + "\n");
         text.append(line.formatted("", "measured", "predicted", "").stripTrailing()).append('\n');
         for (var row : rows) {
             text.append(
@@ -131,20 +134,20 @@ public record FitReport(
         return text.toString();
     }
 
-    public String json() {
+    public String toJson() {
         return new JsonObject()
-                .with("scenario", name)
+                .with("scenario", scenarioName)
                 .with("metric", metric)
                 .with("isChance", fit.isInsignificant())
                 .with("chance", fit.pValue())
                 .with("distance", fit.ksStatistic())
-                .with("measured", json(fit.measured()))
-                .with("predicted", json(fit.predicted()))
-                .with("explanations", suggestions.stream().map(FitReport::json))
+                .with("measured", toJson(fit.measured()))
+                .with("predicted", toJson(fit.predicted()))
+                .with("explanations", suggestions.stream().map(FitReport::toJson))
                 .toIndentedJson();
     }
 
-    private static JsonObject json(double[] times) {
+    private static JsonObject toJson(double[] times) {
         return new JsonObject()
                 .with("count", times.length)
                 .with("p50", Math.round(GoodnessOfFit.percentile(50, times)))
@@ -152,9 +155,9 @@ public record FitReport(
                 .with("max", Math.round(GoodnessOfFit.percentile(100, times)));
     }
 
-    private static JsonObject json(TimeoutSuggestion explanation) {
+    private static JsonObject toJson(TimeoutSuggestion explanation) {
         return new JsonObject()
-                .with("setting", explanation.path())
+                .with("setting", explanation.settingPath())
                 .with("today", explanation.currentValue())
                 .with("value", explanation.value())
                 .with("chance", explanation.fit().pValue());
@@ -164,36 +167,37 @@ public record FitReport(
     ///
     /// @param scenario the command-line arguments that select the scenario
     public String htmlReport(String scenario) {
-        return CampaignHtml.page("Measured and predicted: " + name, html -> write(scenario, html));
+        return CampaignHtml.renderPage(
+                "Measured and predicted: " + scenarioName, html -> writeHtml(scenario, html));
     }
 
-    private void write(String scenario, Html html) {
+    private void writeHtml(String scenario, Html html) {
         boolean fits = fit.isInsignificant();
         new Banner(
                         fits ? "held" : "violated",
                         fits ? '✓' : '✗',
                         "measured and predicted",
                         fits ? "Good fit:" : "Poor fit:",
-                        name,
+                        scenarioName,
                         Character.toUpperCase(conclusion().charAt(0))
                                 + conclusion().substring(1)
                                 + ".")
                 .write(new LinkedHashMap<>(), html);
         CampaignHtml.writeSectionHeading(metric, html);
-        html.raw("<div class=\"card\">");
-        html.raw(new CdfChart(metric, fit.measured(), fit.predicted()).svg());
-        html.raw("</div>\n<div class=\"card\">");
-        var table = html.matrix(rows()).cornerCell();
-        table.columns(List.of("measured", "predicted", "difference"));
+        html.appendRaw("<div class=\"card\">");
+        html.appendRaw(new CdfChart(metric, fit.measured(), fit.predicted()).toSvg());
+        html.appendRaw("</div>\n<div class=\"card\">");
+        var table = html.matrix(percentileRows()).cornerCell();
+        table.matrixColumns(List.of("measured", "predicted", "difference"));
         table.writeRows(row -> {
-            html.rowHeading(row.label());
+            html.appendRowHeading(row.label());
             List.of(row.measured(), row.predicted(), row.difference())
-                    .forEach(it -> html.cell("gap", it));
+                    .forEach(it -> html.appendCell("gap", it));
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
         if (!fits) {
             CampaignHtml.writeSectionHeading("Settings that would explain the difference", html);
-            html.element("p", suggestionsHeading());
+            html.appendElement("p", suggestionsHeading());
             bestSuggestions()
                     .forEach(explanation ->
                             CampaignHtml.writeCommand(

@@ -27,7 +27,7 @@ public record LatencyPredictor(LocalEngine engine, String metric) {
                 LongStream.rangeClosed(1, seeds)
                         .mapToObj(seed -> new Task(0, text, OwnCode.places(), "", seed, false))
                         .iterator(),
-                _ -> run -> samples(run.result().measurements()),
+                _ -> run -> requireLatencySamples(run.result().measurements()),
                 (task, samples) -> found.put(task.seed(), samples));
         return found.values().stream()
                 .flatMap(samples -> samples.counts().entrySet().stream())
@@ -37,7 +37,7 @@ public record LatencyPredictor(LocalEngine engine, String metric) {
                 .toArray();
     }
 
-    private Samples samples(Map<String, ?> measurements) {
+    private Samples requireLatencySamples(Map<String, ?> measurements) {
         if (measurements.get(metric) instanceof Samples samples) {
             return samples;
         }

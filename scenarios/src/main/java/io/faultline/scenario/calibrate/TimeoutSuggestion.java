@@ -27,14 +27,16 @@ import java.util.regex.Pattern;
 /// The search lengthens each timeout by 25%, observes how far the simulated median moves, and
 /// extrapolates linearly to the measured median. It then reruns with that value to confirm the fit.
 ///
-/// @param path the setting, as in `--set`
+/// @param settingPath the setting, as in `--set`
 /// @param currentValue the current value
 /// @param value the suggested value
 /// @param fit the fit with the suggested value
-public record TimeoutSuggestion(String path, String currentValue, String value, GoodnessOfFit fit) {
+public record TimeoutSuggestion(
+        String settingPath, String currentValue, String value, GoodnessOfFit fit) {
 
-    private static final Pattern DURATION = Pattern.compile("[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d)");
-    private static final String PROTOCOL = "protocol";
+    private static final Pattern DURATION_PATTERN =
+            Pattern.compile("[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d)");
+    private static final String PROTOCOL_KEY = "protocol";
     private static final double PROBE_FACTOR = 1.25;
     private static final double MIN_SENSITIVITY = 0.02;
     private static final double MIN_SCALE_FACTOR = 0.1;
@@ -104,18 +106,22 @@ public record TimeoutSuggestion(String path, String currentValue, String value, 
     private static SequencedMap<String, String> timeoutSettings(ParsedScenario written) {
         var settings = new LinkedHashMap<String, String>();
         written.places()
-                .preset()
+                .presetName()
                 .ifPresent(preset ->
                         Presets.parameters(preset)
                                 .forEach((name, parameter) ->
                                         settings.put(
                                                 "protocol.preset." + parameter.nameForSetPath(name),
                                                 written.settings().containsKey(name)
-                                                        ? written.settings().get(name).text()
+                                                        ? written.settings()
+                                                                .get(name)
+                                                                .toScenarioText()
                                                         : parameter.is())));
         collectTimeouts(
-                PROTOCOL, Unbinder.tree(written.scenario()).get(PROTOCOL).orElseThrow(), settings);
-        settings.values().removeIf(value -> !DURATION.matcher(value).find());
+                PROTOCOL_KEY,
+                Unbinder.tree(written.scenario()).get(PROTOCOL_KEY).orElseThrow(),
+                settings);
+        settings.values().removeIf(value -> !DURATION_PATTERN.matcher(value).find());
         return settings;
     }
 
@@ -130,7 +136,8 @@ public record TimeoutSuggestion(String path, String currentValue, String value, 
 
     /// Scales every duration in a value, rounding to two significant digits.
     private static String scaleDurations(String value, double factor) {
-        return DURATION.matcher(value)
+        return DURATION_PATTERN
+                .matcher(value)
                 .replaceAll(time ->
                         Durations.print(
                                 Duration.ofNanos(

@@ -52,15 +52,15 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     public static Optional<BaselineFailure> detect(
             Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
         var calm = withoutFaults(scenario);
-        return run(calm, engine, timeout)
+        return runBaseline(calm, engine, timeout)
                 .flatMap(run ->
                         findSafetyViolation(scenario, run)
-                                .map(it -> new BaselineFailure(calm, sentence(it), true))
+                                .map(it -> new BaselineFailure(calm, describeResult(it), true))
                                 .or(() ->
                                         findBlockingProblem(scenario, run, engine, timeout)
                                                 .map(it ->
                                                         new BaselineFailure(
-                                                                calm, sentence(it), false))));
+                                                                calm, describeResult(it), false))));
     }
 
     /// The same scenario without faults and thresholds.
@@ -136,12 +136,12 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
         return scenario.faults().isEmpty()
                 ? List.of()
                 : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
-                        .map(it -> CheckKind.OBSERVATION.of(it.expected()))
+                        .map(it -> CheckKind.OBSERVATION.idWithKey(it.expected()))
                         .toList();
     }
 
     private static Stream<Judgement> observedViolations(Run run) {
-        return judgements(run, Answer.VIOLATED)
+        return resultsWithAnswer(run, Answer.VIOLATED)
                 .filter(it -> it.concern() == Concern.SAFETY && it.witness().isPresent());
     }
 
@@ -153,12 +153,13 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
         return exit.map(StartupFailure::judgement)
                 .or(() -> incompleteRunJudgements(calm).findFirst())
                 .filter(obstacle ->
-                        run(scenario.withSeed(scenario.seed() + 1), engine, timeout)
+                        runBaseline(scenario.withSeed(scenario.seed() + 1), engine, timeout)
                                 .filter(run -> observedViolations(run).findAny().isEmpty())
                                 .filter(run ->
                                         exit.isPresent()
                                                 ? run.falseStart().isPresent()
-                                                        || exitsWithError(exit.get().program(), run)
+                                                        || exitsWithError(
+                                                                exit.get().programName(), run)
                                                 : incompleteRunJudgements(run)
                                                         .map(Judgement::check)
                                                         .anyMatch(obstacle.check()::equals))
@@ -175,21 +176,21 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     }
 
     private static Stream<Judgement> incompleteRunJudgements(Run run) {
-        return judgements(run, Answer.INCONCLUSIVE)
+        return resultsWithAnswer(run, Answer.INCONCLUSIVE)
                 .filter(it -> it.concern() == Concern.COMPLETION);
     }
 
-    private static Stream<Judgement> judgements(Run run, Answer answer) {
+    private static Stream<Judgement> resultsWithAnswer(Run run, Answer answer) {
         return run.result().verdict().judgements().stream().filter(it -> it.answer() == answer);
     }
 
-    private static String sentence(Judgement judgement) {
+    private static String describeResult(Judgement judgement) {
         return judgement.name() + ": " + judgement.finding();
     }
 
     /// Empty after an internal error, a timeout or a lack of memory. The search itself reports
     /// these, with a seed.
-    private static Optional<Run> run(
+    private static Optional<Run> runBaseline(
             Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
         var options = new Run.Options("", "");
         var limit = timeout.map(RunTimeout::new);

@@ -24,12 +24,12 @@ public final class Campaign {
     private final Planner planner;
     private final RunLog log;
     private final Engine engine;
-    private final Optional<Duration> budget;
+    private final Optional<Duration> timeBudget;
     private final long startNanos = System.nanoTime();
     private final Map<RunLog.Key, RunRecord> bufferedRecords = new HashMap<>();
     private Round round;
     private long executedRuns;
-    private Optional<Ending> ending = Optional.empty();
+    private Optional<Ending> stopReason = Optional.empty();
 
     /// Why a campaign ended.
     public enum Ending {
@@ -61,12 +61,12 @@ public final class Campaign {
     /// @param planner chooses the runs
     /// @param log holds the records of earlier runs and receives new ones
     /// @param engine executes the runs
-    /// @param budget the wall-clock time after which no more runs are started
-    public Campaign(Planner planner, RunLog log, Engine engine, Optional<Duration> budget) {
+    /// @param timeBudget the wall-clock time after which no more runs are started
+    public Campaign(Planner planner, RunLog log, Engine engine, Optional<Duration> timeBudget) {
         this.planner = planner;
         this.log = log;
         this.engine = engine;
-        this.budget = budget;
+        this.timeBudget = timeBudget;
         beginRound();
         deliverResults();
     }
@@ -79,7 +79,7 @@ public final class Campaign {
             engine.run(now.get(), this::onRecord);
             abandonRound(now.get());
         }
-        return ending().orElseThrow();
+        return stopReason().orElseThrow();
     }
 
     /// Aborts the runs in progress and starts no more. May be called from any thread.
@@ -89,8 +89,8 @@ public final class Campaign {
     }
 
     /// Returns why the campaign ended; empty while it continues.
-    public synchronized Optional<Ending> ending() {
-        return ending;
+    public synchronized Optional<Ending> stopReason() {
+        return stopReason;
     }
 
     /// Counts the runs executed so far, excluding those that were already in the log.
@@ -127,7 +127,7 @@ public final class Campaign {
 
     /// Delivers results to the planner in plan order, up to the first missing run.
     private void deliverResults() {
-        while (ending.isEmpty() || ending.get() == Ending.BUDGET) {
+        while (stopReason.isEmpty() || stopReason.get() == Ending.BUDGET) {
             var due = round.nextUndelivered();
             if (due.isEmpty()) {
                 beginRound();
@@ -138,7 +138,7 @@ public final class Campaign {
             if (record == null && !log.has(key.cell(), key.seed())) {
                 return;
             }
-            planner.onResult(() -> record == null ? read(key) : record).ifPresent(this::end);
+            planner.onResult(() -> record == null ? readRecord(key) : record).ifPresent(this::end);
             round.markDelivered();
         }
     }
@@ -150,31 +150,33 @@ public final class Campaign {
         }
     }
 
-    private RunRecord read(RunLog.Key key) {
+    private RunRecord readRecord(RunLog.Key key) {
         return log.find(key.cell(), key.seed()).orElseThrow();
     }
 
     private boolean isOver() {
-        budget.filter(time -> System.nanoTime() - startNanos >= time.toNanos())
+        timeBudget
+                .filter(time -> System.nanoTime() - startNanos >= time.toNanos())
                 .ifPresent(_ -> end(Ending.BUDGET));
-        return ending.isPresent();
+        return stopReason.isPresent();
     }
 
     private synchronized void end(Ending why) {
-        if (ending.isEmpty() || ending.get() == Ending.BUDGET && why != Ending.INTERRUPTED) {
-            ending = Optional.of(why);
+        if (stopReason.isEmpty()
+                || stopReason.get() == Ending.BUDGET && why != Ending.INTERRUPTED) {
+            stopReason = Optional.of(why);
         }
     }
 
     /// Two cursors over a round's tasks: the next to execute, and the next whose result is due.
     private final class Round implements Iterator<Task> {
-        private final Iterator<Task> toRun;
+        private final Iterator<Task> tasksToRun;
         private final Iterator<Task> toDeliver;
         private Task next;
         private Task nextUndelivered;
 
         Round(Iterable<Task> tasks) {
-            toRun = tasks.iterator();
+            tasksToRun = tasks.iterator();
             toDeliver = tasks.iterator();
         }
 
@@ -196,8 +198,8 @@ public final class Campaign {
                 if (isOver()) {
                     return false;
                 }
-                while (next == null && toRun.hasNext()) {
-                    var task = toRun.next();
+                while (next == null && tasksToRun.hasNext()) {
+                    var task = tasksToRun.next();
                     if (!log.has(task.cell(), task.seed())) {
                         next = task;
                     }

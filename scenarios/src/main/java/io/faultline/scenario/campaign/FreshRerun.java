@@ -22,7 +22,7 @@ final class FreshRerun {
     }
 
     /// Returns the failure's record, marked as not reproducible if the rerun diverged.
-    synchronized RunRecord compare(RunRecord failure, RunRecord rerun) {
+    synchronized RunRecord markIfDiverged(RunRecord failure, RunRecord rerun) {
         var compared = failure.comparedWith(rerun, "the rerun in a fresh JVM");
         if (compared.exitCode() != RunRecord.NOT_REPEATABLE) {
             lowestReproducedSeeds.merge(failure.signature(), failure.seed(), Math::min);

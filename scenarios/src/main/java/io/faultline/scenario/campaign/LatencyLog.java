@@ -14,9 +14,9 @@ import java.util.SequencedMap;
 /// all seeds of a search or sweep. Each is tagged with its metric: `detection.latency`, or in a
 /// sweep `detection.latency{cell:3}`.
 ///
-/// @param version the Faultline version
-/// @param byTag the distributions
-public record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
+/// @param faultlineVersion the Faultline version
+/// @param samplesByTag the distributions
+public record LatencyLog(String faultlineVersion, SequencedMap<String, Samples> samplesByTag) {
 
     public static final String NAME = "latencies.hlog";
 
@@ -33,11 +33,11 @@ public record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
     public static LatencyLog ofCells(
             String version, SequencedMap<String, SequencedMap<String, Measurement>> byCell) {
         var byTag = new LinkedHashMap<String, Samples>();
-        byCell.forEach((cell, measurements) -> add(measurements, cell, byTag));
+        byCell.forEach((cell, measurements) -> addLatencies(measurements, cell, byTag));
         return new LatencyLog(version, byTag);
     }
 
-    private static void add(
+    private static void addLatencies(
             SequencedMap<String, Measurement> measurements,
             String cell,
             SequencedMap<String, Samples> byTag) {
@@ -62,8 +62,8 @@ public record LatencyLog(String version, SequencedMap<String, Samples> byTag) {
         HistogramLogs.print(
                 out,
                 print -> {
-                    var writer = HistogramLogs.begin(print, version);
-                    byTag.forEach((tag, samples) -> {
+                    var writer = HistogramLogs.begin(print, faultlineVersion);
+                    samplesByTag.forEach((tag, samples) -> {
                         var histogram = samples.histogram();
                         histogram.setTag(tag);
                         writer.outputIntervalHistogram(0, 0, histogram, NANOS_PER_MILLI);

@@ -40,7 +40,7 @@ public final class LocalEngine implements Engine {
 
     @Override
     public void run(Iterator<Task> tasks, Consumer<RunRecord> records) {
-        make(tasks, worker::record, (_, record) -> records.accept(record));
+        make(tasks, worker::produceRecord, (_, record) -> records.accept(record));
     }
 
     /// Makes runs until there are no more tasks, each once, and keeps of them what the caller wants

@@ -28,7 +28,8 @@ public final class PlanNormalizer {
     private static final Pattern ABOUT_LINE = Pattern.compile("(?m)^about: .*\\n");
 
     /// The path in `programs.stepTime=1ms`, as in a cell's values and its replay command.
-    private static final Pattern ASSIGNED_PATH = Pattern.compile("(?<![\\w.])[\\w.]++(?==)");
+    private static final Pattern OVERRIDE_PATH_PATTERN =
+            Pattern.compile("(?<![\\w.])[\\w.]++(?==)");
 
     private PlanNormalizer() {}
 
@@ -41,7 +42,7 @@ public final class PlanNormalizer {
         var cell = new LinkedHashMap<>(Fields.read(line).values());
         cell.computeIfPresent("scenario", (_, scenario) -> normalizeForRuns(scenario.toString()));
         cell.remove("skipped"); // an error message, whose wording differs between releases
-        return ASSIGNED_PATH
+        return OVERRIDE_PATH_PATTERN
                 .matcher(cell.toString().replace("\n", "\\n"))
                 .replaceAll(path -> ScenarioParser.FORMER_KEYS.currentPath(path.group()));
     }

@@ -279,7 +279,8 @@ public record RunRecord(
 
     /// Whether the machine ended the run, which is therefore repeated when its campaign is resumed.
     boolean isProvisional() {
-        return signature.isProvisional() || findings.containsKey(CheckKind.MEMORY.id().name());
+        return signature.isProvisional()
+                || findings.containsKey(CheckKind.MEMORY.idWithoutKey().name());
     }
 
     /// The exit code of both together: 5 before 70, 1, 3, 4, 2 and 0.

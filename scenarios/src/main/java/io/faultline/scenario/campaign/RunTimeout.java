@@ -34,11 +34,11 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
     public void runs(SimulationHandle simulation) {
         close();
         expired = new CompletableFuture<>();
-        watch(simulation, expired, limit, simulation.processorTime());
+        scheduleCheck(simulation, expired, limit, simulation.processorTime());
     }
 
     /// @param before the processor time at the beginning of the next period
-    private static void watch(
+    private static void scheduleCheck(
             SimulationHandle simulation,
             CompletableFuture<Boolean> expired,
             Duration left,
@@ -54,7 +54,7 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
                 .execute(() -> {
                     if (!expired.isDone()) {
                         var now = simulation.processorTime();
-                        watch(
+                        scheduleCheck(
                                 simulation,
                                 expired,
                                 left.minus(

@@ -87,7 +87,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
                 .filter(_ -> !runs.isEmpty());
     }
 
-    public Optional<List<JsonObject>> json() {
+    public Optional<List<JsonObject>> toJson() {
         return Optional.of(
                         runs.entrySet().stream()
                                 .map(it ->

@@ -129,7 +129,7 @@ public record Signature(String text) {
     /// was full, or its JVM was killed.
     public boolean isProvisional() {
         return equals(TIMED_OUT)
-                || text.endsWith(": " + CheckKind.MEMORY.id().name())
+                || text.endsWith(": " + CheckKind.MEMORY.idWithoutKey().name())
                 || text.startsWith("broken down: " + LostJvmException.class.getSimpleName());
     }
 

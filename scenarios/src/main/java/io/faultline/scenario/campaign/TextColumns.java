@@ -9,7 +9,7 @@ public final class TextColumns {
     private TextColumns() {}
 
     /// Pads each column to its widest cell. The last cell of a row is neither padded nor counted.
-    public static List<String> aligned(List<List<String>> rows) {
+    public static List<String> alignColumns(List<List<String>> rows) {
         var widths = new ArrayList<Integer>();
         for (var row : rows) {
             for (int i = 0; i < row.size() - 1; i++) {
@@ -21,10 +21,10 @@ public final class TextColumns {
                 }
             }
         }
-        return rows.stream().map(row -> aligned(row, widths)).toList();
+        return rows.stream().map(row -> alignColumns(row, widths)).toList();
     }
 
-    private static String aligned(List<String> row, List<Integer> widths) {
+    private static String alignColumns(List<String> row, List<Integer> widths) {
         var line = new StringBuilder();
         for (int i = 0; i < row.size() - 1; i++) {
             line.append(row.get(i)).append(" ".repeat(widths.get(i) - row.get(i).length() + 2));

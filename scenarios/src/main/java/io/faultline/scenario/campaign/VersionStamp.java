@@ -13,23 +13,24 @@ public record VersionStamp(List<String> versions) {
 
     private static final String COMMENT_PREFIX = "# by faultline ";
     private static final String JSON_PREFIX = "{\"schemaVersion\":1,";
-    private static final Pattern VERSION =
+    private static final Pattern VERSION_PATTERN =
             Pattern.compile(
                     "(?m)^# by faultline (.*)\n"
                             + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
 
     /// Releases whose version includes the commit. Their results can be resumed and merged.
-    private static final List<String> RELEASES =
+    private static final List<String> COMPATIBLE_RELEASES =
             List.of(
                     "0.1.0-SNAPSHOT+16ee1b4205b0",
                     "0.1.0-SNAPSHOT+53b80d33de2c",
                     "0.1.0-SNAPSHOT+5b83a76cb466");
 
     /// The releases up to 53b80d3. Later ones do not belong here.
-    private static final List<String> BEFORE_CONNECTION_FAULTS = RELEASES.subList(0, 2);
+    private static final List<String> RELEASES_BEFORE_CONNECTION_FAULTS =
+            COMPATIBLE_RELEASES.subList(0, 2);
 
     /// The releases up to 5b83a76. Later ones do not belong here.
-    private static final List<String> BEFORE_UNIFIED_SWARM = RELEASES.subList(0, 3);
+    private static final List<String> BEFORE_UNIFIED_SWARM = COMPATIBLE_RELEASES.subList(0, 3);
 
     private static final String SEPARATOR = ", ";
 
@@ -39,7 +40,8 @@ public record VersionStamp(List<String> versions) {
 
     /// Reads the stamp of a plan.
     public static VersionStamp in(String plan) {
-        return VERSION.matcher(plan)
+        return VERSION_PATTERN
+                .matcher(plan)
                 .results()
                 .findFirst()
                 .map(found -> found.group(1) != null ? found.group(1) : found.group(2))
@@ -54,7 +56,7 @@ public record VersionStamp(List<String> versions) {
 
     /// Removes the stamp from a plan.
     public static String removeFrom(String plan) {
-        return VERSION.matcher(plan).replaceAll("");
+        return VERSION_PATTERN.matcher(plan).replaceAll("");
     }
 
     /// Stamps a plan with these versions, replacing any earlier stamp.
@@ -87,14 +89,16 @@ public record VersionStamp(List<String> versions) {
     }
 
     /// Whether all versions are releases.
-    public boolean areReleases() {
-        return versions.stream().allMatch(it -> !includesCommit(it) || RELEASES.contains(it));
+    public boolean areAllReleases() {
+        return versions.stream()
+                .allMatch(it -> !includesCommit(it) || COMPATIBLE_RELEASES.contains(it));
     }
 
     /// Whether they precede the faults of connections and DNS in the default swarm of programs.
     public boolean precedeConnectionFaults() {
         return versions.stream()
-                .allMatch(it -> !includesCommit(it) || BEFORE_CONNECTION_FAULTS.contains(it));
+                .allMatch(it ->
+                        !includesCommit(it) || RELEASES_BEFORE_CONNECTION_FAULTS.contains(it));
     }
 
     /// Whether they precede the common default swarm of all programs, and `clients.settleWithin`.

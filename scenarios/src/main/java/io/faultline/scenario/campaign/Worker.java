@@ -47,11 +47,11 @@ public final class Worker {
     /// The size of the scenario cache. Tasks arrive grouped by scenario, so it can be small.
     private static final int SCENARIO_CACHE_SIZE = 64;
 
-    private final int threads;
-    private final Map<List<String>, ClassLoader> loaders = new ConcurrentHashMap<>();
+    private final int threadCount;
+    private final Map<List<String>, ClassLoader> loadersByClassPath = new ConcurrentHashMap<>();
     private final Map<Source, Scenario> scenarioCache = new Latest();
     private final ReadWriteLock exclusiveRunLock = new ReentrantReadWriteLock();
-    private final Set<SimulationHandle> running = ConcurrentHashMap.newKeySet();
+    private final Set<SimulationHandle> runningSimulations = ConcurrentHashMap.newKeySet();
     private final FreshRerun freshRerun = new FreshRerun();
     private volatile boolean interrupted;
     private volatile BiConsumer<RunRecord, Run> runListener = (_, _) -> {};
@@ -84,7 +84,7 @@ public final class Worker {
         public void runs(SimulationHandle begun) {
             unregister(); // of an attempt in another JVM
             simulation = begun;
-            running.add(begun);
+            runningSimulations.add(begun);
             if (interrupted) {
                 begun.interrupt();
             }
@@ -98,14 +98,14 @@ public final class Worker {
 
         void unregister() {
             if (simulation != null) {
-                running.remove(simulation);
+                runningSimulations.remove(simulation);
             }
         }
     }
 
-    /// @param threads the number of threads that call this worker concurrently
-    public Worker(int threads) {
-        this.threads = threads;
+    /// @param threadCount the number of threads that call this worker concurrently
+    public Worker(int threadCount) {
+        this.threadCount = threadCount;
     }
 
     /// Sets a callback that sees each complete run once, before only its record is kept.
@@ -118,10 +118,10 @@ public final class Worker {
     /// Runs a task, twice if it asks for a determinism check.
     ///
     /// @return empty if the worker was interrupted
-    public Optional<RunRecord> record(Task task) {
-        var first = record(task, options(task), runListener);
+    public Optional<RunRecord> produceRecord(Task task) {
+        var first = produceRecord(task, runOptions(task), runListener);
         if (task.twice() && first.filter(Predicate.not(RunRecord::isProvisional)).isPresent()) {
-            var second = new FutureTask<>(() -> rerun(task, options(task).on(Agenda.HEAP)));
+            var second = new FutureTask<>(() -> rerun(task, runOptions(task).on(Agenda.HEAP)));
             Thread.ofPlatform().name("again").start(second);
             var again = awaitResult(second);
             first = first.flatMap(one -> again.map(one::comparedWith));
@@ -130,20 +130,21 @@ public final class Worker {
             return first;
         }
         var failure = first.get();
-        return SimulationRunner.of(scenario(task))
-                .isolatedRerunOptions(options(task))
+        return SimulationRunner.of(loadScenario(task))
+                .isolatedRerunOptions(runOptions(task))
                 .map(options ->
-                        rerun(task, options).map(rerun -> freshRerun.compare(failure, rerun)))
+                        rerun(task, options)
+                                .map(rerun -> freshRerun.markIfDiverged(failure, rerun)))
                 .orElse(first);
     }
 
     private Optional<RunRecord> rerun(Task task, Run.Options options) {
-        return record(task, options, (_, _) -> {});
+        return produceRecord(task, options, (_, _) -> {});
     }
 
-    private Optional<RunRecord> record(
+    private Optional<RunRecord> produceRecord(
             Task task, Run.Options options, BiConsumer<RunRecord, Run> shown) {
-        var scenario = scenario(task);
+        var scenario = loadScenario(task);
         var timeout = task.timeout().map(RunTimeout::new);
         try (var _ = timeout.orElse(null)) {
             return execute(
@@ -154,7 +155,7 @@ public final class Worker {
                                 && run.result().outcome().ending() == Outcome.Ending.INTERRUPTED) {
                             return RunRecord.timedOut(task, run);
                         }
-                        var record = record(task, scenario, run);
+                        var record = produceRecord(task, scenario, run);
                         shown.accept(record, run);
                         return record;
                     });
@@ -165,12 +166,13 @@ public final class Worker {
         }
     }
 
-    private static RunRecord record(Task task, Scenario scenario, Run run) {
+    private static RunRecord produceRecord(Task task, Scenario scenario, Run run) {
         if (task.search().isEmpty() || !scenario.system().isBlackBox()) {
             return RunRecord.of(task, run);
         }
         var programs = PreparedPrograms.of(scenario.system().code());
-        var exercised = new HashMap<>(programs.assertions().coverage(run.result().trace()));
+        var exercised =
+                new HashMap<>(programs.assertions().satisfiedByCheckName(run.result().trace()));
         // Only some seeds take out a replica and nothing else.
         run.result().verdict().judgements().stream()
                 .filter(it -> it.is(CheckKind.FAILOVER))
@@ -194,13 +196,13 @@ public final class Worker {
     ///
     /// @return empty if the worker was interrupted
     public <T> Optional<T> execute(Task task, Function<Run, T> reduction) {
-        return execute(scenario(task), options(task), reduction);
+        return execute(loadScenario(task), runOptions(task), reduction);
     }
 
     /// Like [#execute(Task, Function)], for a scenario whose classes this thread can already load.
     public <T> Optional<T> execute(
             Scenario scenario, Run.Options options, Function<Run, T> reduction) {
-        boolean isAlone = threads == 1 || !SimulationRunner.of(scenario).sharesHeap();
+        boolean isAlone = threadCount == 1 || !SimulationRunner.of(scenario).runsShareHeap();
         var first = execute(scenario, options, reduction, isAlone, exclusiveRunLock.readLock());
         return first.ranOutOfMemory()
                 ? execute(scenario, options, reduction, true, exclusiveRunLock.writeLock()).result()
@@ -234,7 +236,7 @@ public final class Worker {
     /// Aborts the runs in progress and starts no more. May be called from any thread.
     public void interrupt() {
         interrupted = true;
-        running.forEach(SimulationHandle::interrupt);
+        runningSimulations.forEach(SimulationHandle::interrupt);
     }
 
     public boolean isInterrupted() {
@@ -246,18 +248,19 @@ public final class Worker {
                 .anyMatch(judgement -> judgement.is(CheckKind.MEMORY));
     }
 
-    private static Run.Options options(Task task) {
+    private static Run.Options runOptions(Task task) {
         return new Run.Options(task.command(), "").altered(task.alteration());
     }
 
     /// Returns the task's scenario, and sets this thread's context class loader for its classes.
-    private Scenario scenario(Task task) {
+    private Scenario loadScenario(Task task) {
         if (!task.classPath().equals(OwnCode.places())) {
             Thread.currentThread()
                     .setContextClassLoader(
-                            loaders.computeIfAbsent(task.classPath(), Worker::loader));
+                            loadersByClassPath.computeIfAbsent(
+                                    task.classPath(), Worker::classLoaderFor));
         }
-        var source = source(task);
+        var source = scenarioSource(task);
         var scenario = cachedScenario(source).orElseGet(() -> parse(source));
         synchronized (scenarioCache) {
             scenarioCache.put(source, scenario);
@@ -271,12 +274,12 @@ public final class Worker {
         }
     }
 
-    private static ClassLoader loader(List<String> classPath) {
+    private static ClassLoader classLoaderFor(List<String> classPath) {
         return OwnCode.loader(classPath.stream().map(Path::of).toList());
     }
 
     /// Includes the class path in the cache key, since one text can refer to different classes.
-    private static Source source(Task task) {
+    private static Source scenarioSource(Task task) {
         return new Source(
                 Stream.concat(Stream.of("task"), task.classPath().stream())
                         .collect(Collectors.joining(" with ")),
@@ -284,7 +287,10 @@ public final class Worker {
     }
 
     private static Scenario parse(Source source) {
-        return new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()).build().scenario();
+        return new ScenarioParser(Judge.VOCABULARY)
+                .read(source, Map.of())
+                .buildPrograms()
+                .scenario();
     }
 
     private static <T> T awaitResult(FutureTask<T> task) {

@@ -23,10 +23,10 @@ final class ClientChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         bindings.at("clients", Clients.class)
                 .ifPresent(clients -> {
-                    checkSelectors();
+                    checkJsonPaths();
                     bindings.at("phases.verify", Duration.class)
                             .filter(verify -> verify.value().compareTo(MIN_VERIFY_DURATION) < 0)
                             .ifPresent(verify ->
@@ -48,7 +48,7 @@ final class ClientChecks extends ScenarioValidator {
 
     private void checkHosts(Clients clients, Programs programs) {
         for (var name : clients.names()) {
-            if (!programs.hosts(name).isEmpty()) {
+            if (!programs.expandName(name).isEmpty()) {
                 problems.add(
                         bindings.at("clients." + name + "#key", String.class).orElseThrow().place(),
                         "'%s' is already the name of a program or its host; rename the client"
@@ -64,7 +64,7 @@ final class ClientChecks extends ScenarioValidator {
             if (clients.names().contains(name) || name.equals(COORDINATOR)) {
                 problems.add(
                         host.place(), "hosts must name programs; '%s' is none".formatted(name));
-            } else if (programs.hostsBehind(name).stream()
+            } else if (programs.resolveHosts(name).stream()
                     .anyMatch(it ->
                             programs.programOn(it).flatMap(programs::startDelay).isPresent())) {
                 problems.add(
@@ -75,13 +75,13 @@ final class ClientChecks extends ScenarioValidator {
         }
     }
 
-    private void checkSelectors() {
+    private void checkJsonPaths() {
         for (var request : bindings.all(RequestTemplate.class)) {
-            List.of("ids", "values", "ok").forEach(key -> checkSelector(request.path(), key));
+            List.of("ids", "values", "ok").forEach(key -> checkJsonPath(request.path(), key));
         }
     }
 
-    private void checkSelector(String request, String key) {
+    private void checkJsonPath(String request, String key) {
         bindings.at(request + "." + key, String.class)
                 .ifPresent(path ->
                         DriverClassPath.jsonPathError(path.value())

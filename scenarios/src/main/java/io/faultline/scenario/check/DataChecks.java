@@ -35,8 +35,8 @@ final class DataChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
-        checkBuckets();
+    void checkFileNames() {
+        checkBucketsExist();
         checkMigration();
         checkRecoveryScope();
         checkFailover();
@@ -44,7 +44,7 @@ final class DataChecks extends ScenarioValidator {
     }
 
     /// Patterns over bucket events must refer to existing buckets.
-    private void checkBuckets() {
+    private void checkBucketsExist() {
         var buckets = bindings.at("topology", Topology.class).map(it -> it.value().buckets());
         for (Binding<?> found : bindings.all(Pattern.class)) {
             if (buckets.isPresent()
@@ -80,7 +80,7 @@ final class DataChecks extends ScenarioValidator {
             return;
         }
         if (migration.isPresent()) {
-            checkReplicas();
+            checkReplicaSettingsApply();
         }
         for (var asked : bindings.all(Migrate.class)) {
             if (migration.isEmpty()) {
@@ -98,7 +98,7 @@ final class DataChecks extends ScenarioValidator {
 
     /// Rejects replica settings that have no effect with migration. The default value is accepted,
     /// because generated scenario files spell it out.
-    private void checkReplicas() {
+    private void checkReplicaSettingsApply() {
         for (var name : List.of("lag", "rebuildAfter")) {
             bindings.at("topology.buckets." + name, Duration.class)
                     .filter(found ->
@@ -157,12 +157,12 @@ final class DataChecks extends ScenarioValidator {
                             .formatted(replication.get().value().factor(), nodes));
         }
         bindings.all(WriteKey.class)
-                .forEach(asked -> checkKey(replication, asked.value().key(), asked.place()));
+                .forEach(asked -> checkKeyExists(replication, asked.value().key(), asked.place()));
         bindings.all(ReadKey.class)
-                .forEach(asked -> checkKey(replication, asked.value().key(), asked.place()));
+                .forEach(asked -> checkKeyExists(replication, asked.value().key(), asked.place()));
     }
 
-    private void checkKey(Optional<Binding<Replication>> replication, int key, Place place) {
+    private void checkKeyExists(Optional<Binding<Replication>> replication, int key, Place place) {
         if (replication.isEmpty()) {
             problems.add(place, "the scenario has no keys; set protocol.replication");
         } else if (key >= replication.get().value().keys()) {

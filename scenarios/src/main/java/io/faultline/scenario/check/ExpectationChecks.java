@@ -39,28 +39,28 @@ final class ExpectationChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
-        checkNames();
-        checkMessages();
+    void checkFileNames() {
+        checkNamesKnown();
+        checkMessagesRecorded();
         bindings.at("expect.progress", OptionalLimit.class)
                 .filter(_ -> !hasPrograms())
                 .ifPresent(it -> problems.add(it.place(), "'progress' requires programs"));
     }
 
-    private void checkNames() {
-        checkNames("invariant", "expect.always[", vocabulary.always());
+    private void checkNamesKnown() {
+        checkNamesKnown("invariant", "expect.always[", vocabulary.always());
         checkGuarantees("expect.breaks[", Set.of());
         checkGuarantees("expect.tolerates[", vocabulary.diagnoses());
-        checkNamedOnce();
-        checkNames("verdict", "expect.never[", vocabulary.never());
-        checkNames("milestone", "expect.sometimes[", vocabulary.sometimes());
-        checkNames("goal", "expect.eventually[", vocabulary.eventually());
+        checkNoConflictingExpectations();
+        checkNamesKnown("verdict", "expect.never[", vocabulary.never());
+        checkNamesKnown("milestone", "expect.sometimes[", vocabulary.sometimes());
+        checkNamesKnown("goal", "expect.eventually[", vocabulary.eventually());
         checkGoalRequirements();
-        checkThreads();
+        checkThreadExpectations();
     }
 
     /// Only programs have threads that can fail.
-    private void checkThreads() {
+    private void checkThreadExpectations() {
         if (hasPrograms() || !stringsUnder("protocol.actors.").isEmpty()) {
             return;
         }
@@ -72,9 +72,9 @@ final class ExpectationChecks extends ScenarioValidator {
         }
     }
 
-    private void checkNames(String what, String path, Set<String> known) {
+    private void checkNamesKnown(String what, String path, Set<String> known) {
         for (var name : stringsUnder(path)) {
-            checkName(what, name.value(), name.place(), known);
+            checkNameKnown(what, name.value(), name.place(), known);
         }
     }
 
@@ -98,12 +98,12 @@ final class ExpectationChecks extends ScenarioValidator {
                                         Names.listed(
                                                 vocabulary.promises().stream().sorted().toList())));
             } else {
-                checkName("guarantee", name.value(), name.place(), vocabulary.promises());
+                checkNameKnown("guarantee", name.value(), name.place(), vocabulary.promises());
             }
         }
     }
 
-    private void checkNamedOnce() {
+    private void checkNoConflictingExpectations() {
         var named = new HashMap<String, String>();
         for (var key : List.of("always", "breaks", "tolerates")) {
             for (var name : stringsUnder("expect." + key + "[")) {
@@ -121,7 +121,7 @@ final class ExpectationChecks extends ScenarioValidator {
     /// The component that a goal refers to must be configured.
     private void checkGoalRequirements() {
         for (var name : stringsUnder("expect.eventually[")) {
-            goal(name.value())
+            findGoal(name.value())
                     .flatMap(Goal::need)
                     .filter(need -> !isConfigured(need))
                     .ifPresent(need ->
@@ -131,7 +131,7 @@ final class ExpectationChecks extends ScenarioValidator {
         }
     }
 
-    private Optional<Goal> goal(String name) {
+    private Optional<Goal> findGoal(String name) {
         if (Own.isMeant(name) && !vocabulary.eventually().isEmpty()) {
             return customClassExists(OwnGoal.class, name)
                     ? Optional.of(Own.named(OwnGoal.class, name))
@@ -142,7 +142,7 @@ final class ExpectationChecks extends ScenarioValidator {
 
     private boolean isConfigured(Need need) {
         return switch (need) {
-            case HANDLERS -> handlers().size() > 1;
+            case HANDLERS -> faultHandlerNames().size() > 1;
             case BARRIER -> bindings.at("protocol.barrier", BarrierSettings.class).isPresent();
             case WORKLOAD -> bindings.at("workload", Workload.class).isPresent();
             case BUCKETS -> bindings.at("topology.buckets", BucketSettings.class).isPresent();
@@ -151,7 +151,7 @@ final class ExpectationChecks extends ScenarioValidator {
     }
 
     /// Rejects checks on messages if messages are not recorded, since they could pass vacuously.
-    private void checkMessages() {
+    private void checkMessagesRecorded() {
         boolean observed =
                 bindings.at("observe.messages", Boolean.class).map(Binding::value).orElse(true);
         if (observed) {

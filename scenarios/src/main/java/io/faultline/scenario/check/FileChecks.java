@@ -14,13 +14,13 @@ final class FileChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         programs()
                 .ifPresent(programs ->
-                        programs.programs().keySet().forEach(it -> check(programs, it)));
+                        programs.programs().keySet().forEach(it -> checkFileNames(programs, it)));
     }
 
-    private void check(Programs programs, String program) {
+    private void checkFileNames(Programs programs, String program) {
         var settings = programs.resolvedSettings(program);
         var path = "programs." + program;
         for (var name : settings.files().map(it -> it.texts().keySet()).orElse(Set.of())) {

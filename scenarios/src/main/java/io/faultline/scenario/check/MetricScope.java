@@ -22,7 +22,7 @@ public final class MetricScope {
                     "'%s' is measured only in scenarios with programs and without shards; see 'faultline help metrics'"
                             .formatted(metric.key()));
         }
-        var available = ProgramMetrics.available();
+        var available = ProgramMetrics.availableMetrics();
         if (ofPrograms
                 && metric instanceof Metrics
                 && !available.contains(metric)

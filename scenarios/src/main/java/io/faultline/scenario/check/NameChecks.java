@@ -23,7 +23,7 @@ final class NameChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         programs()
                 .ifPresent(programs -> {
                     bindings.all(Alias.class).forEach(it -> checkAlias(programs, it));
@@ -40,25 +40,26 @@ final class NameChecks extends ScenarioValidator {
     private void checkAlias(Programs programs, Binding<Alias> given) {
         var alias = given.value();
         var name = alias.name();
-        var hosts = programs.hosts(name);
+        var hosts = programs.expandName(name);
         boolean isClient =
                 bindings.at("clients", Clients.class)
                         .filter(it -> it.value().names().contains(name))
                         .isPresent();
         // A program's own name may be an alias of all its replicas.
-        boolean isOwnName = alias.role().isEmpty() && hosts.equals(programs.aliases().get(alias));
+        boolean isOwnName =
+                alias.role().isEmpty() && hosts.equals(programs.hostsByAlias().get(alias));
         if (isClient || !hosts.isEmpty() && !isOwnName) {
             problems.add(
                     given.place(),
                     "'%s' is already the name of a program, a host or a client; choose another alias"
                             .formatted(name));
-        } else if (!programs.alias(name).orElseThrow().equals(alias)) {
+        } else if (!programs.findAlias(name).orElseThrow().equals(alias)) {
             problems.add(
                     given.place(),
                     "the alias '%s' must have the same role and lag wherever it is listed"
                             .formatted(name));
         }
-        var roles = describedRoles();
+        var roles = declaredRoleNames();
         bindings.at(given.path() + ".role", String.class)
                 .filter(it -> !roles.contains(it.value()))
                 .ifPresent(it ->
@@ -74,23 +75,23 @@ final class NameChecks extends ScenarioValidator {
                         .orElseThrow()
                         .place();
         try {
-            var name = ForwardedPort.parse(port, target).target();
+            var name = ForwardedPort.parse(port, target).targetHost();
             var known =
                     Stream.concat(
-                                    programs.hosts().stream(),
-                                    programs.aliases().keySet().stream().map(Alias::name))
+                                    programs.expandName().stream(),
+                                    programs.hostsByAlias().keySet().stream().map(Alias::name))
                             .distinct()
                             .toList();
-            if (programs.alias(name).isPresent() || known.contains(name)) {
+            if (programs.findAlias(name).isPresent() || known.contains(name)) {
                 return;
             }
             problems.add(
                     place,
-                    programs.hosts(name).isEmpty()
+                    programs.expandName(name).isEmpty()
                             ? "unknown host or alias '%s'; known: %s%s"
                                     .formatted(name, Names.listed(known), Names.hint(name, known))
                             : "%1$s has replicas; name one of %2$s, or give it 'aliases: [%1$s]'"
-                                    .formatted(name, Names.listed(programs.hosts(name))));
+                                    .formatted(name, Names.listed(programs.expandName(name))));
         } catch (IllegalArgumentException e) {
             problems.add(place, e.getMessage());
         }
@@ -101,7 +102,7 @@ final class NameChecks extends ScenarioValidator {
             var name = host.value().name();
             if (host.path().startsWith("clients.")
                     && host.path().contains(".http.hosts")
-                    && programs.alias(name).isPresent()
+                    && programs.findAlias(name).isPresent()
                     && URI.create("http://" + name).getHost() == null) {
                 problems.add(
                         host.place(),

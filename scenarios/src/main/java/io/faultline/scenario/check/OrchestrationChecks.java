@@ -21,7 +21,7 @@ final class OrchestrationChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         programs()
                 .ifPresent(programs -> {
                     programs.programs().keySet().forEach(name -> checkHealthCheck(programs, name));
@@ -33,7 +33,7 @@ final class OrchestrationChecks extends ScenarioValidator {
     private void checkHealthCheck(Programs programs, String name) {
         var settings = programs.resolvedSettings(name);
         boolean isNative =
-                settings.isCommand()
+                settings.isCommandOrImage()
                         || settings.service().flatMap(ServiceKind::nativeServer).isPresent();
         if (!isNative && settings.healthcheck().filter(it -> it.http().isEmpty()).isPresent()) {
             var path = "programs." + name;
@@ -52,7 +52,7 @@ final class OrchestrationChecks extends ScenarioValidator {
             if (dependency.path().endsWith(".condition")) {
                 continue;
             }
-            if (programs.hosts(dependency.value()).isEmpty()) {
+            if (programs.expandName(dependency.value()).isEmpty()) {
                 var known = programs.programs().keySet();
                 reportUnknown("program", dependency, Names.listed(known), known);
             } else if (dependsOn(programs, dependency.value(), name, new HashSet<>())) {

@@ -26,11 +26,11 @@ final class ProgramChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         programs().ifPresent(this::checkPrograms);
-        checkVersions();
-        checkRoles();
-        checkSizes();
+        checkRestartVersions();
+        checkRolesDefined();
+        checkPatternsGiveSize();
     }
 
     /// Programs make up the whole system, so there can be no modelled shards.
@@ -42,7 +42,7 @@ final class ProgramChecks extends ScenarioValidator {
                                 partitions.place(),
                                 "a scenario with programs must not have shards; remove"
                                         + " 'partitions'"));
-        checkActors(programs);
+        checkActorIsNotGroup(programs);
         bindings.all(Within.class).stream()
                 .filter(within -> within.value().limit().isEmpty())
                 .forEach(within ->
@@ -53,7 +53,7 @@ final class ProgramChecks extends ScenarioValidator {
     }
 
     /// A restart must not switch to a version that a program lacks, or it would test nothing.
-    private void checkVersions() {
+    private void checkRestartVersions() {
         var programs = programs();
         if (programs.isEmpty() && hasPrograms()) {
             return; // The programs are invalid.
@@ -63,16 +63,16 @@ final class ProgramChecks extends ScenarioValidator {
             if (version.isPresent() && programs.isEmpty()) {
                 problems.add(version.get().place(), "'version' requires programs");
             } else if (version.isPresent()) {
-                checkVersion(programs.get(), restart.value(), version.get());
+                checkRestartVersion(programs.get(), restart.value(), version.get());
             }
         }
     }
 
-    private void checkVersion(Programs programs, Restart restart, Binding<String> version) {
+    private void checkRestartVersion(Programs programs, Restart restart, Binding<String> version) {
         var named = restart.nodes().nodes().stream().map(NodeId::name).toList();
-        programs.hosts().stream()
+        programs.expandName().stream()
                 .filter(host -> named.isEmpty() || named.contains(host))
-                .filter(host -> !programs.versions(host).contains(version.value()))
+                .filter(host -> !programs.otherVersionNames(host).contains(version.value()))
                 .findFirst()
                 .ifPresent(host ->
                         problems.add(
@@ -84,12 +84,12 @@ final class ProgramChecks extends ScenarioValidator {
                                                 programs.programOn(host).orElseThrow(),
                                                 Names.hint(
                                                         version.value(),
-                                                        programs.versions(host)))));
+                                                        programs.otherVersionNames(host)))));
     }
 
     /// `by` matches one actor. With the name of a group it would match nothing, and an expectation
     /// with `count: 0` would always hold.
-    private void checkActors(Programs programs) {
+    private void checkActorIsNotGroup(Programs programs) {
         for (var by : bindings.all(String.class)) {
             var program = programs.programs().get(by.value());
             if (by.path().endsWith(".by")
@@ -99,15 +99,18 @@ final class ProgramChecks extends ScenarioValidator {
                 problems.add(
                         by.place(),
                         "'by' must name one host, but %s has replicas; name one of %s, or remove 'by' to match any host"
-                                .formatted(by.value(), Names.listed(programs.hosts(by.value()))));
+                                .formatted(
+                                        by.value(), Names.listed(programs.expandName(by.value()))));
             }
         }
     }
 
     /// The roles that faults refer to must be defined.
-    private void checkRoles() {
+    private void checkRolesDefined() {
         var known =
-                Stream.concat(describedRoles().stream(), Stream.of(Role.values()).map(Kind::name))
+                Stream.concat(
+                                declaredRoleNames().stream(),
+                                Stream.of(Role.values()).map(Kind::name))
                         .toList();
         for (var role : bindings.all(NamedRole.class)) {
             if (!known.contains(role.value().name())) {
@@ -118,7 +121,7 @@ final class ProgramChecks extends ScenarioValidator {
 
     /// A pattern over received bytes must give a size: to keep traces small, only the requested
     /// sizes are recorded.
-    private void checkSizes() {
+    private void checkPatternsGiveSize() {
         for (Binding<?> found : bindings.all(Pattern.class)) {
             if (found.value() instanceof Pattern<?> pattern
                     && pattern.kind() == BytesReceived.class) {

@@ -17,24 +17,24 @@ final class ProgramFaultChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         if (hasPrograms()) {
             return;
         }
         for (var fault : bindings.all(Fault.class)) {
             if (fault.value() instanceof ProgramFault) {
-                reject(Kind.name(fault.value()), fault.place());
+                rejectProgramOnlyFault(Kind.name(fault.value()), fault.place());
             }
         }
         for (var kind : stringsUnder("swarm.kinds")) {
             var type = Names.kinds(Fault.class).get(kind.value());
             if (type != null && ProgramFault.class.isAssignableFrom(type)) {
-                reject(kind.value(), kind.place());
+                rejectProgramOnlyFault(kind.value(), kind.place());
             }
         }
     }
 
-    private void reject(String kind, Place place) {
+    private void rejectProgramOnlyFault(String kind, Place place) {
         problems.add(
                 place,
                 kind

@@ -42,16 +42,16 @@ final class ProtocolChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
-        checkHandlers();
-        checkWatchers();
+    void checkFileNames() {
+        checkFaultHandlers();
+        checkWatcherCount();
         checkLeadership();
-        checkViews();
-        checkPeers();
+        checkMembershipViews();
+        checkPeersConfigured();
     }
 
-    private void checkHandlers() {
-        var handlers = handlers();
+    private void checkFaultHandlers() {
+        var handlers = faultHandlerNames();
         for (var name : stringsUnder("script[")) {
             if (name.path().matches("script\\[\\d+]\\.(suspect|confirm)\\.by")
                     && !handlers.contains(name.value())) {
@@ -61,16 +61,16 @@ final class ProtocolChecks extends ScenarioValidator {
     }
 
     /// No shard monitors itself, so there must be fewer watchers than shards.
-    private void checkWatchers() {
-        int partitions = size("topology.partitions");
+    private void checkWatcherCount() {
+        int partitions = intSettingOrZero("topology.partitions");
         if (partitions < 1) {
             return;
         }
         for (var ring : bindings.all(Ring.class)) {
-            checkWatchers(ring, "neighbours", ring.value().neighbours(), partitions);
+            checkWatcherCount(ring, "neighbours", ring.value().neighbours(), partitions);
         }
         for (var mesh : bindings.all(FullMesh.class)) {
-            checkWatchers(mesh, "accusers", mesh.value().accusers(), partitions);
+            checkWatcherCount(mesh, "accusers", mesh.value().accusers(), partitions);
         }
         for (var majority : bindings.all(Majority.class)) {
             if (majority.value().accusers(partitions) >= partitions) {
@@ -82,7 +82,7 @@ final class ProtocolChecks extends ScenarioValidator {
         }
     }
 
-    private void checkWatchers(Binding<?> watch, String key, int value, int partitions) {
+    private void checkWatcherCount(Binding<?> watch, String key, int value, int partitions) {
         if (value >= partitions) {
             problems.add(
                     bindings.at(watch.path() + "." + key, Integer.class)
@@ -135,7 +135,7 @@ final class ProtocolChecks extends ScenarioValidator {
 
     /// View-order leadership requires the view-based detector, and script actions require the
     /// components that they address.
-    private void checkViews() {
+    private void checkMembershipViews() {
         var views =
                 bindings.at("protocol.detector", FailureDetector.class)
                         .filter(found -> found.value() instanceof Views);
@@ -173,7 +173,7 @@ final class ProtocolChecks extends ScenarioValidator {
     }
 
     /// Script actions that address peers require `protocol.peers`.
-    private void checkPeers() {
+    private void checkPeersConfigured() {
         if (bindings.at("protocol", Protocol.class).isPresent()
                 && bindings.at("protocol.peers", Peers.class).isEmpty()) {
             Stream.concat(

@@ -22,8 +22,8 @@ public final class ScenarioChecks extends ScenarioValidator {
     }
 
     @Override
-    public void check() {
-        checkVersion();
+    public void checkFileNames() {
+        checkApiVersion();
         Stream.of(
                         new TopologyChecks(bindings, problems),
                         new ProgramChecks(bindings, problems),
@@ -37,11 +37,11 @@ public final class ScenarioChecks extends ScenarioValidator {
                         new ExpectationChecks(bindings, vocabulary, problems),
                         new ThresholdChecks(bindings, vocabulary, problems),
                         new DataChecks(bindings, problems))
-                .forEach(ScenarioValidator::check);
+                .forEach(ScenarioValidator::checkFileNames);
         new ShardlessChecks(bindings, vocabulary, problems).check();
     }
 
-    private void checkVersion() {
+    private void checkApiVersion() {
         bindings.at("apiVersion", String.class)
                 .filter(version -> !version.value().equals(Scenario.API_VERSION))
                 .ifPresent(version ->

@@ -41,7 +41,7 @@ abstract class ScenarioValidator {
         this.problems = problems;
     }
 
-    abstract void check();
+    abstract void checkFileNames();
 
     List<Binding<String>> stringsUnder(String path) {
         return bindings.all(String.class).stream()
@@ -49,11 +49,11 @@ abstract class ScenarioValidator {
                 .toList();
     }
 
-    int size(String path) {
+    int intSettingOrZero(String path) {
         return bindings.at(path, Integer.class).map(Binding::value).orElse(0);
     }
 
-    List<String> handlers() {
+    List<String> faultHandlerNames() {
         return stringsUnder("protocol.handlers.").stream()
                 .filter(name -> name.path().endsWith("#key"))
                 .map(Binding::value)
@@ -61,7 +61,7 @@ abstract class ScenarioValidator {
     }
 
     /// The names under `roles`, which include those of replicated services.
-    List<String> describedRoles() {
+    List<String> declaredRoleNames() {
         return stringsUnder("roles.").stream()
                 .filter(name -> name.path().matches("roles\\.[^.]+#key"))
                 .map(Binding::value)
@@ -96,7 +96,7 @@ abstract class ScenarioValidator {
                                 .formatted(what, name, known, Names.hint(name, near)));
     }
 
-    void checkName(String what, String name, Place place, Set<String> known) {
+    void checkNameKnown(String what, String name, Place place, Set<String> known) {
         var family = CUSTOM_CLASS_INTERFACES.get(what);
         if (!known.isEmpty() && family != null && Own.isMeant(name)) {
             try {

@@ -92,7 +92,7 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
     private void checkProtocolSettings(Protocol protocol) {
         for (var part : Unbinder.tree(protocol).entries()) {
             if (!part.name().equals("actors")
-                    && Standard.PROTOCOLS.stream()
+                    && Standard.DEFAULT_PROTOCOLS.stream()
                             .map(standard -> standard.get(part.name()))
                             .noneMatch(Optional.of(part.value())::equals)) {
                 bindings.at("protocol." + part.name(), Object.class)
@@ -119,10 +119,10 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
     /// The default protocol of each format version, expressed in the newest version. Initialized
     /// lazily, because few scenarios need it.
     private static final class Standard {
-        static final List<Mapping> PROTOCOLS =
-                FormerDefaults.VERSIONS.stream().map(Standard::of).toList();
+        static final List<Mapping> DEFAULT_PROTOCOLS =
+                FormerDefaults.VERSIONS.stream().map(Standard::defaultProtocolOf).toList();
 
-        private static Mapping of(FormatVersion version) {
+        private static Mapping defaultProtocolOf(FormatVersion version) {
             var problems = new Problems();
             var nothing = new Mapping(Place.whole(""), List.of());
             return Unbinder.tree(

@@ -43,7 +43,7 @@ final class ThresholdChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         var thresholds = stringsUnder("thresholds.");
         var conditions =
                 thresholds.stream()
@@ -53,7 +53,7 @@ final class ThresholdChecks extends ScenarioValidator {
         for (var metric : thresholds) {
             if (metric.path().endsWith("#key")) {
                 var name = metric.value().replaceFirst("\\{.*", "").strip();
-                checkName("metric", name, metric.place(), vocabulary.metrics());
+                checkNameKnown("metric", name, metric.place(), vocabulary.metrics());
                 boolean isThere =
                         vocabulary.metrics().contains(name)
                                 || Own.isMeant(name) && customClassExists(Metric.class, name);
@@ -68,7 +68,7 @@ final class ThresholdChecks extends ScenarioValidator {
     }
 
     private boolean isProgramScenario() {
-        return hasPrograms() && size("topology.partitions") == 0;
+        return hasPrograms() && intSettingOrZero("topology.partitions") == 0;
     }
 
     /// Whether a metric exists in this kind of system.
@@ -172,7 +172,8 @@ final class ThresholdChecks extends ScenarioValidator {
     private String formatAllowedValues(String tag, String value, Collection<String> known) {
         var numbered =
                 switch (tag) {
-                    case "partition" -> formatNameRange("P", size("topology.partitions"));
+                    case "partition" ->
+                            formatNameRange("P", intSettingOrZero("topology.partitions"));
                     case "node" -> hasPrograms() ? "" : formatNameRange("n", known.size());
                     case "from", "to" ->
                             hasPrograms()
@@ -191,13 +192,17 @@ final class ThresholdChecks extends ScenarioValidator {
     private Collection<String> systemTagValues(String tag) {
         return switch (tag) {
             case "partition" ->
-                    IntStream.range(0, Math.min(size("topology.partitions"), MAX_SHARDS))
+                    IntStream.range(
+                                    0,
+                                    Math.min(intSettingOrZero("topology.partitions"), MAX_SHARDS))
                             .mapToObj(i -> "P" + i)
                             .toList();
-            case "node" -> topologyNames(topology -> TopologyChecks.nodes(topology, false));
+            case "node" ->
+                    topologyNames(topology -> TopologyChecks.occupiedNodeNames(topology, false));
             case "from", "to" ->
                     Stream.concat(
-                                    topologyNames(topology -> TopologyChecks.nodes(topology, true))
+                                    topologyNames(topology ->
+                                            TopologyChecks.occupiedNodeNames(topology, true))
                                             .stream(),
                                     programs().stream()
                                             .flatMap(it -> it.programs().keySet().stream()))
@@ -207,10 +212,11 @@ final class ThresholdChecks extends ScenarioValidator {
             case "zone" -> topologyNames(Topology::zoneNames);
             case "rack" -> topologyNames(Topology::rackNames);
             case "fault" -> faultTagValues();
-            case "handler" -> handlers();
-            case "by" -> Stream.concat(Stream.of(COORDINATOR), handlers().stream()).toList();
+            case "handler" -> faultHandlerNames();
+            case "by" ->
+                    Stream.concat(Stream.of(COORDINATOR), faultHandlerNames().stream()).toList();
             case "handlers" -> {
-                var names = handlers().stream().sorted().toList();
+                var names = faultHandlerNames().stream().sorted().toList();
                 yield names.stream()
                         .flatMap(one ->
                                 names.stream()

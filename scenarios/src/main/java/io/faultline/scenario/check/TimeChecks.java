@@ -34,7 +34,7 @@ final class TimeChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
+    void checkFileNames() {
         checkDurations();
         checkTimes();
     }
@@ -67,17 +67,17 @@ final class TimeChecks extends ScenarioValidator {
         }
         var settled = quiet.get().value().plus(verify.get().value());
         var end = chaos.get().value().plus(settled);
-        checkRepeats(chaos.get().value());
+        checkRepeatCounts(chaos.get().value());
         for (var at : bindings.all(At.class)) {
-            checkTime(at.value().time(), end, at.place());
+            checkNotAfterEnd(at.value().time(), end, at.place());
             checkFaultStart(at.value().time(), chaos.get().value(), settled, at.place());
         }
         for (var during : bindings.all(During.class)) {
-            checkTime(during.value().span().to(), end, during.place());
+            checkNotAfterEnd(during.value().span().to(), end, during.place());
             checkFaultStart(
                     during.value().span().from(), chaos.get().value(), settled, during.place());
         }
-        checkOutages(chaos.get().value(), settled);
+        checkTraceOutageTimes(chaos.get().value(), settled);
         for (var within : bindings.all(Span.class)) {
             if (within.path().matches("faults\\[\\d+]\\.within")) {
                 checkFaultStart(
@@ -87,18 +87,18 @@ final class TimeChecks extends ScenarioValidator {
         for (var at : bindings.all(Duration.class)) {
             if (at.path().matches("(script|expect\\.observed)\\[\\d+]\\.at")
                     || at.path().matches("thresholds\\..*\\.delayAbortEval")) {
-                checkTime(at.value(), end, at.place());
+                checkNotAfterEnd(at.value(), end, at.place());
             }
         }
         for (var between : bindings.all(Span.class)) {
-            checkTime(between.value().to(), end, between.place());
+            checkNotAfterEnd(between.value().to(), end, between.place());
         }
     }
 
     /// Outages from a failure trace must also begin during chaos, unless the trace is cut off
     /// earlier. Repeated traces have no fixed start and are skipped. Only the first late outage of
     /// each trace is reported.
-    private void checkOutages(Duration chaos, Duration settled) {
+    private void checkTraceOutageTimes(Duration chaos, Duration settled) {
         var late = new LinkedHashMap<String, List<Binding<Outage>>>();
         for (var outage : bindings.all(Outage.class)) {
             var path = outage.path().substring(0, outage.path().indexOf(']') + 1);
@@ -139,7 +139,7 @@ final class TimeChecks extends ScenarioValidator {
     }
 
     /// A periodic fault must fire at least once, and no repeating fault may fire too often.
-    private void checkRepeats(Duration chaos) {
+    private void checkRepeatCounts(Duration chaos) {
         for (var every : bindings.all(Every.class)) {
             var window = injectionWindow(every, chaos);
             var period = every.value().period();
@@ -182,7 +182,7 @@ final class TimeChecks extends ScenarioValidator {
         }
     }
 
-    private void checkTime(Duration time, Duration end, Place place) {
+    private void checkNotAfterEnd(Duration time, Duration end, Place place) {
         if (time.compareTo(end) > 0) {
             problems.add(place, afterEndMessage(time, end));
         }

@@ -27,15 +27,15 @@ final class TopologyChecks extends ScenarioValidator {
     }
 
     @Override
-    void check() {
-        checkPartitions();
-        checkNodes();
+    void checkFileNames() {
+        checkShardsExist();
+        checkNodesExist();
         checkRegions();
-        checkBudget();
+        checkFaultBudget();
     }
 
-    private void checkPartitions() {
-        int partitions = size("topology.partitions");
+    private void checkShardsExist() {
+        int partitions = intSettingOrZero("topology.partitions");
         if (partitions < 1) {
             return;
         }
@@ -46,14 +46,14 @@ final class TopologyChecks extends ScenarioValidator {
         }
     }
 
-    private void checkNodes() {
+    private void checkNodesExist() {
         var names = stringsUnder("topology.names[");
         if (!names.isEmpty()) {
-            checkNodes(names.stream().map(Binding::value).toList());
+            checkNodesExist(names.stream().map(Binding::value).toList());
             return;
         }
         boolean given = bindings.at("topology.nodes", Integer.class).isPresent();
-        int nodes = size(given ? "topology.nodes" : "topology.partitions");
+        int nodes = intSettingOrZero(given ? "topology.nodes" : "topology.partitions");
         if (nodes < 1) {
             return;
         }
@@ -66,7 +66,7 @@ final class TopologyChecks extends ScenarioValidator {
         for (var node : bindings.all(NodeId.class)) {
             // If an input file has more hosts than there are nodes, report that only once.
             boolean isHost = !node.place().note().isEmpty();
-            if (isNode(node.value().name(), nodes)) {
+            if (nodeExists(node.value().name(), nodes)) {
                 continue;
             } else if (isHost && said.add(node.place().note())) {
                 problems.add(
@@ -79,7 +79,7 @@ final class TopologyChecks extends ScenarioValidator {
     }
 
     /// Checks references to nodes that have custom names.
-    private void checkNodes(List<String> names) {
+    private void checkNodesExist(List<String> names) {
         for (var node : bindings.all(NodeId.class)) {
             if (!names.contains(node.value().name())
                     && !node.value().name().equals(COORDINATOR)
@@ -95,7 +95,7 @@ final class TopologyChecks extends ScenarioValidator {
                         .anyMatch(it -> it.value().name().equalsIgnoreCase(node.value().name()));
     }
 
-    private static boolean isNode(String name, int nodes) {
+    private static boolean nodeExists(String name, int nodes) {
         if (name.equals(COORDINATOR)) {
             return true;
         }
@@ -115,9 +115,9 @@ final class TopologyChecks extends ScenarioValidator {
             regions.add(region.value());
         }
         var topology = bindings.at("topology", Topology.class).map(Binding::value);
-        topology.ifPresent(this::checkSelectors);
+        topology.ifPresent(this::checkDomainSelectors);
         topology.ifPresent(this::checkCoordinator);
-        topology.ifPresent(this::checkClients);
+        topology.ifPresent(this::checkClientLocations);
         var known = new LinkedHashSet<>(regions);
         for (var region : stringsUnder("topology.network.roundTrips")) {
             if (region.path().endsWith("#key")) {
@@ -127,13 +127,13 @@ final class TopologyChecks extends ScenarioValidator {
     }
 
     /// Checks the failure domains that faults and budgets name.
-    private void checkSelectors(Topology topology) {
-        checkDomains("region", topology.regionNames());
-        checkDomains("zone", topology.zoneNames());
-        checkDomains("rack", topology.rackNames());
+    private void checkDomainSelectors(Topology topology) {
+        checkDomainsExist("region", topology.regionNames());
+        checkDomainsExist("zone", topology.zoneNames());
+        checkDomainsExist("rack", topology.rackNames());
     }
 
-    private void checkDomains(String what, List<String> known) {
+    private void checkDomainsExist(String what, List<String> known) {
         for (var name : bindings.all(String.class)) {
             boolean isOne =
                     !name.path().startsWith("topology.")
@@ -165,13 +165,13 @@ final class TopologyChecks extends ScenarioValidator {
     }
 
     /// Checks the locations of the workload's clients.
-    private void checkClients(Topology topology) {
+    private void checkClientLocations(Topology topology) {
         var known =
                 Stream.of(
                                 topology.regions(),
                                 topology.zoneNames(),
                                 topology.rackNames(),
-                                nodes(topology, true))
+                                occupiedNodeNames(topology, true))
                         .flatMap(List::stream)
                         .toList();
         for (var place : stringsUnder("workload.from[")) {
@@ -193,7 +193,7 @@ final class TopologyChecks extends ScenarioValidator {
     }
 
     /// The names of all nodes that host something.
-    static List<String> nodes(Topology topology, boolean coordinator) {
+    static List<String> occupiedNodeNames(Topology topology, boolean coordinator) {
         return Stream.concat(
                         topology.nodeIds().stream().map(NodeId::name),
                         Stream.of(COORDINATOR).filter(_ -> coordinator))
@@ -201,8 +201,8 @@ final class TopologyChecks extends ScenarioValidator {
     }
 
     /// Rejects a budget that allows no unavailable shard, since it would skip every outage.
-    private void checkBudget() {
-        int partitions = size("topology.partitions");
+    private void checkFaultBudget() {
+        int partitions = intSettingOrZero("topology.partitions");
         for (var budget : bindings.all(Budget.class)) {
             boolean all = budget.value().scope().isEmpty();
             if (all && partitions > 0 && budget.value().allowed(partitions) == 0) {

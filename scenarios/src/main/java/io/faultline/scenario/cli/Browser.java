@@ -25,7 +25,7 @@ interface Browser {
         private static final int LAUNCH_WAIT_SECONDS = 2;
 
         /// The command that opens a page; empty if this system has no desktop.
-        List<String> command(String page) {
+        List<String> openCommand(String page) {
             var name = osName.toLowerCase(Locale.ROOT);
             if (name.contains("mac")) {
                 return List.of("open", page);
@@ -40,7 +40,7 @@ interface Browser {
 
         @Override
         public boolean open(String page) {
-            var command = command(page);
+            var command = openCommand(page);
             if (command.isEmpty()) {
                 return false;
             }

@@ -33,7 +33,7 @@ final class BuildGuard {
     }
 
     /// Rejects the runs in a directory if they come from another build.
-    void check(Path results) throws IOException {
+    void requireSameBuild(Path results) throws IOException {
         var stored = BuildManifest.in(results);
         var changes = stored.flatMap(it -> it.describeChanges(initialManifest));
         if (changes.isPresent()) {
@@ -48,7 +48,7 @@ final class BuildGuard {
         }
     }
 
-    void store(Path results) throws IOException {
+    void writeManifest(Path results) throws IOException {
         initialManifest.write(results);
     }
 

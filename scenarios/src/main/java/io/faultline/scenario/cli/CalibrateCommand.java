@@ -180,7 +180,7 @@ final class CalibrateCommand implements Callable<Integer> {
                                                 scenario, Math.min(MAX_RUNS_PER_CANDIDATE, runs)),
                                 scenario -> prediction.latencyNanos(scenario, runs));
         var report = new FitReport(written.scenario().name(), what, fit, explanations);
-        out.print(json ? report.json() : report.text());
+        out.print(json ? report.toJson() : report.formatText());
         if (page != null) {
             WholeFile.write(page, report.htmlReport(source.arguments()));
         }
@@ -204,7 +204,7 @@ final class CalibrateCommand implements Callable<Integer> {
         var run = Run.of(CpuCalibration.measurementScenario(scenario), "", Version.text());
         var calibration = CpuCalibration.of(programs, run.remains().cpu());
         var out = spec.commandLine().getOut();
-        if (calibration.costs().isEmpty() && !json) {
+        if (calibration.costsByProgram().isEmpty() && !json) {
             out.println(
                     scenario.name()
                             + ": no program served five requests in a run without faults; "
@@ -212,16 +212,16 @@ final class CalibrateCommand implements Callable<Integer> {
                                     .map(StartupFailure::description)
                                     .orElse("add a client, or lengthen phases.chaos"));
         } else {
-            out.print(json ? calibration.json(scenario.name()) : calibration.text());
+            out.print(json ? calibration.toJson(scenario.name()) : calibration.formatText());
         }
-        if (emit != null && !calibration.costs().isEmpty()) {
+        if (emit != null && !calibration.costsByProgram().isEmpty()) {
             var full = ScenarioWriter.write(source.read(source.source(), calibration.overrides()));
             WholeFile.write(
                     emit,
                     ScenarioTextEditor.withValues(source.source(), calibration.overrides(), full)
                             .orElse(full));
         }
-        return calibration.costs().isEmpty() ? Exit.NOTHING : Exit.OK;
+        return calibration.costsByProgram().isEmpty() ? Exit.NOTHING : Exit.OK;
     }
 
     private static String metric(Scenario scenario) {
@@ -248,7 +248,7 @@ final class CalibrateCommand implements Callable<Integer> {
         Optional.ofNullable(unit).ifPresent(name -> options.put("unit", name));
         try {
             return new EmpiricalDistributionReader(inputs, problems)
-                    .times(place, measured, Optional.ofNullable(rows), options)
+                    .readSortedNanos(place, measured, Optional.ofNullable(rows), options)
                     .orElseThrow(() -> new UsageException(problems.sorted().getFirst().message()));
         } catch (IllegalArgumentException e) {
             throw new UsageException(toOptionSyntax(e.getMessage()));

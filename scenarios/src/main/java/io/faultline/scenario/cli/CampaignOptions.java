@@ -56,8 +56,9 @@ final class CampaignOptions {
     /// The output that follows once the result files are written.
     ///
     /// @param text the summary to print
-    /// @param end prints hints and returns the exit code; skipped if the campaign was interrupted
-    record Written(String text, End end) {}
+    /// @param finalStep prints hints and returns the exit code; skipped if the campaign was
+    ///   interrupted
+    record Written(String text, End finalStep) {}
 
     /// The final step of a command, which returns its exit code.
     @FunctionalInterface
@@ -92,10 +93,10 @@ final class CampaignOptions {
     RunLog openLog(CampaignDirectory folder, String plan) throws IOException {
         try {
             if (resume != null) {
-                check(folder, plan);
+                checkResumable(folder, plan);
             }
             var log = resume == null ? folder.begin(plan) : folder.resume(plan);
-            buildGuard.store(folder.path());
+            buildGuard.writeManifest(folder.path());
             return log;
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);
@@ -103,15 +104,16 @@ final class CampaignOptions {
     }
 
     /// Checks that a directory's runs match this plan, version and build before they are reused.
-    void check(CampaignDirectory folder, String plan) throws IOException {
+    void checkResumable(CampaignDirectory folder, String plan) throws IOException {
         if (CampaignDirectory.isCampaignDirectory(folder.path())) {
-            others.check(folder.path(), folder.versionStamp(), buildGuard.hasPrograms());
+            others.checkStoredVersions(
+                    folder.path(), folder.versionStamp(), buildGuard.hasPrograms());
             try {
                 folder.checkPlan(plan);
             } catch (IllegalArgumentException e) {
                 throw new UsageException(e);
             }
-            buildGuard.check(folder.path());
+            buildGuard.requireSameBuild(folder.path());
         }
     }
 
@@ -153,7 +155,7 @@ final class CampaignOptions {
                         "continue with --resume " + ShellWords.quoted(folder.path().toString()));
                 return Exit.INTERRUPTED;
             }
-            int code = written.end().exitCode();
+            int code = written.finalStep().exitCode();
             return isOneBuild || code != Exit.OK ? code : Exit.NOTHING;
         }
     }

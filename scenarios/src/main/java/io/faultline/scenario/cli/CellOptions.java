@@ -55,7 +55,7 @@ final class CellOptions {
     ///
     /// @param axes the settings and their values
     /// @param repeat the number of seeds per cell, starting at the scenario's seed
-    ParameterSweep.Plan plan(
+    ParameterSweep.Plan planSweep(
             ScenarioSource source, Scenario scenario, List<Axis> axes, int repeat) {
         if (repeat < 1) {
             throw new UsageException("--repeat must be at least 1; got " + repeat);
@@ -122,27 +122,28 @@ final class CellOptions {
     /// Parses the varied settings and their values.
     ///
     /// @param vary the arguments of `--vary`
-    List<Axis> axes(ScenarioSource source, List<String> vary) {
+    List<Axis> parseAxes(ScenarioSource source, List<String> vary) {
         var written = source.written();
         return UsageException.wrapInvalidArgument(() -> {
-            var axes = vary.stream().flatMap(text -> axes(source, written, text)).toList();
+            var axes = vary.stream().flatMap(text -> parseAxes(source, written, text)).toList();
             long paths =
                     axes.stream()
                             .map(axis ->
-                                    written.systemSetting(axis.path())
+                                    written.resolvePresetSetting(axis.settingPath())
                                             .map(name -> PresetOverrides.PRESET_PATH + "." + name)
-                                            .orElse(axis.path()))
+                                            .orElse(axis.settingPath()))
                             .distinct()
                             .count();
             if (paths < axes.size()) {
                 throw new IllegalArgumentException("each setting must be varied only once");
             }
-            checkSize(axes);
+            checkCellCount(axes);
             return axes;
         });
     }
 
-    private static Stream<Axis> axes(ScenarioSource source, ParsedScenario written, String text) {
+    private static Stream<Axis> parseAxes(
+            ScenarioSource source, ParsedScenario written, String text) {
         return text.endsWith(AROUND_SUFFIX)
                 ? new SystemAxes(written)
                                 .aroundCurrentValues(
@@ -152,7 +153,7 @@ final class CellOptions {
                 : Stream.of(Axis.parse(text));
     }
 
-    private void checkSize(List<Axis> axes) {
+    private void checkCellCount(List<Axis> axes) {
         if (sampler == Sampler.MORRIS) {
             return;
         }
@@ -169,7 +170,7 @@ final class CellOptions {
 
     private Predicate<Map<String, String>> constraintFilter(
             ScenarioSource source, Scenario scenario, Source text, List<Axis> axes) {
-        var varied = axes.stream().map(Axis::path).toList();
+        var varied = axes.stream().map(Axis::settingPath).toList();
         var wanted =
                 UsageException.wrapInvalidArgument(
                         () -> Constraints.parse(constraints, scenario, varied));

@@ -49,15 +49,15 @@ abstract class CellsCommand implements Callable<Integer> {
     ///
     /// @param planner chooses the runs
     /// @param resumedRuns the number of runs already in a resumed directory
-    /// @param howFar converts a number of completed runs into progress
+    /// @param progressFunction converts a number of completed runs into progress
     /// @param interimReport renders the interim HTML report
-    /// @param results writes the final results
+    /// @param resultsWriter writes the final results
     record Work(
             Planner planner,
             long resumedRuns,
-            LongFunction<HowFar> howFar,
+            LongFunction<HowFar> progressFunction,
             Unfinished interimReport,
-            Results results) {}
+            Results resultsWriter) {}
 
     /// Renders the interim HTML report of a running campaign.
     @FunctionalInterface
@@ -89,8 +89,8 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// The settings that are varied, and their values.
-    final List<Axis> axes(List<String> vary) {
-        return cells.axes(source, vary);
+    final List<Axis> parseAxes(List<String> vary) {
+        return cells.parseAxes(source, vary);
     }
 
     /// Parses the scenario with overrides, keeping the source positions of its settings.
@@ -108,8 +108,8 @@ abstract class CellsCommand implements Callable<Integer> {
 
     /// Plans the cells and their seeds. If none can run, prints the reasons and returns empty.
     final Optional<ParameterSweep.Plan> cells(Scenario scenario, List<Axis> axes, int repeat) {
-        var plan = cells.plan(source, scenario, axes, repeat);
-        if (plan.size() == 0) {
+        var plan = cells.planSweep(source, scenario, axes, repeat);
+        if (plan.totalRuns() == 0) {
             printNote(CellOptions.describeRejectedCells(plan));
             return Optional.empty();
         }
@@ -133,8 +133,8 @@ abstract class CellsCommand implements Callable<Integer> {
         }
         var folder = campaigns.resultsDirectory(kind, scenario.name());
         campaigns.recordBuild(
-                scenario.system().code().isEmpty() ? List.of(scenario) : scenarios(plan));
-        var text = plan.text(Version.text());
+                scenario.system().code().isEmpty() ? List.of(scenario) : cellScenarios(plan));
+        var text = plan.storedDescription(Version.text());
         try (var engine = engines.engine(jobs, jobs.engine());
                 var log = shards.openLog(campaigns, folder, text)) {
             var all = work.apply(log);
@@ -144,14 +144,14 @@ abstract class CellsCommand implements Callable<Integer> {
                     campaign,
                     folder,
                     progress,
-                    () -> all.howFar().apply(all.resumedRuns() + campaign.executedRuns()),
+                    () -> all.progressFunction().apply(all.resumedRuns() + campaign.executedRuns()),
                     words -> all.interimReport().renderReport(campaign, version, words),
-                    () -> all.results().write(campaign, folder));
+                    () -> all.resultsWriter().write(campaign, folder));
         }
     }
 
     /// Cells may differ in the jars and files of their programs.
-    private static List<Scenario> scenarios(ParameterSweep.Plan plan) {
+    private static List<Scenario> cellScenarios(ParameterSweep.Plan plan) {
         return plan.cells().stream()
                 .filter(cell -> cell.skipped().isEmpty())
                 .map(cell -> new Source("cell " + cell.number(), cell.scenario()))
@@ -170,7 +170,7 @@ abstract class CellsCommand implements Callable<Integer> {
                     var err = spec.commandLine().getErr();
                     fault.ifPresent(it -> {
                         err.println("faultline: " + it.finding());
-                        err.println("reproduce: " + it.command());
+                        err.println("reproduce: " + it.replayCommand());
                     });
                     return fault.map(Fault::exitCode).orElse(exitCode);
                 });

@@ -18,15 +18,15 @@ enum CommandGroup {
     private static final int NAME_WIDTH = 14;
 
     private final String title;
-    private final List<String> commands;
+    private final List<String> commandNames;
 
-    CommandGroup(String title, String... commands) {
+    CommandGroup(String title, String... commandNames) {
         this.title = title;
-        this.commands = List.of(commands);
+        this.commandNames = List.of(commandNames);
     }
 
     /// Renders the command list of the usage message, with each command's first sentence.
-    static String commandList(Help help) {
+    static String renderCommandList(Help help) {
         int width = help.commandSpec().usageMessage().width();
         var list = new StringBuilder();
         for (var group : values()) {
@@ -35,17 +35,17 @@ enum CommandGroup {
                             help.colorScheme(),
                             new Column(NAME_WIDTH, 2, Overflow.SPAN),
                             new Column(width - NAME_WIDTH, 0, Overflow.WRAP));
-            for (var name : group.commands) {
+            for (var name : group.commandNames) {
                 var command = help.subcommands().get(name);
                 table.addRowValues(
-                        command.commandNamesText(", "), help.ansi().text(summary(command)));
+                        command.commandNamesText(", "), help.ansi().text(firstSentence(command)));
             }
             list.append(help.createHeading("%n%s:%n", group.title)).append(table);
         }
         return list.toString();
     }
 
-    private static String summary(Help command) {
+    private static String firstSentence(Help command) {
         var description = command.commandSpec().usageMessage().description()[0];
         int end = description.indexOf(". ");
         return end < 0 ? description : description.substring(0, end + 1);

@@ -32,11 +32,11 @@ final class CommandReference {
                                         command.getSubcommands().isEmpty()
                                                 ? Stream.of(command)
                                                 : command.getSubcommands().values().stream())
-                                .map(CommandReference::section))
+                                .map(CommandReference::commandSection))
                 .toList();
     }
 
-    private static ReferenceSection section(CommandLine command) {
+    private static ReferenceSection commandSection(CommandLine command) {
         var spec = command.getCommandSpec();
         return new ReferenceSection(
                 spec.qualifiedName().replaceFirst("faultline ", ""),
@@ -48,11 +48,11 @@ final class CommandReference {
                                         .filter(option -> !option.usageHelp())
                                         .filter(option -> !option.versionHelp())
                                         .sorted(Comparator.comparing(OptionSpec::longestName)))
-                        .map(CommandReference::row)
+                        .map(CommandReference::argumentRow)
                         .toList());
     }
 
-    private static List<String> row(ArgSpec argument) {
+    private static List<String> argumentRow(ArgSpec argument) {
         var name =
                 argument instanceof OptionSpec option
                         ? option.longestName()

@@ -84,11 +84,11 @@ final class CompareCommand implements Callable<Integer> {
                             conditions.stream().map(ChangeCondition::parse).toList(),
                             figures.stream().map(ComparedMetric::new).toList());
             if (page != null) {
-                WholeFile.write(page, comparison.html());
+                WholeFile.write(page, comparison.toHtml());
             }
             spec.commandLine()
                     .getOut()
-                    .print(json ? comparison.json(Version.text()) : comparison.text());
+                    .print(json ? comparison.toJson(Version.text()) : comparison.toText());
             return comparison.exitCode();
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);

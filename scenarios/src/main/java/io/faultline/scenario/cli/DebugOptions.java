@@ -61,37 +61,40 @@ final class DebugOptions {
         return debug;
     }
 
-    boolean hasDumps() {
+    boolean requestsThreadDumps() {
         return !dumpsAt.isEmpty();
     }
 
     /// Replays a scenario as the options specify.
     Replay replay(Scenario scenario, String command, Watch watch, PrintWriter err) {
-        check(scenario);
+        checkOptions(scenario);
         var options = new Run.Options(command, Version.text()).watchedBy(watch);
-        if (!debug && !hasDumps()) {
+        if (!debug && !requestsThreadDumps()) {
             return new Replay(Run.of(scenario, options), List.of(), false);
         }
         var times = dumpsAt.stream().map(SimTime::of).distinct().sorted().toList();
-        var server = debug ? Optional.of(listen(watch, err)) : Optional.<DebugServer>empty();
+        var server =
+                debug ? Optional.of(startDebugServer(watch, err)) : Optional.<DebugServer>empty();
         try {
             var inspection = new Inspection(times, server);
             var run = Run.of(scenario, options, inspection);
             watch.silence();
-            if (server.filter(it -> !it.hasStopped()).isPresent()) {
+            if (server.filter(it -> !it.hasReachedStopTime()).isPresent()) {
                 warnTimeNotReached(run, "--at", stopTime(), err);
             }
             times.stream()
                     .skip(inspection.dumps().size())
                     .forEach(time -> warnTimeNotReached(run, "--dump-at", time, err));
             return new Replay(
-                    run, inspection.dumps(), server.filter(DebugServer::wasTerminated).isPresent());
+                    run,
+                    inspection.dumps(),
+                    server.filter(DebugServer::wasTerminatedByDebugger).isPresent());
         } finally {
             server.ifPresent(DebugServer::close);
         }
     }
 
-    private void check(Scenario scenario) {
+    private void checkOptions(Scenario scenario) {
         if (!debug && at != null) {
             throw new UsageException(
                     "--at must be used with --debug; use --dump-at for stacks, or --from for"
@@ -103,7 +106,7 @@ final class DebugOptions {
         if (port != null && (port < 0 || port > MAX_PORT)) {
             throw new UsageException("--debug-port must be between 0 and 65535; got " + port);
         }
-        if ((debug || hasDumps()) && !Inspection.isInspectable(scenario)) {
+        if ((debug || requestsThreadDumps()) && !Inspection.isInspectable(scenario)) {
             throw new UsageException(
                     "%s requires programs, but %s is a model and has no threads; use --from, --to and --step to follow its events"
                             .formatted(debug ? "--debug" : "--dump-at", scenario.name()));
@@ -113,11 +116,11 @@ final class DebugOptions {
                     "--debug requires the module jdk.jdwp.agent, which this Java runtime lacks; set"
                             + " FAULTLINE_JAVA_HOME to a full JDK");
         }
-        checkTime("--at", stopTime(), scenario);
-        dumpsAt.forEach(time -> checkTime("--dump-at", SimTime.of(time), scenario));
+        checkTimeOption("--at", stopTime(), scenario);
+        dumpsAt.forEach(time -> checkTimeOption("--dump-at", SimTime.of(time), scenario));
     }
 
-    private static void checkTime(String option, SimTime time, Scenario scenario) {
+    private static void checkTimeOption(String option, SimTime time, Scenario scenario) {
         var end = scenario.latestEnd();
         if (time.isAfter(end)) {
             throw new UsageException(
@@ -130,7 +133,7 @@ final class DebugOptions {
         return at == null ? SimTime.ZERO : SimTime.of(at);
     }
 
-    private DebugServer listen(Watch watch, PrintWriter err) {
+    private DebugServer startDebugServer(Watch watch, PrintWriter err) {
         int chosen = port == null ? DEFAULT_PORT : port;
         try {
             return new DebugServer(

@@ -35,7 +35,7 @@ public record Deployment(
         @Setting("the longest time without a leader; if absent, the crash hits a random node")
                 Optional<Duration> leaderless) {
 
-    private static final String FILE = "/deployments.yaml";
+    private static final String RESOURCE_NAME = "/deployments.yaml";
 
     /// How the data of a shard survives the loss of its machine.
     public enum Storage {
@@ -49,15 +49,17 @@ public record Deployment(
 
     /// The deployment of a preset.
     static Deployment of(String preset) {
-        try (var in = Deployment.class.getResourceAsStream(FILE)) {
+        try (var in = Deployment.class.getResourceAsStream(RESOURCE_NAME)) {
             var problems = new Problems();
             return YamlReader.read(
-                            FILE, new String(in.readAllBytes(), StandardCharsets.UTF_8), problems)
+                            RESOURCE_NAME,
+                            new String(in.readAllBytes(), StandardCharsets.UTF_8),
+                            problems)
                     .flatMap(all -> ((Mapping) all).get(preset))
                     .flatMap(one -> new Binder(problems).bind(Deployment.class, one, preset))
                     .orElseThrow(() -> new IllegalStateException(preset + problems.sorted()));
         } catch (IOException e) {
-            throw new UncheckedIOException(FILE + " cannot be read", e);
+            throw new UncheckedIOException(RESOURCE_NAME + " cannot be read", e);
         }
     }
 }

@@ -62,7 +62,8 @@ final class DoctorCommand implements Callable<Integer> {
                             out.printf(
                                     "%-13s%s%n",
                                     service.name().toLowerCase(Locale.ROOT),
-                                    ServerFinder.describe(server.origin())));
+                                    ServerFinder.describeDefaultServer(
+                                            server.installationSource())));
         }
         return Exit.OK;
     }

@@ -20,12 +20,12 @@ import java.util.function.Consumer;
 /// execute: in this process or on an Apache Spark cluster.
 final class EngineOptions {
 
-    private static final String EMBEDDED = "embedded";
+    private static final String EMBEDDED_ENGINE = "embedded";
 
     @Option(
             names = "--engine",
             paramLabel = "embedded|spark",
-            defaultValue = EMBEDDED,
+            defaultValue = EMBEDDED_ENGINE,
             description =
                     "Where the runs execute: in this process (embedded) or on an Apache Spark"
                             + " cluster (spark). Default: embedded.")
@@ -64,8 +64,8 @@ final class EngineOptions {
 
     /// Whether the command must be relaunched through `spark-submit` to get Spark's classes.
     boolean needsSparkSubmit() {
-        return engine.equals(SparkSubmit.ENGINE)
-                && (provider().isEmpty() || !SparkSubmit.isRelaunched());
+        return engine.equals(SparkSubmit.ENGINE_NAME)
+                && (findProvider().isEmpty() || !SparkSubmit.isRelaunched());
     }
 
     /// Relaunches this command through `spark-submit`.
@@ -84,7 +84,7 @@ final class EngineOptions {
     ///
     /// @param here the local engine, which is interrupted together with the selected one
     Engine engine(Jobs jobs, LocalEngine here) {
-        if (engine.equals(EMBEDDED)) {
+        if (engine.equals(EMBEDDED_ENGINE)) {
             if (master != null) {
                 throw new UsageException("--master requires --engine spark");
             }
@@ -96,7 +96,7 @@ final class EngineOptions {
                             + " Spark configuration");
         }
         var provider =
-                provider()
+                findProvider()
                         .orElseThrow(() ->
                                 new UsageException(
                                         "--engine must be embedded or spark; got '%s'"
@@ -108,7 +108,7 @@ final class EngineOptions {
         }
     }
 
-    private Optional<Engine.Provider> provider() {
+    private Optional<Engine.Provider> findProvider() {
         return ServiceLoader.load(Engine.Provider.class, Engine.class.getClassLoader()).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(it -> it.name().equals(engine))

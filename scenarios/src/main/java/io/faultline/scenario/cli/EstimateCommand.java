@@ -117,10 +117,10 @@ final class EstimateCommand implements Callable<Integer> {
         if (json) {
             out.print(json(scenario, found));
         } else {
-            print(scenario, found, out);
+            printEstimate(scenario, found, out);
         }
         out.flush();
-        progress.printHint("results: " + file(scenario));
+        progress.printHint("results: " + reportFile(scenario));
         return found.probability() > 0 ? Exit.OK : Exit.NOTHING;
     }
 
@@ -138,7 +138,7 @@ final class EstimateCommand implements Callable<Integer> {
             var peril = RareEvent.of(event, scenario);
             try (var made = openLog(scenario, peril)) {
                 var found = estimate(scenario, peril, made);
-                write(page(scenario, Optional.of(found), true), scenario);
+                writeReport(buildReport(scenario, Optional.of(found), true), scenario);
                 made.markComplete();
                 return found;
             }
@@ -151,15 +151,15 @@ final class EstimateCommand implements Callable<Integer> {
         }
     }
 
-    private Path file(Scenario scenario) {
+    private Path reportFile(Scenario scenario) {
         return resultsDirectory(scenario).resolve(EstimatePage.NAME);
     }
 
-    private void write(EstimatePage page, Scenario scenario) throws IOException {
-        WholeFile.write(file(scenario), page.html(Optional.empty()));
+    private void writeReport(EstimatePage page, Scenario scenario) throws IOException {
+        WholeFile.write(reportFile(scenario), page.render(Optional.empty()));
     }
 
-    private EstimatePage page(
+    private EstimatePage buildReport(
             Scenario scenario, Optional<RareEventEstimate> found, boolean isComplete) {
         var command =
                 "./faultline estimate %s --event %s --runs %s --repeat %s%s"
@@ -180,7 +180,7 @@ final class EstimateCommand implements Callable<Integer> {
             return SplittingLog.begin(
                     resultsDirectory(scenario), scenario, peril, split, Version.text());
         }
-        others.check(resume, SplittingLog.readVersionStamp(resume), false);
+        others.checkStoredVersions(resume, SplittingLog.readVersionStamp(resume), false);
         return SplittingLog.resume(resume, scenario, peril, split, Version.text());
     }
 
@@ -217,19 +217,23 @@ final class EstimateCommand implements Callable<Integer> {
             Ticker ticker)
             throws IOException {
         Supplier<EstimatePage> soFar =
-                () -> page(scenario, RareEventEstimate.partialEstimate(peril, log, plain), false);
+                () ->
+                        buildReport(
+                                scenario,
+                                RareEventEstimate.partialEstimate(peril, log, plain),
+                                false);
         try (var _ =
                 new InterimReportWriter(
-                        file(scenario),
-                        () -> soFar.get().html(Optional.of(howFar.get())),
-                        () -> ticker.remark("partial results: " + file(scenario)))) {
+                        reportFile(scenario),
+                        () -> soFar.get().render(Optional.of(howFar.get())),
+                        () -> ticker.remark("partial results: " + reportFile(scenario)))) {
             return plain
                     ? RareEventEstimate.byMonteCarlo(
                             scenario, peril, runs * repeat, Optional.of(log), count)
                     : RareEventEstimate.bySplitting(
                             scenario, peril, runs, repeat, Optional.of(log), count);
         } catch (CancellationException e) {
-            write(soFar.get(), scenario);
+            writeReport(soFar.get(), scenario);
             throw e;
         }
     }
@@ -242,12 +246,12 @@ final class EstimateCommand implements Callable<Integer> {
                 "{\"runs\":" + made + ",\"of\":" + of + "}");
     }
 
-    private static void print(Scenario scenario, RareEventEstimate found, PrintWriter out) {
-        var made = Quantity.count(found.runs(), "run");
+    private static void printEstimate(Scenario scenario, RareEventEstimate found, PrintWriter out) {
+        var made = Quantity.count(found.totalRuns(), "run");
         if (found.probability() == 0) {
             out.println(
                     scenario.name() + ": " + found.event().name() + " did not occur in " + made);
-            found.interval()
+            found.confidenceInterval()
                     .ifPresent(interval ->
                             out.println(
                                     "    it occurs in less than %s of runs (95 %% confidence)"
@@ -260,7 +264,7 @@ final class EstimateCommand implements Callable<Integer> {
                                     found.event().name(),
                                     Quantity.share(found.probability())));
             out.println(
-                    found.interval()
+                    found.confidenceInterval()
                             .map(Confidence::percent)
                             .map(ends ->
                                     "    %s to %s (95 %% confidence)"
@@ -297,9 +301,9 @@ final class EstimateCommand implements Callable<Integer> {
                 .with("scenario", scenario.name())
                 .with("event", found.event().name())
                 .with("probability", found.probability())
-                .with("atLeast", found.interval().map(Confidence::low))
-                .with("atMost", found.interval().map(Confidence::high))
-                .with("runs", found.runs())
+                .with("atLeast", found.confidenceInterval().map(Confidence::low))
+                .with("atMost", found.confidenceInterval().map(Confidence::high))
+                .with("runs", found.totalRuns())
                 .with("worth", found.equivalentRuns())
                 .with(
                         "steps",

@@ -177,13 +177,14 @@ final class ExplainCommand implements Callable<Integer> {
 
     private int explain(RunSource.Meant meant, ProgramExplanation explanation) throws IOException {
         var results = results(meant);
-        var text = explanation.text(meant.command(), lines);
-        var data = explanation.json(meant.command());
+        var text = explanation.toText(meant.command(), lines);
+        var data = explanation.toJson(meant.command());
         Results.prepare(results);
         WholeFile.write(results.resolve("explain.txt"), text);
         WholeFile.write(results.resolve("explain.json"), data);
         var page =
-                WholeFile.write(results.resolve("explain.html"), explanation.html(meant.command()));
+                WholeFile.write(
+                        results.resolve("explain.html"), explanation.toHtml(meant.command()));
         Files.deleteIfExists(results.resolve("cascade.dot")); // of an earlier explanation
         Results.list(results, spec.commandLine().getErr());
         print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), text), page);

@@ -78,7 +78,7 @@ final class FilesCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         checkOptions();
         var meant = source.read();
-        check(meant.scenario());
+        checkAgainstScenario(meant.scenario());
         var to = directory == null ? defaultDirectory(meant.scenario()) : directory;
         Results.prepare(to);
         if (directory == null) {
@@ -87,7 +87,7 @@ final class FilesCommand implements Callable<Integer> {
         // The copy is visible only once the replay is known to be the recorded run.
         var part = to.resolve(UUID.randomUUID() + ".part");
         try {
-            return copy(meant, part, to);
+            return replayAndCopy(meant, part, to);
         } finally {
             if (Files.exists(part)) {
                 FileTree.createOrClear(part);
@@ -103,14 +103,16 @@ final class FilesCommand implements Callable<Integer> {
         if (crash != null && crash < 1) {
             throw new UsageException("--crash counts from 1; got " + crash);
         }
-        if (directory != null && Files.isDirectory(directory) && !entries(directory).isEmpty()) {
+        if (directory != null
+                && Files.isDirectory(directory)
+                && !listDirectory(directory).isEmpty()) {
             throw new UsageException(
                     directory + " is not empty; choose another directory with --out");
         }
     }
 
-    private void check(Scenario scenario) {
-        var hosts = scenario.system().hosts();
+    private void checkAgainstScenario(Scenario scenario) {
+        var hosts = scenario.system().expandName();
         if (hosts.isEmpty()) {
             throw new UsageException(
                     "only programs have files, but %s has no 'programs'"
@@ -135,7 +137,7 @@ final class FilesCommand implements Callable<Integer> {
                 scenario.name(), "files", "seed-%s-%s-%s".formatted(scenario.seed(), host, moment));
     }
 
-    private int copy(Meant meant, Path part, Path to) throws IOException {
+    private int replayAndCopy(Meant meant, Path part, Path to) throws IOException {
         var err = spec.commandLine().getErr();
         var request =
                 at == null
@@ -160,20 +162,20 @@ final class FilesCommand implements Callable<Integer> {
         }
         var out = spec.commandLine().getOut();
         if (crash != null) {
-            out.print(HostLogs.text(loss(run)));
+            out.print(HostLogs.describeDiskLoss(diskLossAtCrash(run)));
         } else if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
             throw new UsageException(
                     "the run ended at %s, before it reached --at %s"
                             .formatted(run.result().outcome().clock(), SimTime.of(at)));
         }
-        for (var entry : entries(part)) {
+        for (var entry : listDirectory(part)) {
             Files.move(entry, to.resolve(entry.getFileName()));
         }
         out.println("files: " + to);
         return Exit.OK;
     }
 
-    private DiskLoss loss(Run run) {
+    private DiskLoss diskLossAtCrash(Run run) {
         var losses =
                 run.remains().diskLosses().stream().filter(it -> it.host().equals(host)).toList();
         if (crash > losses.size()) {
@@ -185,7 +187,7 @@ final class FilesCommand implements Callable<Integer> {
         return losses.get(crash - 1);
     }
 
-    private static List<Path> entries(Path directory) throws IOException {
+    private static List<Path> listDirectory(Path directory) throws IOException {
         try (var entries = Files.list(directory)) {
             return entries.toList();
         }

@@ -74,7 +74,7 @@ record ForeignProject(Path markerFile, String exampleCommand) {
     }
 
     /// Why nothing was written, and what to do instead.
-    String message() {
+    String adviceMessage() {
         return """
         faultline: this project has %s, but init has found no way to start it, so nothing was written.
         To test the project, adapt this scenario; docs/guide/languages.md explains it:

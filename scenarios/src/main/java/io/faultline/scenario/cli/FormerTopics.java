@@ -8,7 +8,7 @@ import java.util.Optional;
 /// old names keep working.
 final class FormerTopics {
 
-    private static final Map<String, String> RENAMED =
+    private static final Map<String, String> CURRENT_NAME_BY_FORMER =
             Map.ofEntries(
                     Map.entry("laws", "built-in invariants"),
                     Map.entry("promises", "guarantees"),
@@ -32,6 +32,6 @@ final class FormerTopics {
             var subject = name.substring(OBSERVATIONS_PREFIX.length(), name.length() - 1);
             return Optional.of(subject + " observations");
         }
-        return Optional.ofNullable(RENAMED.get(name));
+        return Optional.ofNullable(CURRENT_NAME_BY_FORMER.get(name));
     }
 }

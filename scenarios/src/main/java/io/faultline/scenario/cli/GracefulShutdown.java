@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 final class GracefulShutdown implements AutoCloseable {
 
     private final CountDownLatch commandFinished = new CountDownLatch(1);
-    private final Thread interrupter;
+    private final Thread shutdownHook;
     private volatile boolean isShuttingDown;
 
     /// Registers the hook.
@@ -17,7 +17,7 @@ final class GracefulShutdown implements AutoCloseable {
     /// @param patience the longest time for which the exit is delayed
     /// @param told asks the command to stop
     GracefulShutdown(Duration patience, Runnable told) {
-        interrupter =
+        shutdownHook =
                 Thread.ofPlatform()
                         .unstarted(() -> {
                             isShuttingDown = true;
@@ -28,7 +28,7 @@ final class GracefulShutdown implements AutoCloseable {
                                 Thread.currentThread().interrupt();
                             }
                         });
-        Runtime.getRuntime().addShutdownHook(interrupter);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     /// Whether the JVM has begun to shut down.
@@ -46,7 +46,7 @@ final class GracefulShutdown implements AutoCloseable {
     public void close() {
         commandFinished.countDown();
         if (!isShuttingDown) {
-            Runtime.getRuntime().removeShutdownHook(interrupter);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         }
     }
 }

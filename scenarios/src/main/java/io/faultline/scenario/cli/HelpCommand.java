@@ -33,9 +33,9 @@ import java.util.stream.Stream;
         mixinStandardHelpOptions = true)
 final class HelpCommand implements Callable<Integer> {
 
-    private static final int WIDTH = 80;
+    private static final int LINE_WIDTH = 80;
     private static final int NAME_COLUMN_WIDTH = 26;
-    private static final int MAX_RELATED = 8;
+    private static final int MAX_RELATED_TOPICS = 8;
 
     /// Pages of which nothing is found by its name alone, since commands show it.
     private static final Set<String> LISTING_PAGES = Set.of("commands", "scenarios");
@@ -68,11 +68,11 @@ final class HelpCommand implements Callable<Integer> {
                                     .toList()));
             return Exit.OK;
         }
-        var command = command(commands);
+        var command = findCommand(commands);
         command.ifPresent(it -> it.usage(out));
         var name = String.join(" ", words);
-        var found = new ArrayList<>(find(name));
-        FormerTopics.currentName(name).map(HelpCommand::find).ifPresent(found::addAll);
+        var found = new ArrayList<>(findTopic(name));
+        FormerTopics.currentName(name).map(HelpCommand::findTopic).ifPresent(found::addAll);
         if (command.isEmpty() && found.isEmpty()) {
             throw new UsageException(unknownTopicMessage(name, commands));
         }
@@ -80,7 +80,7 @@ final class HelpCommand implements Callable<Integer> {
             out.println();
         }
         found.forEach(this::print);
-        if (command.isEmpty() && page(name).isEmpty()) {
+        if (command.isEmpty() && findPage(name).isEmpty()) {
             printList("Related topics", relatedTopics(FormerTopics.currentName(name).orElse(name)));
             printList("Scenarios that show such a failure", Catalogue.load().demonstrating(name));
         }
@@ -99,12 +99,12 @@ final class HelpCommand implements Callable<Integer> {
     private static List<String> relatedTopics(String word) {
         var named = new ArrayList<String>();
         var described = new ArrayList<String>();
-        for (var section : sections().toList()) {
+        for (var section : searchableSections().toList()) {
             for (var row : section.rows()) {
-                if (Names.hasWord(name(row), word)) {
-                    named.add(path(section, row));
+                if (Names.hasWord(rowName(row), word)) {
+                    named.add(qualifiedRowName(section, row));
                 } else if (Names.hasWord(row.getLast(), word)) {
-                    described.add(path(section, row));
+                    described.add(qualifiedRowName(section, row));
                 }
             }
         }
@@ -112,19 +112,19 @@ final class HelpCommand implements Callable<Integer> {
         return named.stream()
                 .filter(it -> !pathEndsWith(it, word))
                 .distinct()
-                .limit(MAX_RELATED)
+                .limit(MAX_RELATED_TOPICS)
                 .toList();
     }
 
     /// The sections whose entries can be looked up by name.
-    private static Stream<ReferenceSection> sections() {
+    private static Stream<ReferenceSection> searchableSections() {
         return ReferencePages.all().stream()
                 .filter(page -> !LISTING_PAGES.contains(page.name()))
                 .flatMap(page -> page.sections().stream());
     }
 
     /// The command that the words name, if they name one.
-    private Optional<CommandLine> command(CommandLine commands) {
+    private Optional<CommandLine> findCommand(CommandLine commands) {
         var found = Optional.of(commands);
         for (var word : words) {
             found = found.map(it -> it.getSubcommands().get(word));
@@ -133,14 +133,16 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     /// A page, or else whatever is called so: sections, and rows of others.
-    private static List<ReferenceSection> find(String name) {
-        return page(name)
+    private static List<ReferenceSection> findTopic(String name) {
+        return findPage(name)
                 .map(ReferencePage::sections)
-                .orElseGet(
-                        () -> sections().flatMap(section -> matchingParts(section, name)).toList());
+                .orElseGet(() ->
+                        searchableSections()
+                                .flatMap(section -> matchingParts(section, name))
+                                .toList());
     }
 
-    private static Optional<ReferencePage> page(String name) {
+    private static Optional<ReferencePage> findPage(String name) {
         return ReferencePages.all().stream()
                 .filter(it -> it.name().equalsIgnoreCase(name))
                 .findFirst();
@@ -152,7 +154,7 @@ final class HelpCommand implements Callable<Integer> {
         }
         var rows =
                 section.rows().stream()
-                        .filter(row -> pathEndsWith(path(section, row), name))
+                        .filter(row -> pathEndsWith(qualifiedRowName(section, row), name))
                         .toList();
         return rows.isEmpty() ? Stream.empty() : Stream.of(section.withRows(rows));
     }
@@ -170,15 +172,18 @@ final class HelpCommand implements Callable<Integer> {
         var known = new ArrayList<>(commands.getSubcommands().keySet());
         ReferencePages.all().forEach(page -> known.add(page.name()));
         int parts = name.split("\\.", -1).length;
-        for (var section : sections().toList()) {
+        for (var section : searchableSections().toList()) {
             known.add(section.title());
-            section.rows().forEach(row -> known.add(pathSuffix(path(section, row), parts)));
+            section.rows()
+                    .forEach(row -> known.add(pathSuffix(qualifiedRowName(section, row), parts)));
         }
         return "no help for '%s'%s".formatted(name, Names.hint(name, known));
     }
 
-    private static String path(ReferenceSection section, List<String> row) {
-        return section.path().isEmpty() ? name(row) : section.path() + "." + name(row);
+    private static String qualifiedRowName(ReferenceSection section, List<String> row) {
+        return section.settingPath().isEmpty()
+                ? rowName(row)
+                : section.settingPath() + "." + rowName(row);
     }
 
     /// So many of the last parts of a path.
@@ -191,18 +196,18 @@ final class HelpCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         var colours = spec.commandLine().getColorScheme();
         out.println(colours.ansi().text("@|bold " + section.title() + "|@"));
-        if (!section.text().isEmpty()) {
-            print(out, section.text());
+        if (!section.introduction().isEmpty()) {
+            print(out, section.introduction());
         }
         var table =
                 TextTable.forColumns(
                         colours,
                         new Column(NAME_COLUMN_WIDTH, 2, Overflow.SPAN),
-                        new Column(WIDTH - NAME_COLUMN_WIDTH, 2, Overflow.WRAP));
+                        new Column(LINE_WIDTH - NAME_COLUMN_WIDTH, 2, Overflow.WRAP));
         for (var row : section.rows()) {
             var lines = new ArrayList<>(stripMarkdown(row.getLast()).lines().toList());
             formatAttributes(section.columns(), row).ifPresent(lines::add);
-            table.addRowValues(name(row), lines.isEmpty() ? "" : lines.getFirst());
+            table.addRowValues(rowName(row), lines.isEmpty() ? "" : lines.getFirst());
             lines.stream().skip(1).forEach(line -> table.addRowValues("", line));
         }
         out.println(table);
@@ -211,7 +216,8 @@ final class HelpCommand implements Callable<Integer> {
     private void print(PrintWriter out, String text) {
         var table =
                 TextTable.forColumns(
-                        spec.commandLine().getColorScheme(), new Column(WIDTH, 0, Overflow.WRAP));
+                        spec.commandLine().getColorScheme(),
+                        new Column(LINE_WIDTH, 0, Overflow.WRAP));
         table.addRowValues(stripMarkdown(text));
         out.print(table);
     }
@@ -230,7 +236,7 @@ final class HelpCommand implements Callable<Integer> {
                 : Optional.of("(" + String.join("; ", facts) + ")");
     }
 
-    private static String name(List<String> row) {
+    private static String rowName(List<String> row) {
         return stripMarkdown(row.getFirst()).replace("'", "");
     }
 

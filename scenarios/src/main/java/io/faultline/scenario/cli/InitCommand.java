@@ -43,8 +43,8 @@ final class InitCommand implements Callable<Integer> {
 
     private static final int DEFAULT_SHARDS = 30;
     private static final int DEFAULT_MACHINES = 10;
-    private static final int SEEDS = 100;
-    private static final int PROJECT_SEEDS = 20;
+    private static final int SUGGESTED_SEED_COUNT = 100;
+    private static final int SUGGESTED_PROJECT_SEED_COUNT = 20;
 
     private final Optional<BufferedReader> promptInput;
 
@@ -125,11 +125,15 @@ final class InitCommand implements Callable<Integer> {
             var scenario = file == null ? Path.of("faultline.yaml") : file;
             var project = ProjectInitializer.findEnclosingProject(scenario);
             if (project.isPresent()) {
-                return switch (project.get().write(requireAbsent(scenario), spec.commandLine())) {
+                return switch (project.get()
+                        .generateScenario(requireAbsent(scenario), spec.commandLine())) {
                     case NOT_WRITTEN -> Exit.INVALID_SCENARIO;
                     case TRIAL_FAILED -> printNextSteps(scenario, scenario, OptionalInt.empty());
                     case TRIAL_PASSED ->
-                            printNextSteps(scenario, scenario, OptionalInt.of(PROJECT_SEEDS));
+                            printNextSteps(
+                                    scenario,
+                                    scenario,
+                                    OptionalInt.of(SUGGESTED_PROJECT_SEED_COUNT));
                 };
             }
         }
@@ -142,15 +146,19 @@ final class InitCommand implements Callable<Integer> {
                         "--program must not be combined with --like, --shards, --machines or"
                                 + " --zones, which apply only to modelled systems");
             }
-            return printNextSteps(file, StarterProgram.write(file), OptionalInt.of(SEEDS));
+            return printNextSteps(
+                    file, StarterProgram.write(file), OptionalInt.of(SUGGESTED_SEED_COUNT));
         }
         if (promptInput.isPresent()) {
             promptForSettings(promptInput.get());
         } else {
             applyAndPrintDefaults();
         }
-        Files.writeString(file, scenario().text(command()), StandardOpenOption.CREATE_NEW);
-        return printNextSteps(file, file, OptionalInt.of(SEEDS));
+        Files.writeString(
+                file,
+                starterScenario().toYaml(nonInteractiveCommand()),
+                StandardOpenOption.CREATE_NEW);
+        return printNextSteps(file, file, OptionalInt.of(SUGGESTED_SEED_COUNT));
     }
 
     private static Path requireAbsent(Path file) {
@@ -257,13 +265,14 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private StarterScenario scenario() {
+    private StarterScenario starterScenario() {
         return UsageException.wrapInvalidArgument(() ->
-                new StarterScenario(name(), Optional.ofNullable(like), shards, machines, zones));
+                new StarterScenario(
+                        scenarioName(), Optional.ofNullable(like), shards, machines, zones));
     }
 
     /// Derives a valid scenario name from the file name.
-    private String name() {
+    private String scenarioName() {
         var name =
                 file.getFileName()
                         .toString()
@@ -274,7 +283,7 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /// Returns the command that writes the same file without prompting.
-    private String command() {
+    private String nonInteractiveCommand() {
         var words = new ArrayList<>(List.of("init", ShellWords.quoted(file.toString())));
         if (like != null) {
             words.addAll(List.of("--like", like));

@@ -68,8 +68,10 @@ final class LintCommand implements Callable<Integer> {
         out.println(
                 "%s: %s [%s]"
                         .formatted(
-                                settings.getFirst().location(), found.consequence(), found.rule()));
-        out.println("    " + found.inequality());
+                                settings.getFirst().location(),
+                                found.consequence(),
+                                found.ruleName()));
+        out.println("    " + found.offendingRelation());
         int path = settings.stream().mapToInt(s -> s.path().length()).max().orElse(0);
         int value =
                 settings.stream()
@@ -95,9 +97,9 @@ final class LintCommand implements Callable<Integer> {
 
     private static JsonObject json(Contradiction found) {
         return new JsonObject()
-                .with("rule", found.rule())
+                .with("rule", found.ruleName())
                 .with("consequence", found.consequence())
-                .with("inequality", found.inequality())
+                .with("inequality", found.offendingRelation())
                 .with("remedy", found.describeRemedies())
                 .with("remedies", found.remedies().stream().map(LintCommand::json))
                 .with("settings", found.settings().stream().map(LintCommand::json));
@@ -106,7 +108,7 @@ final class LintCommand implements Callable<Integer> {
     private static JsonObject json(Remedy remedy) {
         var set = new JsonObject();
         var removed = new ArrayList<String>();
-        remedy.values()
+        remedy.newValuesByPath()
                 .forEach((path, value) ->
                         value.ifPresentOrElse(it -> set.with(path, it), () -> removed.add(path)));
         return new JsonObject().with("set", set).with("remove", removed.stream());

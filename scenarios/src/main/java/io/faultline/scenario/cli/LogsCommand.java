@@ -94,7 +94,7 @@ final class LogsCommand implements Callable<Integer> {
     private final LogClassifier classifier = new LogClassifier();
     private final FoldedLog foldedLog = new FoldedLog(this::print);
 
-    private final SortedSet<String> hosts = new TreeSet<>();
+    private final SortedSet<String> startedHosts = new TreeSet<>();
 
     /// Faults wait here until it is known that there is a log to print.
     private final List<HostLine> pendingFaults = new ArrayList<>();
@@ -110,7 +110,7 @@ final class LogsCommand implements Callable<Integer> {
         pattern = grep == null ? null : compileGrepPattern();
         var recorded = source.results().flatMap(RecordedLog::in);
         if (recorded.isPresent()) {
-            recorded.get().read(this::read);
+            recorded.get().forEachLine(this::processLine);
         } else {
             int code = replay();
             if (code != Exit.OK) {
@@ -118,13 +118,13 @@ final class LogsCommand implements Callable<Integer> {
             }
         }
         foldedLog.flush();
-        if (hosts.isEmpty()) {
+        if (startedHosts.isEmpty()) {
             throw noProgramsError();
         }
-        if (host != null && !hosts.contains(host)) {
+        if (host != null && !startedHosts.contains(host)) {
             throw new UsageException(
                     "no program ran on a host '%s'%s"
-                            .formatted(Printable.sanitize(host), Names.known(host, hosts)));
+                            .formatted(Printable.sanitize(host), Names.known(host, startedHosts)));
         }
         if (!hasMatch) {
             progress.printHint("faultline: no lines match");
@@ -168,7 +168,7 @@ final class LogsCommand implements Callable<Integer> {
         if (meant.isLost(run, err)) {
             return Exit.NOT_REPEATABLE;
         }
-        MergedLog.read(run.result().trace(), this::read);
+        MergedLog.forEachLine(run.result().trace(), this::processLine);
         foldedLog.flush();
         var end = run.result().outcome().clock();
         if (end.isBefore(meant.scenario().asRun(run.result().trace()).phases().end())) {
@@ -180,37 +180,37 @@ final class LogsCommand implements Callable<Integer> {
         return Exit.OK;
     }
 
-    private void read(HostLine line) {
+    private void processLine(HostLine line) {
         if (line.start() > 0) {
-            hosts.add(line.host());
+            startedHosts.add(line.host());
         }
         var kind =
                 line.origin() == Origin.EVENT
                         ? new Classification(level, Part.MESSAGE)
                         : classifier.classify(line.time(), line.host(), line.text());
-        if (kind.level().compareTo(level) >= 0 && matches(line)) {
+        if (kind.level().compareTo(level) >= 0 && matchesFilters(line)) {
             hasMatch = true;
-            foldedLog.add(line, fold ? kind.part() : Part.MESSAGE);
+            foldedLog.forwardOrBuffer(line, fold ? kind.part() : Part.MESSAGE);
         }
-        if (hasLog()) {
+        if (hasSelectedHostLog()) {
             pendingFaults.forEach(spec.commandLine().getOut()::println);
             pendingFaults.clear();
         }
     }
 
-    private boolean hasLog() {
-        return host == null ? !hosts.isEmpty() : hosts.contains(host);
+    private boolean hasSelectedHostLog() {
+        return host == null ? !startedHosts.isEmpty() : startedHosts.contains(host);
     }
 
     private void print(HostLine line) {
-        if (pendingFaults.isEmpty() && hasLog()) {
+        if (pendingFaults.isEmpty() && hasSelectedHostLog()) {
             spec.commandLine().getOut().println(line);
         } else {
             pendingFaults.add(line);
         }
     }
 
-    private boolean matches(HostLine line) {
+    private boolean matchesFilters(HostLine line) {
         return (host == null || line.host().isEmpty() || line.host().equals(host))
                 && (from == null || !line.time().isBefore(SimTime.of(from)))
                 && (to == null || !line.time().isAfter(SimTime.of(to)))

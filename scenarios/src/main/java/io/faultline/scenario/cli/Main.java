@@ -100,7 +100,7 @@ public final class Main implements Runnable {
     public static void main(String[] arguments) {
         boolean isRun = arguments.length > 0 && arguments[0].equals("run");
         if (isRun) {
-            Preloading.begin();
+            Preloading.startInBackground();
             WorkerBypass.allowNextRun();
         }
         var out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
@@ -137,7 +137,8 @@ public final class Main implements Runnable {
         var commandLine = commandsFor(arguments);
         commandLine.setOut(out);
         commandLine.setErr(err);
-        commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(Terminal.CURRENT.colours()));
+        commandLine.setColorScheme(
+                CommandLine.Help.defaultColorScheme(Terminal.CURRENT.ansiMode()));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setParameterExceptionHandler(Main::misused);
         commandLine.setExecutionExceptionHandler((thrown, line, _) ->
@@ -161,7 +162,7 @@ public final class Main implements Runnable {
         var commandLine = new CommandLine(new Main());
         var sections = commandLine.getHelpSectionMap();
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::commandList);
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::renderCommandList);
         commandLine.addSubcommand("completion", new GenerateCompletion());
         commandLine
                 .getSubcommands()

@@ -35,7 +35,9 @@ final class MuseumCommand implements Runnable {
     static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Museum.open().all().stream().map(IncidentReproduction::name).iterator();
+            return Museum.load().incidentReproductions().stream()
+                    .map(IncidentReproduction::name)
+                    .iterator();
         }
     }
 
@@ -43,14 +45,15 @@ final class MuseumCommand implements Runnable {
     static final class AllNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return titles().keySet().iterator();
+            return titlesByName().keySet().iterator();
         }
     }
 
-    private static Map<String, String> titles() {
-        var museum = Museum.open();
+    private static Map<String, String> titlesByName() {
+        var museum = Museum.load();
         var titles = new LinkedHashMap<String, String>();
-        museum.all().forEach(exhibit -> titles.put(exhibit.name(), exhibit.incident().title()));
+        museum.incidentReproductions()
+                .forEach(exhibit -> titles.put(exhibit.name(), exhibit.incident().title()));
         museum.defects().forEach((name, defect) -> titles.put(name, defect.title()));
         return titles;
     }
@@ -66,8 +69,9 @@ final class MuseumCommand implements Runnable {
             mixinStandardHelpOptions = true)
     int list() {
         var out = spec.commandLine().getOut();
-        var lines = titles().entrySet().stream().map(it -> List.of(it.getKey(), it.getValue()));
-        TextColumns.aligned(lines.toList()).forEach(out::println);
+        var lines =
+                titlesByName().entrySet().stream().map(it -> List.of(it.getKey(), it.getValue()));
+        TextColumns.alignColumns(lines.toList()).forEach(out::println);
         return Exit.OK;
     }
 
@@ -84,14 +88,14 @@ final class MuseumCommand implements Runnable {
                             description = "The incident or bug.",
                             completionCandidates = AllNames.class)
                     String name) {
-        var museum = Museum.open();
+        var museum = Museum.load();
         var defect = museum.defects().get(name);
         spec.commandLine()
                 .getOut()
                 .print(
                         defect == null
-                                ? new IncidentPage(museum.find(name)).text()
-                                : new DefectPage(defect).text());
+                                ? new IncidentPage(museum.findIncident(name)).runAndRenderMarkdown()
+                                : new DefectPage(defect).toMarkdown());
         return Exit.OK;
     }
 
@@ -116,7 +120,7 @@ final class MuseumCommand implements Runnable {
                                     "The random seed, in decimal or hexadecimal (0x…). Default: the"
                                             + " scenario's seed.")
                     String seed) {
-        var exhibit = Museum.open().find(name);
+        var exhibit = Museum.load().findIncident(name);
         var out = spec.commandLine().getOut();
         var err = spec.commandLine().getErr();
         var command = new ArrayList<>(List.of("run", exhibit.failingScenarioName()));
@@ -152,8 +156,11 @@ final class MuseumCommand implements Runnable {
         if (seeds < 1) {
             throw new UsageException("--seeds must be at least 1; got " + seeds);
         }
-        var museum = Museum.open();
-        var chosen = names == null ? museum.all() : names.stream().map(museum::find).toList();
+        var museum = Museum.load();
+        var chosen =
+                names == null
+                        ? museum.incidentReproductions()
+                        : names.stream().map(museum::findIncident).toList();
         var out = spec.commandLine().getOut();
         int wrong = 0;
         for (var exhibit : chosen) {

@@ -15,16 +15,16 @@ import java.util.function.Function;
 /// syntax as scenario files.
 abstract class OptionConverters<T> implements ITypeConverter<T> {
 
-    private final Function<String, T> reader;
+    private final Function<String, T> parser;
 
-    private OptionConverters(Function<String, T> reader) {
-        this.reader = reader;
+    private OptionConverters(Function<String, T> parser) {
+        this.parser = parser;
     }
 
     @Override
     public T convert(String text) {
         try {
-            return reader.apply(text);
+            return parser.apply(text);
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }
@@ -68,10 +68,10 @@ abstract class OptionConverters<T> implements ITypeConverter<T> {
     /// A seed: all 64 bits, in decimal or in hexadecimal with `0x`.
     static final class Seed extends OptionConverters<Long> {
         Seed() {
-            super(Seed::read);
+            super(Seed::parseSeed);
         }
 
-        private static long read(String text) {
+        private static long parseSeed(String text) {
             try {
                 return Seeds.seed(text);
             } catch (IllegalArgumentException e) {

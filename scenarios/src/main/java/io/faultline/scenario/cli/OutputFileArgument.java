@@ -17,21 +17,22 @@ import java.util.regex.Pattern;
 record OutputFileArgument(Path path) {
 
     private static final int MAX_SYMLINKS = 40;
-    private static final Pattern DESCRIPTORS =
+    private static final Pattern FD_DIRECTORY_PATTERN =
             Pattern.compile("/proc/\\d+(/task/\\d+)?/fd|/dev/fd");
 
     /// Returns the writer of standard output or standard error, if the path refers to either.
-    Optional<PrintWriter> writer(PrintWriter out, PrintWriter err) throws IOException {
-        return switch (descriptor().orElse("")) {
+    Optional<PrintWriter> standardStreamWriter(PrintWriter out, PrintWriter err)
+            throws IOException {
+        return switch (descriptorNumber().orElse("")) {
             case "1" -> Optional.of(out);
             case "2" -> Optional.of(err);
             default -> Optional.empty();
         };
     }
 
-    /// Writes a text to a file that has no [#writer].
+    /// Writes a text to a file that has no [#standardStreamWriter].
     void write(String text) throws IOException {
-        if (descriptor().isEmpty()) {
+        if (descriptorNumber().isEmpty()) {
             WholeFile.write(path, text);
         } else {
             Files.write(
@@ -44,10 +45,10 @@ record OutputFileArgument(Path path) {
 
     /// Returns the descriptor number that the path refers to, if any. Symlinks are followed one at
     /// a time, because the last one leads from the descriptor to the underlying file.
-    private Optional<String> descriptor() throws IOException {
+    private Optional<String> descriptorNumber() throws IOException {
         var file = path.toAbsolutePath();
         for (int link = 0; link < MAX_SYMLINKS && file.getParent() != null; link++) {
-            if (DESCRIPTORS.matcher(file.getParent().toRealPath().toString()).matches()) {
+            if (FD_DIRECTORY_PATTERN.matcher(file.getParent().toRealPath().toString()).matches()) {
                 return Optional.of(file.getFileName().toString());
             }
             if (!Files.isSymbolicLink(file)) {

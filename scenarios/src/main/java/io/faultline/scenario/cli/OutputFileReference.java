@@ -17,25 +17,25 @@ final class OutputFileReference {
 
     private OutputFileReference() {}
 
-    static List<ReferenceSection> sections() {
+    static List<ReferenceSection> loadSections() {
         try (var in = OutputFileReference.class.getResourceAsStream(RESOURCE)) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return Stream.of(text.split("(?m)^## "))
                     .skip(1)
-                    .map(OutputFileReference::section)
+                    .map(OutputFileReference::parseSection)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("the list of files cannot be read", e);
         }
     }
 
-    private static ReferenceSection section(String text) {
+    private static ReferenceSection parseSection(String text) {
         var lines = text.lines().toList();
         var rows = new ArrayList<List<String>>();
         var before = new ArrayList<String>();
         for (var line : lines.subList(1, lines.size())) {
             if (line.startsWith("|")) {
-                rows.add(cells(line));
+                rows.add(splitTableRow(line));
             } else if (!line.isBlank()) {
                 before.add(line);
             }
@@ -47,7 +47,7 @@ final class OutputFileReference {
                 rows.subList(2, rows.size())); // without the line below the heads
     }
 
-    private static List<String> cells(String line) {
+    private static List<String> splitTableRow(String line) {
         return Stream.of(line.substring(1, line.length() - 1).split("\\|"))
                 .map(String::strip)
                 .toList();

@@ -15,14 +15,14 @@ final class Preloading {
     private Preloading() {}
 
     /// Starts the background thread if there is a second processor.
-    static void begin() {
+    static void startInBackground() {
         if (Runtime.getRuntime().availableProcessors() > 1) {
-            Thread.ofPlatform().daemon().name("preloading").start(Preloading::load);
+            Thread.ofPlatform().daemon().name("preloading").start(Preloading::loadClasses);
         }
     }
 
     /// Loads the classes in the order in which they are needed.
-    private static void load() {
+    private static void loadClasses() {
         try {
             // Parsing durations needs BigDecimal, whose initializer computes large powers of five.
             MethodHandles.lookup().ensureInitialized(BigDecimal.class);

@@ -16,21 +16,21 @@ record PresetScenario(StarterScenario starter, String preset, Deployment deploym
     /// Pauses are confined to this initial period, so that none coincides with an outage.
     private static final Duration PAUSE_WINDOW = Duration.ofMinutes(2);
 
-    private static final Duration FIRST_OUTAGE = PAUSE_WINDOW.plusSeconds(30);
+    private static final Duration FIRST_OUTAGE_TIME = PAUSE_WINDOW.plusSeconds(30);
 
     /// The file from `about` on.
-    String text() {
+    String bodyYaml() {
         var lines = new ArrayList<String>();
         lines.add("about: " + deployment.question());
-        lines.addAll(topology());
-        lines.addAll(protocol());
+        lines.addAll(topologyLines());
+        lines.addAll(protocolLines());
         if (deployment.storage() != Storage.QUORUMS) {
             lines.add(
                     "workload: { rate: %s/s, service: 2ms, clients: { timeout: 2s } } # per shard"
-                            .formatted(Math.max(1, 30 / starter.shards())));
+                            .formatted(Math.max(1, 30 / starter.shardCount())));
         }
-        lines.addAll(faults());
-        lines.addAll(expectations());
+        lines.addAll(faultLines());
+        lines.addAll(expectationLines());
         lines.add("observe: { messages: false }");
         return String.join("\n", lines) + "\n";
     }
@@ -40,11 +40,11 @@ record PresetScenario(StarterScenario starter, String preset, Deployment deploym
     }
 
     private boolean hasZones() {
-        return starter.zones() > 1;
+        return starter.zoneCount() > 1;
     }
 
-    private int replicas() {
-        return Math.min(deployment.replicas(), starter.machines() - 1);
+    private int replicaCount() {
+        return Math.min(deployment.replicas(), starter.machineCount() - 1);
     }
 
     /// The settings that buckets and replication have in common, and those of the system.
@@ -53,25 +53,29 @@ record PresetScenario(StarterScenario starter, String preset, Deployment deploym
                 + deployment.copies().map(more -> ", " + more).orElse("");
     }
 
-    private List<String> topology() {
+    private List<String> topologyLines() {
         var lines = new ArrayList<String>();
         lines.add("topology:");
-        lines.add("  partitions: %s # shards: %s".formatted(starter.shards(), deployment.shard()));
-        lines.add("  nodes: %s # machines that the shards run on".formatted(starter.machines()));
-        lines.add("  zones: " + starter.zones());
+        lines.add(
+                "  partitions: %s # shards: %s"
+                        .formatted(starter.shardCount(), deployment.shard()));
+        lines.add(
+                "  nodes: %s # machines that the shards run on".formatted(starter.machineCount()));
+        lines.add("  zones: " + starter.zoneCount());
         if (hasZones() && killsLeader()) {
             lines.add("  coordinator: z1 # the clients, and the lock store if there is one");
         }
         if (deployment.storage() == Storage.STANDBYS) {
             lines.add(
                     "  buckets: { count: %s, replicas: %s%s } # the data and its replicas"
-                            .formatted(starter.shards(), replicas(), replicationSettings()));
+                            .formatted(
+                                    starter.shardCount(), replicaCount(), replicationSettings()));
         }
         lines.add("  network: { latency: 300us..1ms } # one-way latency between two nodes");
         return lines;
     }
 
-    private List<String> protocol() {
+    private List<String> protocolLines() {
         var lines = new ArrayList<String>();
         lines.add("protocol:");
         lines.add(
@@ -83,17 +87,17 @@ record PresetScenario(StarterScenario starter, String preset, Deployment deploym
                 .ifPresent(takes ->
                         lines.add(
                                 "  recovery: { strategy: { kind: failover, promote: %s }, maxConcurrent: %s } # a replica takes over"
-                                        .formatted(takes, starter.shards())));
+                                        .formatted(takes, starter.shardCount())));
         if (deployment.storage() == Storage.QUORUMS) {
             lines.add(
                     "  replication: { factor: %s%s, timeout: 2s, writes: 5/s, reads: 5/s } # replicas and client load"
-                            .formatted(replicas() + 1, replicationSettings()));
+                            .formatted(replicaCount() + 1, replicationSettings()));
         }
         return lines;
     }
 
     /// The zone comes first where the leader is killed, since only the first leader is known.
-    private List<String> faults() {
+    private List<String> faultLines() {
         var down = deployment.down();
         var outages = new ArrayList<String>();
         outages.add(
@@ -114,7 +118,7 @@ record PresetScenario(StarterScenario starter, String preset, Deployment deploym
                         .formatted(
                                 print(
                                         down.multipliedBy(2L * outages.size() - 1)
-                                                .plus(FIRST_OUTAGE))));
+                                                .plus(FIRST_OUTAGE_TIME))));
         lines.add(
                 "  quiet: %s # no faults: the system should recover"
                         .formatted(print(down.multipliedBy(2))));
@@ -124,14 +128,14 @@ record PresetScenario(StarterScenario starter, String preset, Deployment deploym
         lines.add("    within: 0s.." + print(PAUSE_WINDOW));
         lines.add("    pause: { nodes: { mode: one } }");
         for (int i = 0; i < outages.size(); i++) {
-            lines.add("  - at: " + print(down.multipliedBy(2L * i).plus(FIRST_OUTAGE)));
+            lines.add("  - at: " + print(down.multipliedBy(2L * i).plus(FIRST_OUTAGE_TIME)));
             lines.add("    for: " + print(down));
             lines.add("    " + outages.get(i));
         }
         return lines;
     }
 
-    private List<String> expectations() {
+    private List<String> expectationLines() {
         var lines = new ArrayList<String>();
         lines.add("expect:");
         lines.add(

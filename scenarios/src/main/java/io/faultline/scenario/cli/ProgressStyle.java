@@ -8,7 +8,7 @@ enum ProgressStyle {
     BAR {
         /// Disables line wrapping, so that a narrow terminal truncates the bar.
         @Override
-        String text(HowFar now, long second) {
+        String formatProgress(HowFar now, long second) {
             return "\r\u001b[?7l" + now.bar() + "\u001b[K\u001b[?7h";
         }
 
@@ -22,7 +22,7 @@ enum ProgressStyle {
     /// jobs that are silent for ten.
     PLAIN {
         @Override
-        String text(HowFar now, long second) {
+        String formatProgress(HowFar now, long second) {
             boolean isDue =
                     second < STEADY_INTERVAL_SECONDS
                             ? Long.bitCount(second) == 1
@@ -34,22 +34,22 @@ enum ProgressStyle {
     /// Like [#PLAIN], but silent for the first ten seconds, so short commands print nothing.
     PATIENT {
         @Override
-        String text(HowFar now, long second) {
-            return second < INITIAL_DELAY_SECONDS ? "" : PLAIN.text(now, second);
+        String formatProgress(HowFar now, long second) {
+            return second < INITIAL_DELAY_SECONDS ? "" : PLAIN.formatProgress(now, second);
         }
     },
 
     /// A JSON object on each line.
     JSON {
         @Override
-        String text(HowFar now, long second) {
+        String formatProgress(HowFar now, long second) {
             return now.json() + "\n";
         }
     },
 
     NONE {
         @Override
-        String text(HowFar now, long second) {
+        String formatProgress(HowFar now, long second) {
             return "";
         }
     };
@@ -60,9 +60,10 @@ enum ProgressStyle {
     /// Returns the text to print now, which may be empty.
     ///
     /// @param second the elapsed seconds, starting at 1
-    abstract String text(HowFar now, long second);
+    abstract String formatProgress(HowFar now, long second);
 
-    /// Returns the control sequence that erases the last [#text], if this style erases it.
+    /// Returns the control sequence that erases the last [#formatProgress] output, if this style
+    /// erases it.
     String eraseSequence() {
         return "";
     }

@@ -76,7 +76,7 @@ record ProjectInitializer(Path directory) {
 
     /// Builds the project, tries and writes its scenario, and prints what was found and what is
     /// left to do.
-    Outcome write(Path file, CommandLine command) throws IOException {
+    Outcome generateScenario(Path file, CommandLine command) throws IOException {
         var err = command.getErr();
         Consumer<String> progress =
                 line -> {
@@ -86,18 +86,18 @@ record ProjectInitializer(Path directory) {
         var folder =
                 Files.createDirectories(file.toAbsolutePath().normalize().getParent()).toRealPath();
         return Project.hasBuildFile(directory)
-                ? writeForBuild(file, folder, command, progress)
-                : writeForStack(file, folder, command, progress);
+                ? generateForBuild(file, folder, command, progress)
+                : generateForCompose(file, folder, command, progress);
     }
 
-    private Outcome writeForStack(
+    private Outcome generateForCompose(
             Path file, Path folder, CommandLine command, Consumer<String> progress)
             throws IOException {
         DraftSelection draft;
         try {
-            var stack = stack(folder, progress);
+            var stack = findComposeStack(folder, progress);
             if (stack.isEmpty()) {
-                command.getErr().print(ForeignProject.in(directory).orElseThrow().message());
+                command.getErr().print(ForeignProject.in(directory).orElseThrow().adviceMessage());
                 command.getErr().flush();
                 return Outcome.NOT_WRITTEN;
             }
@@ -114,11 +114,12 @@ record ProjectInitializer(Path directory) {
                             + MODEL_HINT);
             return Outcome.NOT_WRITTEN;
         }
-        return report(draft, file, Optional.empty(), command);
+        return writeAndSummarise(draft, file, Optional.empty(), command);
     }
 
     /// A Compose file with only databases serves a program that runs outside it.
-    private Optional<Stack> stack(Path folder, Consumer<String> progress) throws IOException {
+    private Optional<Stack> findComposeStack(Path folder, Consumer<String> progress)
+            throws IOException {
         var compose = ComposeStack.in(directory.toRealPath(), folder, System.getenv());
         if (compose.filter(ComposeStack::hasApplication).isPresent()) {
             return Optional.of(compose.get());
@@ -133,13 +134,13 @@ record ProjectInitializer(Path directory) {
         return CommandStack.in(directory.toRealPath(), folder, progress).or(() -> compose);
     }
 
-    private Outcome writeForBuild(
+    private Outcome generateForBuild(
             Path file, Path folder, CommandLine command, Consumer<String> progress)
             throws IOException {
         DraftSelection draft;
         Optional<Path> files;
         try {
-            var build = FirstBuild.of(directory.toRealPath(), progress);
+            var build = FirstBuild.run(directory.toRealPath(), progress);
             if (build.modules().stream().allMatch(module -> module.mainClasses().isEmpty())) {
                 progress.accept(
                         "the project has no main class, so nothing was written; if its framework"
@@ -148,7 +149,7 @@ record ProjectInitializer(Path directory) {
                 return Outcome.NOT_WRITTEN;
             }
             var scenario = new ProjectScenario(build.project(), build.modules(), folder);
-            files = scenario.linkFiles();
+            files = scenario.linkProgramFiles();
             draft = new DraftSelection(scenario, progress);
         } catch (IllegalArgumentException e) {
             progress.accept(e.getMessage());
@@ -158,16 +159,16 @@ record ProjectInitializer(Path directory) {
                             + MODEL_HINT);
             return Outcome.NOT_WRITTEN;
         }
-        return report(draft, file, files, command);
+        return writeAndSummarise(draft, file, files, command);
     }
 
     /// Writes the scenario, and prints what it is based on.
     ///
     /// @param files the directory of links that was made for it, if any
-    private static Outcome report(
+    private static Outcome writeAndSummarise(
             DraftSelection draft, Path file, Optional<Path> files, CommandLine command)
             throws IOException {
-        Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
+        Files.writeString(file, draft.scenarioText(), StandardOpenOption.CREATE_NEW);
         var out = command.getOut();
         BiConsumer<String, String> print =
                 (label, line) ->
@@ -176,12 +177,14 @@ record ProjectInitializer(Path directory) {
         draft.warnings().forEach(line -> print.accept("note", line));
         draft.unreachedAddresses().forEach(line -> print.accept("note", line));
         draft.todoItems().forEach(line -> print.accept("to do", line));
-        var failure = draft.failure(file.toString());
+        var failure = draft.describeFailure(file.toString());
         if (failure.isPresent()) {
             print.accept("failed", failure.get());
-            print.accept("logs", "" + draft.writeLogs(Results.folder(draft.name(), "init")));
+            print.accept(
+                    "logs", "" + draft.writeLogs(Results.folder(draft.scenarioName(), "init")));
         } else {
-            draft.evidence().ifPresent(it -> print.accept("ready", "without faults, " + it));
+            draft.describePassedTrial()
+                    .ifPresent(it -> print.accept("ready", "without faults, " + it));
         }
         files.ifPresent(
                 links -> print.accept("written", "" + file.resolveSibling(links.getFileName())));

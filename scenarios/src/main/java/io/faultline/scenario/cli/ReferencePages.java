@@ -58,20 +58,22 @@ public final class ReferencePages {
         var settings =
                 new SettingsReference(
                                 Map.of(Selector.class, "nodes", Quorum.class, "protocol.quorum"))
-                        .with("topology", "topology", Topology.class)
-                        .with("detector", "protocol.detector", FailureDetector.class)
-                        .with("detector", "protocol.suspicion", SuspicionSettings.class)
-                        .with("recovery", "protocol.recovery", RecoverySettings.class)
-                        .with("leadership", "protocol.leadership", Leadership.class)
-                        .with("workload", "workload", Workload.class)
-                        .with("faults", "faults", PlannedFault.class)
-                        .with("faults", "nodes", Selector.class)
-                        .with("actions", "script", PlannedAction.class)
-                        .with("protocol", "protocol", Protocol.class)
-                        .with("scenario", "", Scenario.class);
+                        .withType("topology", "topology", Topology.class)
+                        .withType("detector", "protocol.detector", FailureDetector.class)
+                        .withType("detector", "protocol.suspicion", SuspicionSettings.class)
+                        .withType("recovery", "protocol.recovery", RecoverySettings.class)
+                        .withType("leadership", "protocol.leadership", Leadership.class)
+                        .withType("workload", "workload", Workload.class)
+                        .withType("faults", "faults", PlannedFault.class)
+                        .withType("faults", "nodes", Selector.class)
+                        .withType("actions", "script", PlannedAction.class)
+                        .withType("protocol", "protocol", Protocol.class)
+                        .withType("scenario", "", Scenario.class);
         return List.of(
                 new ReferencePage(
-                        "scenario", "keys of a scenario file", () -> scenarioFiles(settings)),
+                        "scenario",
+                        "keys of a scenario file",
+                        () -> scenarioFileSections(settings)),
                 new ReferencePage(
                         "topology",
                         "nodes, network and buckets",
@@ -100,43 +102,50 @@ public final class ReferencePages {
                 new ReferencePage(
                         "invariants",
                         "invariants, guarantees and goals that a run is checked against",
-                        ReferencePages::expectations),
+                        ReferencePages::expectationSections),
                 new ReferencePage(
                         "diagnoses",
                         "failure patterns that every run is checked for",
-                        ReferencePages::diagnoses),
+                        ReferencePages::diagnosisSections),
                 new ReferencePage(
-                        "metrics", "metrics measured in every run", ReferencePages::metrics),
+                        "metrics", "metrics measured in every run", ReferencePages::metricSections),
                 new ReferencePage(
-                        "events", "observations recorded in the trace", ReferencePages::events),
-                new ReferencePage("presets", "settings of real systems", ReferencePages::presets),
+                        "events",
+                        "observations recorded in the trace",
+                        ReferencePages::eventSections),
                 new ReferencePage(
-                        "lint", "rules that detect contradictory settings", ReferencePages::lint),
+                        "presets", "settings of real systems", ReferencePages::presetSections),
+                new ReferencePage(
+                        "lint",
+                        "rules that detect contradictory settings",
+                        ReferencePages::lintSections),
                 new ReferencePage(
                         "commands", "commands, options and exit codes", CommandReference::sections),
                 new ReferencePage(
-                        "files", "output files and their fields", OutputFileReference::sections),
+                        "files",
+                        "output files and their fields",
+                        OutputFileReference::loadSections),
                 new ReferencePage(
                         "scenarios",
                         "scenarios bundled with Faultline",
-                        ReferencePages::scenarios));
+                        ReferencePages::scenarioSections));
     }
 
-    private static List<ReferenceSection> scenarioFiles(SettingsReference settings) {
+    private static List<ReferenceSection> scenarioFileSections(SettingsReference settings) {
         return Stream.concat(
                         settings.sectionsOf("scenario").stream(),
                         Stream.of(SettingsReference.types()))
                 .toList();
     }
 
-    private static List<ReferenceSection> expectations() {
+    private static List<ReferenceSection> expectationSections() {
         return List.of(
-                invariants(
+                invariantSection(
                         "built-in invariants",
                         "These hold in every run, regardless of settings. A violation is a bug in"
                                 + " Faultline.",
                         Invariant::isLaw),
-                invariants(
+                invariantSection(
                         "guarantees",
                         "A protocol that acts on a wrong view of the cluster can violate these. Use"
                                 + " them in `always`, `breaks` and `tolerates`.",
@@ -162,11 +171,11 @@ public final class ReferencePages {
                                 .map(it ->
                                         List.of(
                                                 inlineCode(it.label()),
-                                                SettingsReference.definition(it)))
+                                                SettingsReference.definitionText(it)))
                                 .toList()));
     }
 
-    private static ReferenceSection invariants(
+    private static ReferenceSection invariantSection(
             String title, String text, Predicate<Invariant> which) {
         return new ReferenceSection(
                 title,
@@ -179,7 +188,7 @@ public final class ReferencePages {
                         .toList());
     }
 
-    private static List<ReferenceSection> diagnoses() {
+    private static List<ReferenceSection> diagnosisSections() {
         return List.of(
                 new ReferenceSection(
                         "diagnoses",
@@ -196,11 +205,11 @@ public final class ReferencePages {
                                                         .map(ReferencePages::inlineCode)
                                                         .collect(joining(", ")),
                                                 it.concern().map(Kind::name).orElse("a warning"),
-                                                definition(it.getClass())))
+                                                definitionText(it.getClass())))
                                 .toList()));
     }
 
-    private static List<ReferenceSection> metrics() {
+    private static List<ReferenceSection> metricSections() {
         return List.of(
                 new ReferenceSection(
                         "metrics",
@@ -211,7 +220,7 @@ public final class ReferencePages {
                                 .map(metric ->
                                         List.of(
                                                 inlineCode(metric.key()),
-                                                tags(metric),
+                                                describeTags(metric),
                                                 metric.description()))
                                 .toList()),
                 new ReferenceSection(
@@ -225,11 +234,11 @@ public final class ReferencePages {
                                                 tag.choices().stream()
                                                         .map(ReferencePages::inlineCode)
                                                         .collect(joining(", ")),
-                                                SettingsReference.definition(tag)))
+                                                SettingsReference.definitionText(tag)))
                                 .toList()));
     }
 
-    private static String tags(Metric metric) {
+    private static String describeTags(Metric metric) {
         var tags = new ArrayList<>(metric.tags());
         boolean hasPlace = tags.containsAll(LOCATION_TAGS);
         if (hasPlace) {
@@ -242,11 +251,13 @@ public final class ReferencePages {
     }
 
     /// Groups the observations by the part of the model that emits them.
-    private static List<ReferenceSection> events() {
+    private static List<ReferenceSection> eventSections() {
         var families = new LinkedHashMap<String, List<Class<?>>>();
-        families.put("observations", records(Observed.class));
+        families.put("observations", observationRecordsOf(Observed.class));
         for (var part : Observed.OfPart.class.getPermittedSubclasses()) {
-            families.put(Kind.name(part).replace("-observed", "") + " observations", records(part));
+            families.put(
+                    Kind.name(part).replace("-observed", "") + " observations",
+                    observationRecordsOf(part));
         }
         return Stream.concat(
                         families.entrySet().stream()
@@ -256,29 +267,29 @@ public final class ReferencePages {
                                                 "",
                                                 List.of("Observation", "Fields", "Observed when"),
                                                 family.getValue().stream()
-                                                        .map(ReferencePages::observation)
+                                                        .map(ReferencePages::observationRow)
                                                         .toList())),
-                        Stream.of(messages()))
+                        Stream.of(messageSection()))
                 .toList();
     }
 
-    private static List<Class<?>> records(Class<?> family) {
+    private static List<Class<?>> observationRecordsOf(Class<?> family) {
         return Stream.<Class<?>>of(family.getPermittedSubclasses())
                 .filter(Class::isRecord)
                 .filter(Observation.class::isAssignableFrom)
                 .toList();
     }
 
-    private static List<String> observation(Class<?> kind) {
+    private static List<String> observationRow(Class<?> kind) {
         return List.of(
                 inlineCode(Kind.name(kind)),
                 Stream.of(kind.getRecordComponents())
                         .map(part -> inlineCode(Kind.kebab(part.getName())))
                         .collect(joining(", ")),
-                definition(kind));
+                definitionText(kind));
     }
 
-    private static ReferenceSection messages() {
+    private static ReferenceSection messageSection() {
         return new ReferenceSection(
                 "messages",
                 "Network faults can be restricted to specific message kinds. A reliable message is"
@@ -289,17 +300,17 @@ public final class ReferencePages {
                                 List.of(
                                         inlineCode(Kind.name(kind)),
                                         kind.isReliable() ? "yes" : "no",
-                                        SettingsReference.definition(kind)))
+                                        SettingsReference.definitionText(kind)))
                         .toList());
     }
 
-    private static List<ReferenceSection> presets() {
-        return Presets.names().stream().map(ReferencePages::preset).toList();
+    private static List<ReferenceSection> presetSections() {
+        return Presets.names().stream().map(ReferencePages::presetSection).toList();
     }
 
-    private static ReferenceSection preset(String name) {
+    private static ReferenceSection presetSection(String name) {
         var preset = Presets.named(name);
-        var formulas = Presets.formulas(name);
+        var formulas = Presets.formulasByPath(name);
         return new ReferenceSection(
                 name,
                 "%s ([%s](%s)).%s According to its documentation: %s. According to its source code: %s.%s"
@@ -349,7 +360,7 @@ public final class ReferencePages {
                         .collect(joining(", ", " (", ")"));
     }
 
-    private static List<ReferenceSection> lint() {
+    private static List<ReferenceSection> lintSections() {
         return List.of(
                 new ReferenceSection(
                         "rules",
@@ -359,12 +370,12 @@ public final class ReferencePages {
                                 .map(rule ->
                                         List.of(
                                                 inlineCode(rule.name()),
-                                                definition(rule.getClass())))
+                                                definitionText(rule.getClass())))
                                 .toList()));
     }
 
     /// Lists the bundled scenarios, with one section per directory.
-    private static List<ReferenceSection> scenarios() {
+    private static List<ReferenceSection> scenarioSections() {
         var folders = new LinkedHashMap<String, List<Source>>();
         Catalogue.load()
                 .all()
@@ -383,17 +394,19 @@ public final class ReferencePages {
                                 folder.getKey(),
                                 "",
                                 List.of("Scenario", "About"),
-                                folder.getValue().stream().map(ReferencePages::scenario).toList()))
+                                folder.getValue().stream()
+                                        .map(ReferencePages::scenarioRow)
+                                        .toList()))
                 .toList();
     }
 
-    private static List<String> scenario(Source source) {
+    private static List<String> scenarioRow(Source source) {
         return List.of(
                 inlineCode(source.name()),
                 new ScenarioParser().parse(source, Map.of()).about().orElse(""));
     }
 
-    private static String definition(Class<?> kind) {
+    private static String definitionText(Class<?> kind) {
         var definition = kind.getAnnotation(Definition.class);
         return definition == null ? "" : definition.value();
     }

@@ -150,7 +150,7 @@ final class ReplayCommand implements Callable<Integer> {
     private void print(Replay replay, Optional<String> expected, boolean differs)
             throws IOException {
         var run = replay.run();
-        boolean onlyDumps = debug.hasDumps() && from == null && to == null;
+        boolean onlyDumps = debug.requestsThreadDumps() && from == null && to == null;
         var lines = onlyDumps ? Stream.<Line>empty() : lines(run.result().trace());
         var out = spec.commandLine().getOut();
         if (json) {
@@ -205,8 +205,8 @@ final class ReplayCommand implements Callable<Integer> {
                         .with("verdict", result.verdict().answer())
                         .with("exitCode", result.verdict().exitCode())
                         .with("log", lines.map(ReplayCommand::json));
-        return (debug.hasDumps()
-                        ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::json))
+        return (debug.requestsThreadDumps()
+                        ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::toJson))
                         : object)
                 .toIndentedJson();
     }

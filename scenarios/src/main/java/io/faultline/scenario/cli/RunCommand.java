@@ -129,7 +129,7 @@ final class RunCommand implements Callable<Integer> {
                             err.println(
                                     written.places()
                                             .nearestPosition(
-                                                    "programs." + start.program() + ".main")
+                                                    "programs." + start.programName() + ".main")
                                             .problem(
                                                     Quantity.inMilliseconds(start.description()))));
             run.limitation().ifPresent(check -> err.println("faultline: " + check.finding()));
@@ -158,7 +158,7 @@ final class RunCommand implements Callable<Integer> {
     /// run.
     private String summary(Run run) throws IOException {
         var text = new StringBuilder();
-        boolean colour = !noColor && Terminal.CURRENT.colours().enabled();
+        boolean colour = !noColor && Terminal.CURRENT.ansiMode().enabled();
         new TextSummary(colour).print(run.result(), text);
         return Launcher.rewriteReproduceLines(Path.of(""), text.toString());
     }
@@ -171,7 +171,7 @@ final class RunCommand implements Callable<Integer> {
 
     private void write(String xml, OutputFileArgument file, Watch watch) throws IOException {
         var commandLine = spec.commandLine();
-        var writer = file.writer(commandLine.getOut(), commandLine.getErr());
+        var writer = file.standardStreamWriter(commandLine.getOut(), commandLine.getErr());
         if (writer.isEmpty()) {
             file.write(xml);
             return;

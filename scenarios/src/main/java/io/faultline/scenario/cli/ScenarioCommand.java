@@ -49,7 +49,7 @@ final class ScenarioCommand implements Runnable {
             var about = new ScenarioParser().parse(catalogue.find(name), Map.of()).about();
             lines.add(List.of(name, about.orElse("")));
         }
-        TextColumns.aligned(lines).forEach(out::println);
+        TextColumns.alignColumns(lines).forEach(out::println);
         return Exit.OK;
     }
 
@@ -82,7 +82,7 @@ final class ScenarioCommand implements Runnable {
             out.print(text);
         } else {
             var run = "./faultline run " + source.arguments();
-            WholeFile.write(page, new ScenarioPage(source.read(), text, run).html());
+            WholeFile.write(page, new ScenarioPage(source.read(), text, run).renderHtml());
             out.println(page);
         }
         return Exit.OK;
@@ -106,7 +106,7 @@ final class ScenarioCommand implements Runnable {
             return Exit.OK;
         }
         var lines = Presets.names().stream().map(it -> List.of(it, Presets.named(it).about()));
-        TextColumns.aligned(lines.toList()).forEach(out::println);
+        TextColumns.alignColumns(lines.toList()).forEach(out::println);
         return Exit.OK;
     }
 

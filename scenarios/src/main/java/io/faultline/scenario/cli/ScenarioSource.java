@@ -133,7 +133,7 @@ final class ScenarioSource {
                 added.equals(with(further))
                         ? written
                         : new ScenarioParser(Judge.VOCABULARY).read(source, added);
-        return complete.build(remarks);
+        return complete.buildPrograms(remarks);
     }
 
     private void findClasses() {

@@ -190,7 +190,8 @@ final class SearchCommand implements Callable<Integer> {
         campaigns.recordBuild(List.of(scenario));
         var folder = campaigns.resultsDirectory(CampaignDirectory.Kind.SEARCH, scenario.name());
         try (var engine = engines.engine(jobs, here);
-                var log = shards.openLog(campaigns, folder, plan.text(Version.text()))) {
+                var log =
+                        shards.openLog(campaigns, folder, plan.storedDescription(Version.text()))) {
             remarkOnOthers(plan, folder, log);
             var baseline = baseline(plan, here, folder.path());
             var files = new GuidedScenarios(written, folder.path());
@@ -254,10 +255,11 @@ final class SearchCommand implements Callable<Integer> {
                 () -> howFar(search, earlier, campaign.executedRuns(), System.nanoTime() - start),
                 words -> search.interimReportHtml(version, words, folder.path()),
                 () -> {
-                    var found = new SearchReport(search, campaign.ending().orElseThrow(), version);
+                    var found =
+                            new SearchReport(search, campaign.stopReason().orElseThrow(), version);
                     timelines.retainReported(found);
                     files.write(found);
-                    machine.write(folder.path(), earlier > 0);
+                    machine.writeManifest(folder.path(), earlier > 0);
                     if (isBlackBox && !here.isInterrupted()) {
                         failures.writeMissingResults(
                                 found,
@@ -303,7 +305,7 @@ final class SearchCommand implements Callable<Integer> {
 
     /// Says what can be done next about the gravest failure.
     private void hint(SearchReport report, Path results) throws IOException {
-        var first = report.firstFailures().firstEntry();
+        var first = report.firstFailingSeeds().firstEntry();
         if (first == null) {
             if (report.baseline().isEmpty()
                     && !guided
@@ -416,7 +418,7 @@ final class SearchCommand implements Callable<Integer> {
         long of = search.plan().seeds().count();
         double rate = made / Math.max(1e-9, nanos / 1e9);
         boolean endless = of == Long.MAX_VALUE;
-        long failures = search.failures();
+        long failures = search.failureCount();
         int signatures = search.signatureCount();
         var json =
                 String.format(

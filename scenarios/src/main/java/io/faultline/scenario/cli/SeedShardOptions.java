@@ -59,16 +59,16 @@ final class SeedShardOptions {
             throws IOException {
         checkMergeDirectories(folder.path());
         for (var path : merged) {
-            campaigns.check(new CampaignDirectory(path, folder.kind()), plan);
+            campaigns.checkResumable(new CampaignDirectory(path, folder.kind()), plan);
         }
         var log = campaigns.openLog(folder, plan);
         try {
             for (var path : merged) {
                 var part = new CampaignDirectory(path, folder.kind());
-                try (var other = part.open(plan)) {
+                try (var other = part.openForMerge(plan)) {
                     log.append(other);
                 }
-                FirstFailureReports.copy(path, folder.path());
+                FirstFailureReports.copyReports(path, folder.path());
                 folder.recordVersions(part.versionStamp());
             }
             return log;

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 record SparkSubmit(Optional<String> master) {
 
     /// The value of `--engine` that selects Spark.
-    static final String ENGINE = "spark";
+    static final String ENGINE_NAME = "spark";
 
     /// The jar with Faultline and its Spark engine, but without Spark itself.
-    private static final String JAR = "faultline-spark.jar";
+    private static final String JAR_NAME = "faultline-spark.jar";
 
     private static final int MEGABYTE = 1 << 20;
 
@@ -39,7 +39,7 @@ record SparkSubmit(Optional<String> master) {
     /// @return its exit code
     /// @throws IllegalArgumentException if Spark or the jar is missing
     int run(List<String> arguments) throws IOException {
-        var command = command(jar());
+        var command = submitCommand(findJar());
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -68,7 +68,7 @@ record SparkSubmit(Optional<String> master) {
         }
     }
 
-    private List<String> command(Path jar) {
+    private List<String> submitCommand(Path jar) {
         var script = File.separatorChar == '\\' ? "spark-submit.cmd" : "spark-submit";
         var home = System.getenv("SPARK_HOME");
         var command = new ArrayList<String>();
@@ -100,17 +100,17 @@ record SparkSubmit(Optional<String> master) {
     }
 
     /// Finds the jar: the running one, or one in the installation or the build output.
-    private static Path jar() throws IOException {
+    private static Path findJar() throws IOException {
         var home = Path.of(System.getProperty(Launcher.HOME_PROPERTY, "")).toAbsolutePath();
         return Stream.of(
                         Catalogue.program(),
-                        home.resolve(JAR),
-                        home.resolve("scenarios/spark/target").resolve(JAR))
-                .filter(file -> file.endsWith(JAR) && Files.exists(file))
+                        home.resolve(JAR_NAME),
+                        home.resolve("scenarios/spark/target").resolve(JAR_NAME))
+                .filter(file -> file.endsWith(JAR_NAME) && Files.exists(file))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "--engine spark requires %s; ./mvnw -Pspark package -DskipTests builds it in scenarios/spark/target"
-                                        .formatted(home.resolve(JAR))));
+                                        .formatted(home.resolve(JAR_NAME))));
     }
 }

@@ -33,9 +33,9 @@ import java.util.Optional;
 /// @param jar Faultline's jar
 record StartCache(Path file, Path jar) {
 
-    private static final String FILE = "faultline.cache";
+    private static final String CACHE_FILE_PROPERTY = "faultline.cache";
     private static final String TRAINING_PROPERTY = "faultline.rehearsal";
-    private static final String SCENARIO = "three-regions";
+    private static final String BUNDLED_SCENARIO_NAME = "three-regions";
 
     /// Only validated, so that the training run needs no worker JVM.
     private static final String PROGRAMS_SCENARIO =
@@ -72,7 +72,7 @@ record StartCache(Path file, Path jar) {
             expect: { always: [at-least-once] }
             """;
 
-    private static final String NATIVE_PROGRAM =
+    private static final String NATIVE_PROGRAM_YAML =
             "shell: { command: [bash, -c, 'while sleep 1; do date | tee -a log"
                     + " >/dev/tcp/server/8080; sync log; done'], restartAfter: 1s }";
 
@@ -86,11 +86,11 @@ record StartCache(Path file, Path jar) {
             faults: [{ at: 2s, for: 1s, crash: { nodes: [shell] } }]
             expect: { observed: [{ program-started: {} }] }
             """
-                    .formatted(NATIVE_PROGRAM);
+                    .formatted(NATIVE_PROGRAM_YAML);
 
     /// Returns the configured cache, if any. CI gets none, since it would not survive the job.
     static Optional<StartCache> configured() {
-        var file = System.getProperty(FILE, "");
+        var file = System.getProperty(CACHE_FILE_PROPERTY, "");
         var jar = System.getProperty("java.class.path");
         return file.isEmpty() || Terminal.CURRENT.isCi() || jar.contains(File.pathSeparator)
                 ? Optional.empty()
@@ -107,14 +107,23 @@ record StartCache(Path file, Path jar) {
         try {
             var folder = Files.createTempDirectory("faultline-");
             try {
-                var scenario = Catalogue.load().find(SCENARIO).text();
-                var file = Files.writeString(folder.resolve(SCENARIO + ".yaml"), scenario);
+                var scenario = Catalogue.load().find(BUNDLED_SCENARIO_NAME).text();
+                var file =
+                        Files.writeString(
+                                folder.resolve(BUNDLED_SCENARIO_NAME + ".yaml"), scenario);
                 var nowhere = new PrintWriter(new StringWriter());
-                var results = folder.resolve(SCENARIO).toString();
+                var results = folder.resolve(BUNDLED_SCENARIO_NAME).toString();
                 int code = Main.run(nowhere, nowhere, "run", file.toString(), "--out", results);
-                Main.run(nowhere, nowhere, "check", SCENARIO);
+                Main.run(nowhere, nowhere, "check", BUNDLED_SCENARIO_NAME);
                 var search = folder.resolve("search").toString();
-                Main.run(nowhere, nowhere, "search", SCENARIO, "--seeds=1..2", "--out", search);
+                Main.run(
+                        nowhere,
+                        nowhere,
+                        "search",
+                        BUNDLED_SCENARIO_NAME,
+                        "--seeds=1..2",
+                        "--out",
+                        search);
                 var programs =
                         Files.writeString(folder.resolve("programs.yaml"), PROGRAMS_SCENARIO);
                 Main.run(nowhere, nowhere, "check", programs.toString());
@@ -124,7 +133,7 @@ record StartCache(Path file, Path jar) {
                 }
                 return code;
             } finally {
-                CacheEntry.delete(folder);
+                CacheEntry.deleteRecursively(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -134,11 +143,12 @@ record StartCache(Path file, Path jar) {
     private static void trainOnPrograms(Path folder, PrintWriter nowhere) throws IOException {
         var server = TrainingServer.class;
         Files.createSymbolicLink(
-                folder.resolve("classes"), BundledClasses.extract(server, server.getPackageName()));
+                folder.resolve("classes"),
+                BundledClasses.extractPackage(server, server.getPackageName()));
         var text =
                 TRAINING_SCENARIO.formatted(
                         server.getName(),
-                        Supervisor.unsupportedReason().isEmpty() ? NATIVE_PROGRAM : "");
+                        Supervisor.unsupportedReason().isEmpty() ? NATIVE_PROGRAM_YAML : "");
         var file = Files.writeString(folder.resolve("training.yaml"), text);
         WorkerImage.forCurrentBuild().orElseThrow().build(Sketch.of(Source.of(file)).scenario());
         var out = folder.resolve("out").toString();
@@ -162,7 +172,9 @@ record StartCache(Path file, Path jar) {
             var made = file.resolveSibling(file.getFileName() + ".for");
             var now = cacheKey();
             boolean withWorkers =
-                    WorkerImage.forCurrentBuild().filter(WorkerImage::reserve).isPresent();
+                    WorkerImage.forCurrentBuild()
+                            .filter(WorkerImage::tryReserveForBuild)
+                            .isPresent();
             if (!withWorkers && Files.exists(made) && Files.readString(made).equals(now)) {
                 return Optional.empty();
             }

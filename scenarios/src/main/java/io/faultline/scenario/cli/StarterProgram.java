@@ -9,9 +9,9 @@ import java.util.List;
 /// Java server, a client, and a scenario that tests them.
 final class StarterProgram {
 
-    private static final String SCENARIO = "my-service.yaml";
+    private static final String SCENARIO_FILE = "my-service.yaml";
 
-    private static final List<String> FILES = List.of("Server.java", "Client.java", SCENARIO);
+    private static final List<String> FILES = List.of("Server.java", "Client.java", SCENARIO_FILE);
 
     private StarterProgram() {}
 
@@ -26,6 +26,6 @@ final class StarterProgram {
                 Files.copy(in, folder.resolve(name));
             }
         }
-        return folder.resolve(SCENARIO);
+        return folder.resolve(SCENARIO_FILE);
     }
 }

@@ -8,36 +8,37 @@ import java.util.Optional;
 /// Generates the YAML of the starter scenario that `faultline init` writes for a modelled system.
 /// It injects short pauses, a node crash and, with several zones, a zone outage.
 ///
-/// @param like the preset whose timeouts to use; if empty, the file has example timeouts
-record StarterScenario(String name, Optional<String> like, int shards, int machines, int zones) {
+/// @param presetName the preset whose timeouts to use; if empty, the file has example timeouts
+record StarterScenario(
+        String name, Optional<String> presetName, int shardCount, int machineCount, int zoneCount) {
 
     /// The length of a node or zone outage, many times the detector's timeout.
     private static final Duration OUTAGE_DURATION = Duration.ofMinutes(1);
 
     StarterScenario {
-        if (shards < 1 || machines < 1 || zones < 1) {
+        if (shardCount < 1 || machineCount < 1 || zoneCount < 1) {
             throw new IllegalArgumentException(
                     "--shards, --machines and --zones must each be at least 1");
         }
-        if (machines == 1) {
+        if (machineCount == 1) {
             throw new IllegalArgumentException(
                     "a single node has nothing to fail over to; use at least 2 shards and 2"
                             + " machines");
         }
-        if (machines > shards) {
+        if (machineCount > shardCount) {
             throw new IllegalArgumentException(
                     "--machines must not exceed --shards, because every node needs a shard; got %s and %s"
-                            .formatted(machines, shards));
+                            .formatted(machineCount, shardCount));
         }
-        if (zones > machines) {
+        if (zoneCount > machineCount) {
             throw new IllegalArgumentException(
                     "--zones must not exceed --machines, because every zone needs a node; got %s and %s"
-                            .formatted(zones, machines));
+                            .formatted(zoneCount, machineCount));
         }
     }
 
     /// @param command the command that generates this file, for its header comment
-    String text(String command) {
+    String toYaml(String command) {
         var header =
                 """
                 # Written by: %s
@@ -47,7 +48,9 @@ record StarterScenario(String name, Optional<String> like, int shards, int machi
                 """
                         .formatted(command, name);
         return header
-                + like.map(preset -> new PresetScenario(this, preset, Deployment.of(preset)).text())
+                + presetName
+                        .map(preset ->
+                                new PresetScenario(this, preset, Deployment.of(preset)).bodyYaml())
                         .orElseGet(this::textWithoutPreset);
     }
 
@@ -77,19 +80,19 @@ record StarterScenario(String name, Optional<String> like, int shards, int machi
           "unnecessary.failures{fault:pause}": ["=0"]
         """
                 .formatted(
-                        zones > 1 ? "; then a zone is lost" : "",
-                        shards,
-                        machines,
-                        zones,
-                        timeouts(),
-                        Durations.print(OUTAGE_DURATION.multipliedBy(zones > 1 ? 5 : 3)),
+                        zoneCount > 1 ? "; then a zone is lost" : "",
+                        shardCount,
+                        machineCount,
+                        zoneCount,
+                        exampleTimeoutsYaml(),
+                        Durations.print(OUTAGE_DURATION.multipliedBy(zoneCount > 1 ? 5 : 3)),
                         Durations.print(OUTAGE_DURATION.multipliedBy(2)),
                         Durations.print(OUTAGE_DURATION.dividedBy(2)),
                         Durations.print(OUTAGE_DURATION),
-                        zones > 1 ? zoneOutageYaml() : "");
+                        zoneCount > 1 ? zoneOutageYaml() : "");
     }
 
-    private static String timeouts() {
+    private static String exampleTimeoutsYaml() {
         return """
           detector:
             kind: heartbeat-timeout

@@ -60,7 +60,7 @@ final class SweepCommand extends CellsCommand {
     @Override
     public Integer call() throws IOException {
         var scenario = scenario();
-        var cells = cells(scenario, axes(vary), repeat);
+        var cells = cells(scenario, parseAxes(vary), repeat);
         if (cells.isEmpty()) {
             return Exit.INVALID_SCENARIO;
         }
@@ -72,7 +72,7 @@ final class SweepCommand extends CellsCommand {
         return new Work(
                 new ParameterSweep(plan),
                 plan.completedRuns(log),
-                runs -> howFar(runs, plan.size()),
+                runs -> howFar(runs, plan.totalRuns()),
                 (_, version, words) -> new SweepReport(plan, log, version).html(Optional.of(words)),
                 (_, folder) -> {
                     var report = new SweepReport(plan, log, folder.versionStamp().toString());

@@ -30,7 +30,7 @@ record Terminal(Map<String, String> environment) {
     }
 
     /// Whether the standard output has colours.
-    Ansi colours() {
+    Ansi ansiMode() {
         return isDumb() ? Ansi.OFF : Ansi.AUTO;
     }
 

@@ -39,12 +39,12 @@ final class TextStream extends OutputStream {
             int part = Math.min(bytes.remaining(), offset + length - at);
             bytes.put(from, at, part);
             at += part;
-            decode();
+            decodeBufferedBytes();
         }
     }
 
     /// Keeps an incomplete multi-byte character in the buffer until its remaining bytes arrive.
-    private void decode() throws IOException {
+    private void decodeBufferedBytes() throws IOException {
         decoder.decode(bytes.flip(), characters.clear(), false);
         bytes.compact();
         out.write(characters.array(), 0, characters.position());

@@ -29,30 +29,30 @@ final class ThreadDumps {
                         Printable.sanitize(
                                 "\"%s/%s\" %s"
                                         .formatted(host.name(), thread.name(), thread.state())));
-                thread.stack().forEach(line -> out.println("\t" + Printable.sanitize(line)));
+                thread.frames().forEach(line -> out.println("\t" + Printable.sanitize(line)));
                 out.println();
             }
         }
     }
 
-    static JsonObject json(ThreadDump dump) {
+    static JsonObject toJson(ThreadDump dump) {
         return new JsonObject()
                 .with("t", dump.at())
                 .with("at", dump.at().toString())
-                .with("hosts", dump.hosts().stream().map(ThreadDumps::json));
+                .with("hosts", dump.hosts().stream().map(ThreadDumps::toJson));
     }
 
-    private static JsonObject json(ThreadDump.Host host) {
+    private static JsonObject toJson(ThreadDump.Host host) {
         return new JsonObject()
                 .with("name", host.name())
                 .with("state", host.state())
-                .with("threads", host.threads().stream().map(ThreadDumps::json));
+                .with("threads", host.threads().stream().map(ThreadDumps::toJson));
     }
 
-    private static JsonObject json(ThreadStack thread) {
+    private static JsonObject toJson(ThreadStack thread) {
         return new JsonObject()
                 .with("name", thread.name())
                 .with("state", thread.state().name())
-                .with("stack", thread.stack().stream());
+                .with("stack", thread.frames().stream());
     }
 }

@@ -65,10 +65,10 @@ final class Ticker implements AutoCloseable {
             // People are told sooner that something goes on, since the program itself took time to
             // start.
             if (gauge == ProgressStyle.BAR && !interruption.awaitCommandEnd(every.dividedBy(3))) {
-                show(gauge.text(progress.get(), 0));
+                show(gauge.formatProgress(progress.get(), 0));
             }
             for (long second = 1; !interruption.awaitCommandEnd(every); second++) {
-                show(gauge.text(progress.get(), second));
+                show(gauge.formatProgress(progress.get(), second));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

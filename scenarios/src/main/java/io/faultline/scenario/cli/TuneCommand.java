@@ -55,7 +55,8 @@ final class TuneCommand extends CellsCommand {
     private static final Defaults PROGRAM_DEFAULTS =
             new Defaults(List.of("success.gap max", "error.rate"), 5, 10);
 
-    private record Defaults(List<String> metricsToMinimise, int repeat, int confirmationSeeds) {}
+    private record Defaults(
+            List<String> metricsToMinimise, int seedsPerCell, int confirmationSeeds) {}
 
     @Option(
             names = "--goal",
@@ -132,7 +133,7 @@ final class TuneCommand extends CellsCommand {
         var scenario = scenario();
         boolean ofPrograms = Judge.frame(scenario).ofPrograms();
         var defaults = ofPrograms ? PROGRAM_DEFAULTS : MODEL_DEFAULTS;
-        int seeds = Objects.requireNonNullElse(repeat, defaults.repeat());
+        int seeds = Objects.requireNonNullElse(repeat, defaults.seedsPerCell());
         int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirmationSeeds());
         if (freshSeeds < 2) {
             throw new UsageException("--confirm must be at least 2; got " + freshSeeds);
@@ -140,7 +141,7 @@ final class TuneCommand extends CellsCommand {
         boolean hasCosts = !minimised.isEmpty() || ofPrograms && !maximised.isEmpty();
         var costs =
                 UsageException.wrapInvalidArgument(
-                        () -> costs(hasCosts ? minimised : defaults.metricsToMinimise()));
+                        () -> parseObjectives(hasCosts ? minimised : defaults.metricsToMinimise()));
         var reached =
                 UsageException.wrapInvalidArgument(
                         () -> goals.stream().map(TuningGoal::parse).toList());
@@ -153,10 +154,13 @@ final class TuneCommand extends CellsCommand {
                 ofPrograms && seeds > 0
                         ? deriveTimeoutCandidates(seeds)
                         : List.<TimeoutCandidates>of();
-        var listed = vary.stream().map(it -> withValues(it, derived)).toList();
+        var listed = vary.stream().map(it -> withDerivedValues(it, derived)).toList();
         var axes =
                 system.toSystemAxes(
-                        axes(vary.isEmpty() ? List.of(system.defaultPath() + "=around") : listed),
+                        parseAxes(
+                                vary.isEmpty()
+                                        ? List.of(system.defaultTunedPath() + "=around")
+                                        : listed),
                         this::printNote);
         var varied = cells(scenario, axes, seeds);
         if (varied.isEmpty()) {
@@ -172,8 +176,9 @@ final class TuneCommand extends CellsCommand {
                 RecordCopier.in(
                         asked,
                         "cells",
-                        UsageException.wrapInvalidArgument(
-                                () -> MeasuredCells.of(cells, scenario, asked.comparedMetrics())));
+                        UsageException.wrapInvalidArgument(() ->
+                                MeasuredCells.withMeasuringThresholds(
+                                        cells, scenario, asked.comparedMetrics())));
         if (emit != null) {
             WholeFile.check(emit);
         }
@@ -181,9 +186,9 @@ final class TuneCommand extends CellsCommand {
             printNote(
                     "up to %s of the programs: %s for each of %s (--repeat), then 2 × %s (--confirm)"
                             .formatted(
-                                    Quantity.count(plan.size(), "run"),
+                                    Quantity.count(plan.maxRuns(), "run"),
                                     Quantity.count(seeds, "seed"),
-                                    Quantity.count(cells.size() / seeds, "cell"),
+                                    Quantity.count(cells.totalRuns() / seeds, "cell"),
                                     Quantity.count(freshSeeds, "seed")));
         }
         return run(
@@ -191,7 +196,7 @@ final class TuneCommand extends CellsCommand {
                 scenario,
                 plan.cells(),
                 new SeedShardOptions(),
-                log -> tune(plan, cells, log));
+                log -> createTuningWork(plan, cells, log));
     }
 
     private List<TimeoutCandidates> deriveTimeoutCandidates(int seeds) {
@@ -199,7 +204,7 @@ final class TuneCommand extends CellsCommand {
                 vary.stream()
                         .filter(it -> !it.contains("="))
                         .map(it ->
-                                TimeoutCandidates.measure(
+                                TimeoutCandidates.fromMeasuredLatencies(
                                         it,
                                         values -> parseWithOverrides(values).scenario(),
                                         localEngine(),
@@ -207,15 +212,15 @@ final class TuneCommand extends CellsCommand {
                         .toList());
     }
 
-    private static String withValues(String varied, List<TimeoutCandidates> derived) {
+    private static String withDerivedValues(String varied, List<TimeoutCandidates> derived) {
         return derived.stream()
                 .filter(it -> it.path().equals(varied))
-                .map(it -> varied + "=" + String.join(",", it.axis().values()))
+                .map(it -> varied + "=" + String.join(",", it.candidateAxis().values()))
                 .findFirst()
                 .orElse(varied);
     }
 
-    private List<TuningObjective> costs(List<String> toMinimise) {
+    private List<TuningObjective> parseObjectives(List<String> toMinimise) {
         var all = new ArrayList<>(TuningObjective.parseAll(toMinimise, false));
         all.addAll(TuningObjective.parseAll(maximised, true));
         return all;
@@ -230,7 +235,7 @@ final class TuneCommand extends CellsCommand {
                         .formatted(names.iterator().next(), String.join(", ", names));
     }
 
-    private Work tune(Tuner.Plan plan, ParameterSweep.Plan cells, RunLog log) {
+    private Work createTuningWork(Tuner.Plan plan, ParameterSweep.Plan cells, RunLog log) {
         var tuning =
                 new Tuner(
                         plan,
@@ -242,22 +247,22 @@ final class TuneCommand extends CellsCommand {
         return new Work(
                 tuning,
                 log.size(),
-                runs -> progress(runs, plan.size()),
+                runs -> progress(runs, plan.maxRuns()),
                 (campaign, version, words) ->
                         campaign.whilePaused(() ->
                                 new TuningReport(tuning, written, cells, false, version)
                                         .renderPage(Optional.of(words))),
-                (campaign, folder) -> write(tuning, written, cells, campaign, folder));
+                (campaign, folder) -> writeResults(tuning, written, cells, campaign, folder));
     }
 
-    private CampaignOptions.Written write(
+    private CampaignOptions.Written writeResults(
             Tuner tuning,
             Source written,
             ParameterSweep.Plan cells,
             Campaign campaign,
             CampaignDirectory folder)
             throws IOException {
-        boolean isComplete = campaign.ending().filter(Campaign.Ending.ALL::equals).isPresent();
+        boolean isComplete = campaign.stopReason().filter(Campaign.Ending.ALL::equals).isPresent();
         var report =
                 new TuningReport(
                         tuning, written, cells, isComplete, folder.versionStamp().toString());

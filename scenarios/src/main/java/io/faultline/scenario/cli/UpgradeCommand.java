@@ -59,7 +59,7 @@ final class UpgradeCommand implements Callable<Integer> {
                             + " is a bundled scenario");
         }
         var err = spec.commandLine().getErr();
-        if (Upgrade.isNewest(scenario)) {
+        if (Upgrade.hasNewestFormat(scenario)) {
             err.println(
                     "faultline: %s already uses %s"
                             .formatted(scenario.name(), Scenario.API_VERSION));
@@ -75,16 +75,16 @@ final class UpgradeCommand implements Callable<Integer> {
                                 "faultline: added %s: %s, which was the default in faultline/v1"
                                         .formatted(path, value)));
         if (inPlace) {
-            replace(Path.of(scenario.name()).toRealPath(), upgrade.text());
+            replaceAtomically(Path.of(scenario.name()).toRealPath(), upgrade.upgradedText());
         } else {
-            spec.commandLine().getOut().print(upgrade.text());
+            spec.commandLine().getOut().print(upgrade.upgradedText());
         }
         return Exit.OK;
     }
 
     /// Replaces a file atomically and keeps its mode. Until the new file has that mode, only its
     /// owner can read it.
-    private static void replace(Path file, String text) throws IOException {
+    private static void replaceAtomically(Path file, String text) throws IOException {
         var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view == null || !Files.isRegularFile(file)) {
             WholeFile.write(file, text);

@@ -26,7 +26,7 @@ final class VersionGuard {
     /// Checks the versions of a directory's runs before more runs are added. Accepts runs from a
     /// release with a warning, unless they ran programs: the simulated host has changed since, and
     /// early releases did not record the build that they ran.
-    void check(Path folder, VersionStamp there, boolean hasPrograms) {
+    void checkStoredVersions(Path folder, VersionStamp there, boolean hasPrograms) {
         if (there.isOnlyVersion(Version.text())) {
             return;
         }
@@ -40,7 +40,7 @@ final class VersionGuard {
                                 Version.text());
         if (!areMixed
                 && there.isDifferentBuild(Version.text())
-                && (hasPrograms || !there.areReleases())) {
+                && (hasPrograms || !there.areAllReleases())) {
             throw new UsageException(
                     said
                             + ", whose model may differ; start again with --out, or combine them"

@@ -78,8 +78,8 @@ final class WatchCommand implements Callable<Integer> {
                 var watching =
                         new WatchSession(
                                 watchedScenario(), port, Version.text(), this::printLine)) {
-            printLine(watching.address().toString());
-            if (!browser.open(watching.address().toString())) {
+            printLine(watching.pageUrl().toString());
+            if (!browser.open(watching.pageUrl().toString())) {
                 spec.commandLine()
                         .getErr()
                         .println("faultline: cannot start a browser; open the address manually");

@@ -18,25 +18,26 @@ import java.util.stream.Stream;
 /// The rewrite is idempotent: the result does not change when it is written and read again.
 public final class ClientDefaults {
 
-    private static final String CLIENTS = "clients";
+    private static final String CLIENTS_KEY = "clients";
 
     private ClientDefaults() {}
 
     /// Hides the placeholders of requests from the substitution of parameters.
     public static Mapping escapePlaceholders(Mapping scenario) {
-        return scenario.get(CLIENTS)
+        return scenario.get(CLIENTS_KEY)
                 .map(it ->
                         scenario.with(
-                                CLIENTS,
-                                mapValues(it, client -> escapeNode(client, savedNames(client)))))
+                                CLIENTS_KEY,
+                                mapValues(
+                                        it, client -> escapeNode(client, savedValueNames(client)))))
                 .orElse(scenario);
     }
 
-    private static List<String> savedNames(Yaml client) {
+    private static List<String> savedValueNames(Yaml client) {
         var steps =
                 client instanceof Mapping settings
                                 && settings.get("setup").orElse(null) instanceof Yaml setup
-                        ? items(setup)
+                        ? asList(setup)
                         : List.<Yaml>of();
         return steps.stream()
                 .flatMap(it ->
@@ -49,7 +50,7 @@ public final class ClientDefaults {
     }
 
     /// A single value stands for a list of one.
-    private static List<Yaml> items(Yaml node) {
+    private static List<Yaml> asList(Yaml node) {
         return node instanceof Sequence(_, var items) ? items : List.of(node);
     }
 
@@ -66,13 +67,15 @@ public final class ClientDefaults {
     /// Adds the hosts of the clients and the defaults for phases, latency and swarm, and turns
     /// `json` into text.
     public static Mapping applyDefaults(Mapping scenario) {
-        if (!(scenario.get(CLIENTS).orElse(null) instanceof Mapping clients)) {
+        if (!(scenario.get(CLIENTS_KEY).orElse(null) instanceof Mapping clients)) {
             return scenario;
         }
         var filled =
                 scenario.with(
-                        CLIENTS,
-                        mapValues(clients, client -> mapValues(client, ClientDefaults::request)));
+                        CLIENTS_KEY,
+                        mapValues(
+                                clients,
+                                client -> mapValues(client, ClientDefaults::withJsonAsText)));
         filled =
                 updateSection(
                         filled,
@@ -95,7 +98,7 @@ public final class ClientDefaults {
                                 !(it instanceof Scalar name
                                         && clients.get(name.text()).isPresent()))
                         .toList();
-        var all = topology.with("names", new Sequence(place, withHosts(names, clients)));
+        var all = topology.with("names", new Sequence(place, withClientHosts(names, clients)));
         filled =
                 filled.with(
                         "topology",
@@ -107,23 +110,24 @@ public final class ClientDefaults {
                         withDefault(
                                 withDefault(swarm, "nodes", servers),
                                 "kinds",
-                                ProgramFault.DEFAULT_KINDS.stream()
+                                ProgramFault.DEFAULT_SWARM_KINDS.stream()
                                         .<Yaml>map(kind ->
                                                 new Scalar(swarm.place(), kind, Yaml.Type.TEXT))
                                         .toList()))
                 : filled;
     }
 
-    private static Yaml request(Yaml node) {
+    private static Yaml withJsonAsText(Yaml node) {
         if (node instanceof Sequence(var place, var requests)) {
-            return new Sequence(place, requests.stream().map(ClientDefaults::request).toList());
+            return new Sequence(
+                    place, requests.stream().map(ClientDefaults::withJsonAsText).toList());
         }
         return node instanceof Mapping request && request.get("json").isPresent()
-                ? request.with("json", JsonText.of(request.get("json").get()))
+                ? request.with("json", JsonText.convertToJson(request.get("json").get()))
                 : node;
     }
 
-    private static List<Yaml> withHosts(List<Yaml> given, Mapping clients) {
+    private static List<Yaml> withClientHosts(List<Yaml> given, Mapping clients) {
         var names = new ArrayList<>(given);
         for (var client : clients.entries()) {
             if (client.value() instanceof Mapping

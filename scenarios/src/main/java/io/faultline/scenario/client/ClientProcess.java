@@ -51,26 +51,26 @@ public final class ClientProcess {
             Optional<LoadProfile> load,
             boolean probes) {
         var process = new ClientProcess();
-        process.add("name", name);
-        process.add("index", index);
-        process.add("verify", verify);
-        process.add(client);
-        client.sql().ifPresent(sql -> process.add(sql, sql.kind(servers)));
+        process.addArguments("name", name);
+        process.addArguments("index", index);
+        process.addArguments("verify", verify);
+        process.addArguments(client);
+        client.sql().ifPresent(sql -> process.addArguments(sql, sql.serverKind(servers)));
         process.addAccounts(client, servers);
         var classPath = new ArrayList<>(DriverClassPath.of(client, servers));
         load.ifPresent(profile -> {
-            process.add("load", profile.text(0));
+            process.addArguments("load", profile.toPacingText(0));
             classPath.add(BundledClasses.clientClassPath());
         });
         if (probes) {
-            process.add("probes", true);
+            process.addArguments("probes", true);
         }
         return new ProcessSpec(
                         new NodeId(name),
                         classPath,
                         ClientDriver.class.getName(),
                         process.arguments,
-                        DriverClassPath.properties(client.setsHostHeader()),
+                        DriverClassPath.systemProperties(client.setsHostHeader()),
                         Map.of(),
                         Optional.of(directory),
                         Duration.ZERO,
@@ -78,98 +78,101 @@ public final class ClientProcess {
                 .named(name);
     }
 
-    private void add(DeclaredClient client) {
-        add("rate", client.rate().perSecond());
-        add("concurrency", client.sessions());
+    private void addArguments(DeclaredClient client) {
+        addArguments("rate", client.rate().perSecond());
+        addArguments("concurrency", client.sessionCount());
         if (client.isOpenLoop()) {
-            add("arrivals", client.arrivals().orElse(Arrivals.RANDOM).name());
-            add(
+            addArguments("arrivals", client.arrivals().orElse(Arrivals.RANDOM).name());
+            addArguments(
                     "schedule",
                     client.schedule().orElse(List.of()).stream()
-                            .map(it -> it.at().toNanos() + " " + it.perSecond())
+                            .map(it -> it.at().toNanos() + " " + it.operationsPerSecond())
                             .toList());
         }
-        add("keys", client.keys());
-        add("id", client.id().name());
-        add("accounts", client.accounts());
-        add("setup.steps", IntStream.range(0, client.setup().size()).boxed().toList());
+        addArguments("keys", client.keys());
+        addArguments("id", client.id().name());
+        addArguments("accounts", client.accounts());
+        addArguments("setup.steps", IntStream.range(0, client.setup().size()).boxed().toList());
         for (int i = 0; i < client.setup().size(); i++) {
             addRequest("setup." + i, client.setup().get(i));
         }
         client.http()
                 .ifPresent(http -> {
-                    add("http.hosts", http.hosts());
-                    add("http.port", http.port());
+                    addArguments("http.hosts", http.hosts());
+                    addArguments("http.port", http.port());
                     if (http.tls()) {
-                        add("http.tls", true);
+                        addArguments("http.tls", true);
                     }
-                    add("http.timeout", http.timeout());
-                    add("http.retries", http.retries());
-                    http.backoff().ifPresent(it -> add(it, http.retries()));
+                    addArguments("http.timeout", http.timeout());
+                    addArguments("http.retries", http.retries());
+                    http.backoff().ifPresent(it -> addArguments(it, http.retries()));
                     if (!http.base64().isEmpty()) {
-                        add("http.base64", http.base64());
+                        addArguments("http.base64", http.base64());
                     }
-                    add("http.ok", http.ok());
-                    add("http.refused", http.refused());
-                    http.headers().forEach((name, value) -> add("http.headers." + name, value));
+                    addArguments("http.ok", http.ok());
+                    addArguments("http.refused", http.refused());
+                    http.headers()
+                            .forEach((name, value) -> addArguments("http.headers." + name, value));
                 });
         client.kafka()
                 .ifPresent(kafka -> {
-                    add("kafka.hosts", kafka.hosts());
-                    add("kafka.port", kafka.port());
-                    add("kafka.timeout", kafka.timeout());
+                    addArguments("kafka.hosts", kafka.hosts());
+                    addArguments("kafka.port", kafka.port());
+                    addArguments("kafka.timeout", kafka.timeout());
                     kafka.properties()
-                            .forEach((key, value) -> add("kafka.properties." + key, value));
+                            .forEach(
+                                    (key, value) -> addArguments("kafka.properties." + key, value));
                 });
         client.redis()
                 .ifPresent(redis -> {
-                    add("redis.hosts", redis.hosts());
-                    add("redis.port", redis.port());
-                    add("redis.timeout", redis.timeout());
+                    addArguments("redis.hosts", redis.hosts());
+                    addArguments("redis.port", redis.port());
+                    addArguments("redis.timeout", redis.timeout());
                 });
         client.mongodb()
                 .ifPresent(mongodb -> {
-                    add("mongodb.hosts", mongodb.hosts());
-                    add("mongodb.port", mongodb.port());
-                    add("mongodb.database", mongodb.database());
-                    add("mongodb.authSource", mongodb.authSource());
-                    add("mongodb.timeout", mongodb.timeout());
+                    addArguments("mongodb.hosts", mongodb.hosts());
+                    addArguments("mongodb.port", mongodb.port());
+                    addArguments("mongodb.database", mongodb.database());
+                    addArguments("mongodb.authSource", mongodb.authSource());
+                    addArguments("mongodb.timeout", mongodb.timeout());
                 });
         if (client.onlyReads()) {
-            add("read.mustExist", true);
+            addArguments("read.mustExist", true);
         }
-        add("operations", List.copyOf(client.operations().keySet()));
-        client.operations().forEach(this::addRequest);
-        if (ClientWorkload.of(client.operations().keySet()) == ClientWorkload.REGISTERS) {
-            add("write.overwrites", true);
+        addArguments("operations", List.copyOf(client.requestsByOperation().keySet()));
+        client.requestsByOperation().forEach(this::addRequest);
+        if (ClientWorkload.of(client.requestsByOperation().keySet()) == ClientWorkload.REGISTERS) {
+            addArguments("write.overwrites", true);
         }
     }
 
-    private void add(Backoff backoff, int retries) {
-        add(
+    private void addArguments(Backoff backoff, int retries) {
+        addArguments(
                 "http.backoff.delays",
                 IntStream.rangeClosed(1, Math.min(retries, MAX_RETRY_DELAYS))
                         .mapToObj(it -> backoff.after(it).toNanos())
                         .toList());
-        add("http.backoff.slots", backoff.jitter() instanceof Slots(int slots) ? slots : 1);
+        addArguments(
+                "http.backoff.slots", backoff.jitter() instanceof Slots(int slots) ? slots : 1);
         if (backoff.jitter() instanceof Full) {
-            add("http.backoff.uniform", true);
+            addArguments("http.backoff.uniform", true);
         }
     }
 
-    private void add(SqlDatabase sql, ServiceKind kind) {
-        add("sql.hosts", sql.hosts());
-        add("sql.port", sql.port().orElse(kind.port()));
-        add("sql.server", kind.name());
-        add("sql.database", sql.database());
-        add("sql.timeout", sql.timeout());
+    private void addArguments(SqlDatabase sql, ServiceKind kind) {
+        addArguments("sql.hosts", sql.hosts());
+        addArguments("sql.port", sql.port().orElse(kind.port()));
+        addArguments("sql.server", kind.name());
+        addArguments("sql.database", sql.database());
+        addArguments("sql.timeout", sql.timeout());
     }
 
     private void addAccounts(DeclaredClient client, ClientServers servers) {
         client.sql().ifPresent(sql -> addAccount("sql", sql.account(servers)));
         client.mongodb()
                 .flatMap(it ->
-                        servers.account(
+                        servers.loginAccount(
                                 it.hosts().getFirst(),
                                 ServiceKind.MONGODB,
                                 it.user(),
@@ -177,52 +180,55 @@ public final class ClientProcess {
                 .ifPresent(it -> addAccount("mongodb", it));
         client.redis()
                 .flatMap(it ->
-                        servers.account(
+                        servers.loginAccount(
                                 it.hosts().getFirst(),
                                 ServiceKind.REDIS,
                                 Optional.of("default"),
                                 it.password()))
                 .flatMap(Account::password)
-                .ifPresent(it -> add("redis.password", it));
+                .ifPresent(it -> addArguments("redis.password", it));
     }
 
     private void addAccount(String protocol, Account account) {
-        add(protocol + ".user", account.user());
-        account.password().ifPresent(password -> add(protocol + ".password", password));
+        addArguments(protocol + ".user", account.user());
+        account.password().ifPresent(password -> addArguments(protocol + ".password", password));
     }
 
     private void addRequest(String name, RequestTemplate request) {
-        add(name + ".operation", name);
-        add(name + ".repeatable", ClientWorkload.isSafeToRetry(name, request));
-        request.target()
+        addArguments(name + ".operation", name);
+        addArguments(name + ".repeatable", ClientWorkload.isSafeToRetry(name, request));
+        request.httpMethodAndPath()
                 .ifPresent(target -> {
-                    add(name + ".method", target.getKey());
-                    add(name + ".path", target.getValue());
+                    addArguments(name + ".method", target.getKey());
+                    addArguments(name + ".path", target.getValue());
                 });
-        request.topic().ifPresent(topic -> add(name + ".topic", topic));
-        request.query().ifPresent(query -> add(name + ".query", query));
+        request.topic().ifPresent(topic -> addArguments(name + ".topic", topic));
+        request.query().ifPresent(query -> addArguments(name + ".query", query));
         for (int i = 0; i < request.command().size(); i++) {
-            add(name + ".command." + i, request.command().get(i));
+            addArguments(name + ".command." + i, request.command().get(i));
         }
-        request.collection().ifPresent(collection -> add(name + ".collection", collection));
+        request.collection()
+                .ifPresent(collection -> addArguments(name + ".collection", collection));
         // An argument's key ends at the first '=', which the name of a field may contain.
         request.form()
                 .orElse(Map.of())
                 .forEach((field, value) ->
-                        add(
+                        addArguments(
                                 name + ".form." + URLEncoder.encode(field, StandardCharsets.UTF_8),
                                 value));
-        request.key().ifPresent(key -> add(name + ".key", key));
-        request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
-        request.json().ifPresent(json -> add(name + ".json", json.text()));
-        request.body().ifPresent(body -> add(name + ".body", body));
-        request.ok().ifPresent(path -> add(name + ".ok", path));
-        request.pageParameter().ifPresent(parameter -> add(name + ".pageParameter", parameter));
-        request.save().forEach((value, path) -> add(name + ".save." + value, path));
-        request.selector().ifPresent(path -> add(name + ".select", path));
+        request.key().ifPresent(key -> addArguments(name + ".key", key));
+        request.headers()
+                .forEach((header, value) -> addArguments(name + ".headers." + header, value));
+        request.json().ifPresent(json -> addArguments(name + ".json", json.text()));
+        request.body().ifPresent(body -> addArguments(name + ".body", body));
+        request.ok().ifPresent(path -> addArguments(name + ".ok", path));
+        request.pageParameter()
+                .ifPresent(parameter -> addArguments(name + ".pageParameter", parameter));
+        request.save().forEach((value, path) -> addArguments(name + ".save." + value, path));
+        request.resultJsonPath().ifPresent(path -> addArguments(name + ".select", path));
     }
 
-    private void add(String key, Object value) {
+    private void addArguments(String key, Object value) {
         arguments.add(
                 key
                         + "="

@@ -19,18 +19,18 @@ import java.util.stream.Collectors;
 /// @param programs the settings of a program or host
 public record ClientServers(Function<String, ProgramSettings> programs) {
 
-    Optional<ServiceKind> kind(NodeId host) {
+    Optional<ServiceKind> serviceKind(NodeId host) {
         return programs.apply(host.name())
                 .service()
-                .or(() -> container(host).flatMap(ContainerServer::kind));
+                .or(() -> containerServer(host).flatMap(ContainerServer::kind));
     }
 
     /// The account with which a client logs in. What it does not name comes from the server's
     /// container.
-    Optional<Account> account(
+    Optional<Account> loginAccount(
             NodeId host, ServiceKind kind, Optional<String> user, Optional<Literal> password) {
         var created =
-                container(host).stream()
+                containerServer(host).stream()
                         .flatMap(it -> it.accounts(kind).stream())
                         .filter(it -> user.map(it.user()::equals).orElse(true))
                         .findFirst();
@@ -42,7 +42,7 @@ public record ClientServers(Function<String, ProgramSettings> programs) {
                                         .or(() -> created.flatMap(Account::password))));
     }
 
-    private Optional<ContainerServer> container(NodeId host) {
+    private Optional<ContainerServer> containerServer(NodeId host) {
         var settings = programs.apply(host.name());
         return settings.image()
                 .map(image ->

@@ -63,13 +63,13 @@ enum ClientWorkload {
         return READ_ONLY_OPERATIONS.contains(operation) || request.placeholders().contains(ID);
     }
 
-    void check(Map<String, RequestTemplate> operations, int keys) {
+    void checkOperations(Map<String, RequestTemplate> operations, int keys) {
         operations.forEach((name, request) -> {
             checkSettings(name, request);
             checkSavedValues(
                     name,
                     request,
-                    operations.containsKey("write") && operations.get("write").savesId());
+                    operations.containsKey("write") && operations.get("write").savesAssignedId());
             checkPlaceholders(name, request, keys);
         });
     }
@@ -144,7 +144,7 @@ enum ClientWorkload {
             throw new IllegalArgumentException(
                     "write can save only the id that the service assigns, as in save: { id: $.id }; got %s"
                             .formatted(request.save().keySet()));
-        } else if (!request.isHttp() && request.save().containsValue(SavedValues.LOCATION)) {
+        } else if (!request.isHttp() && request.save().containsValue(SavedValues.LOCATION_HEADER)) {
             throw new IllegalArgumentException(
                     "a query has no Location header; save the first column with save: { id: $ }");
         }
@@ -178,7 +178,7 @@ enum ClientWorkload {
         for (var placeholder : known) {
             if (!used.contains(placeholder)
                     && !sendsIdAlone
-                    && !request.savesId()
+                    && !request.savesAssignedId()
                     && isPlaceholderRequired(placeholder, keys)) {
                 throw new IllegalArgumentException(
                         "%s must contain $%s in its %s%s"

@@ -61,7 +61,7 @@ public record Clients(
                     "only the first %s clients can have 'id: digits'"
                             .formatted(IdFormat.MAX_CLIENTS));
         }
-        checkAssignedIds(clients);
+        rejectSharedServiceIdLists(clients);
         for (var name : clients.keySet()) {
             if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > MAX_NAME_LENGTH) {
                 throw new IllegalArgumentException(
@@ -73,11 +73,11 @@ public record Clients(
 
     /// Rejects clients that share a list with service-assigned ids: the items of one client would
     /// look like duplicates to the other.
-    private static void checkAssignedIds(Map<String, DeclaredClient> clients) {
+    private static void rejectSharedServiceIdLists(Map<String, DeclaredClient> clients) {
         clients.forEach((name, client) ->
                 clients.forEach((otherName, other) -> {
                     if (!name.equals(otherName)
-                            && client.write().filter(RequestTemplate::savesId).isPresent()
+                            && client.write().filter(RequestTemplate::savesAssignedId).isPresent()
                             && client.sharesListWith(other)) {
                         throw new IllegalArgumentException(
                                 "%s saves the ids that the service assigns, so it cannot tell its items from those of %s; use one client with a higher concurrency"
@@ -91,9 +91,9 @@ public record Clients(
     }
 
     /// How long an attempt of each client may take.
-    public Map<String, Duration> timeouts() {
+    public Map<String, Duration> attemptTimeouts() {
         return names().stream()
-                .collect(Collectors.toMap(it -> it, it -> clients.get(it).timeout()));
+                .collect(Collectors.toMap(it -> it, it -> clients.get(it).maxTimeout()));
     }
 
     /// The most by which a run is extended for missing writes.
@@ -111,8 +111,8 @@ public record Clients(
     /// The warm-up of a run; empty if some client has not become ready in its trace.
     ///
     /// @param least the warm-up that the scenario specifies
-    public Optional<Duration> warmup(Duration least, Trace trace) {
-        return readyAt(trace)
+    public Optional<Duration> actualWarmup(Duration least, Trace trace) {
+        return allReadyTime(trace)
                 .map(time ->
                         least.plus(roundUpToStep(Duration.ofNanos(time.nanos()).minus(least))));
     }
@@ -123,7 +123,7 @@ public record Clients(
                 : Duration.ZERO;
     }
 
-    private Optional<SimTime> readyAt(Trace trace) {
+    private Optional<SimTime> allReadyTime(Trace trace) {
         var waiting = new HashSet<>(names());
         for (var report : Annotation.in(trace, ClientStatus.class)) {
             if (report.value().status() == Status.READY

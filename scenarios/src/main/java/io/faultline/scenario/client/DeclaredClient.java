@@ -95,18 +95,19 @@ public record DeclaredClient(
     public DeclaredClient {
         accounts = List.copyOf(accounts);
         setup = List.copyOf(setup);
-        concurrency.ifPresent(it -> checkCount("concurrency", it));
+        concurrency.ifPresent(it -> checkCountInRange("concurrency", it));
         schedule = schedule.map(List::copyOf);
-        schedule.ifPresent(RateChange::checkOrder);
+        schedule.ifPresent(RateChange::requireChronologicalOrder);
         if (concurrency.isPresent() && (arrivals.isPresent() || schedule.isPresent())) {
             throw new IllegalArgumentException(
                     "with arrivals or a schedule, any number of calls may be pending; remove"
                             + " concurrency");
         }
-        checkCount("keys", keys);
+        checkCountInRange("keys", keys);
         var operations =
-                operations(write, append, read, list, copy, transfer, balances, transaction);
-        ClientWorkload.of(operations.keySet()).check(operations, keys);
+                requestsByOperation(
+                        write, append, read, list, copy, transfer, balances, transaction);
+        ClientWorkload.of(operations.keySet()).checkOperations(operations, keys);
         checkProtocolUse(
                 "http",
                 http.isPresent(),
@@ -142,7 +143,7 @@ public record DeclaredClient(
         }
     }
 
-    private static void checkCount(String name, int count) {
+    private static void checkCountInRange(String name, int count) {
         if (count < 1 || count > MAX_COUNT) {
             throw new IllegalArgumentException(
                     "%s must be between 1 and %s; got %s".formatted(name, MAX_COUNT, count));
@@ -164,7 +165,8 @@ public record DeclaredClient(
     }
 
     @SafeVarargs
-    private static Map<String, RequestTemplate> operations(Optional<RequestTemplate>... requests) {
+    private static Map<String, RequestTemplate> requestsByOperation(
+            Optional<RequestTemplate>... requests) {
         var names =
                 List.of(
                                 "write",
@@ -184,7 +186,7 @@ public record DeclaredClient(
         return operations;
     }
 
-    int sessions() {
+    int sessionCount() {
         return concurrency.orElse(DEFAULT_SESSIONS);
     }
 
@@ -195,21 +197,21 @@ public record DeclaredClient(
 
     /// Whether it changes nothing, and so shows only whether the service responds.
     public boolean onlyReads() {
-        return ClientWorkload.of(operations().keySet()) == ClientWorkload.AVAILABILITY;
+        return ClientWorkload.of(requestsByOperation().keySet()) == ClientWorkload.AVAILABILITY;
     }
 
     /// Whether a request names another host than the one that it is sent to.
     boolean setsHostHeader() {
         return Stream.concat(
                         http.map(HttpService::headers).stream(),
-                        Stream.concat(setup.stream(), operations().values().stream())
+                        Stream.concat(setup.stream(), requestsByOperation().values().stream())
                                 .map(RequestTemplate::headers))
                 .flatMap(it -> it.keySet().stream())
-                .anyMatch(RequestTemplate.HOST::equalsIgnoreCase);
+                .anyMatch(RequestTemplate.HOST_HEADER::equalsIgnoreCase);
     }
 
     /// The longest timeout of its attempts.
-    Duration timeout() {
+    Duration maxTimeout() {
         return Stream.of(
                         http.map(HttpService::timeout),
                         kafka.map(KafkaCluster::timeout),
@@ -222,8 +224,9 @@ public record DeclaredClient(
     }
 
     /// The defined requests, by operation name.
-    public Map<String, RequestTemplate> operations() {
-        return operations(write, append, read, list, copy, transfer, balances, transaction);
+    public Map<String, RequestTemplate> requestsByOperation() {
+        return requestsByOperation(
+                write, append, read, list, copy, transfer, balances, transaction);
     }
 
     /// Whether both write to the same route or list the same items.
@@ -235,7 +238,13 @@ public record DeclaredClient(
     private static boolean isSameTarget(
             Optional<RequestTemplate> one, Optional<RequestTemplate> other) {
         Function<RequestTemplate, List<?>> target =
-                it -> List.of(it.target(), it.topic(), it.query(), it.command(), it.collection());
+                it ->
+                        List.of(
+                                it.httpMethodAndPath(),
+                                it.topic(),
+                                it.query(),
+                                it.command(),
+                                it.collection());
         return one.map(target).equals(other.map(target));
     }
 

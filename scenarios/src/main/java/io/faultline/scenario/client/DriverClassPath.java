@@ -23,7 +23,8 @@ public final class DriverClassPath {
     /// Without this property, SLF4J warns on standard error that it has no provider.
     private static final String SLF4J_VERBOSITY = "slf4j.internal.verbosity";
 
-    private static final Map<String, String> PROPERTIES = Map.of(SLF4J_VERBOSITY, "ERROR");
+    private static final Map<String, String> DEFAULT_SYSTEM_PROPERTIES =
+            Map.of(SLF4J_VERBOSITY, "ERROR");
 
     /// One class of each jar.
     private static final List<String> BUNDLED_JAR_CLASSES =
@@ -40,7 +41,7 @@ public final class DriverClassPath {
     ///
     /// @throws IllegalArgumentException if a library cannot be fetched
     public static List<Path> of(DeclaredClient client, ClientServers servers) {
-        return withLibraries(libraries(client, servers));
+        return withLibraries(librariesToResolve(client, servers));
     }
 
     /// The class path of the driver with some client libraries.
@@ -51,7 +52,8 @@ public final class DriverClassPath {
                 libraries
                         .map(Libraries::classPath)
                         .flatMap(text -> ClassPath.of(text, "client").entries().stream());
-        return Stream.concat(BUNDLED_JAR_CLASSES.stream().map(DriverClassPath::location), fetched)
+        return Stream.concat(
+                        BUNDLED_JAR_CLASSES.stream().map(DriverClassPath::locationOfClass), fetched)
                 .distinct()
                 .toList();
     }
@@ -59,8 +61,8 @@ public final class DriverClassPath {
     /// The system properties of the driver.
     ///
     /// @param setsHostHeader whether its requests may have the header `Host`
-    public static Map<String, String> properties(boolean setsHostHeader) {
-        var properties = new TreeMap<>(PROPERTIES);
+    public static Map<String, String> systemProperties(boolean setsHostHeader) {
+        var properties = new TreeMap<>(DEFAULT_SYSTEM_PROPERTIES);
         if (setsHostHeader) {
             properties.put("jdk.httpclient.allowRestrictedHeaders", "host");
         }
@@ -68,20 +70,22 @@ public final class DriverClassPath {
     }
 
     /// The libraries that Maven has to resolve for a client.
-    public static Stream<Libraries> libraries(DeclaredClient client, ClientServers servers) {
+    public static Stream<Libraries> librariesToResolve(
+            DeclaredClient client, ClientServers servers) {
         return Stream.of(
                         client.kafka().map(_ -> ServiceKind.kafkaClientsCoordinates()),
                         client.redis().map(_ -> ServiceKind.jedis()),
                         client.mongodb().map(_ -> ServiceKind.mongoDbDriverCoordinates()),
-                        client.sql().flatMap(sql -> sql.kind(servers).jdbcDriverCoordinates()))
+                        client.sql()
+                                .flatMap(sql -> sql.serverKind(servers).jdbcDriverCoordinates()))
                 .flatMap(Optional::stream)
                 .map(library -> new Libraries(List.of(library)));
     }
 
-    private static Path location(String name) {
+    private static Path locationOfClass(String name) {
         try {
             var type = Class.forName(name, false, DriverClassPath.class.getClassLoader());
-            return BundledClasses.location(type).orElseThrow();
+            return BundledClasses.jarOrDirectoryOf(type).orElseThrow();
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("cannot locate " + name + ", which clients need", e);
         }
@@ -89,7 +93,7 @@ public final class DriverClassPath {
 
     /// The error with which the client's JSONPath library rejects a path; empty if it is valid.
     public static Optional<String> jsonPathError(String path) {
-        PROPERTIES.forEach(System.getProperties()::putIfAbsent);
+        DEFAULT_SYSTEM_PROPERTIES.forEach(System.getProperties()::putIfAbsent);
         try {
             JsonPath.compile(path);
             return Optional.empty();

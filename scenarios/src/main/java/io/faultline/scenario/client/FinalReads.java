@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 /// The lists that one server returned to one client, beside the client's acknowledged writes. They
 /// show whether a write that one list lacks was only late.
 ///
-/// @param lists the answered ones, in order; not empty
-/// @param writes the acknowledged ones, in order of invocation
-public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
+/// @param listResponses the answered ones, in order; not empty
+/// @param acknowledgedWrites the acknowledged ones, in order of invocation
+public record FinalReads(List<ClientCall> listResponses, List<ClientCall> acknowledgedWrites) {
 
     /// A write that a list lacked, and that a later one has.
     ///
-    /// @param list the first list that has it
-    public record Arrival(ClientCall write, ClientCall list) {}
+    /// @param firstListWithWrite the first list that has it
+    public record Arrival(ClientCall write, ClientCall firstListWithWrite) {}
 
     /// Those of each declared client and server.
     public static List<FinalReads> in(ClientHistory history, Clients clients) {
@@ -34,7 +34,7 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
                 .filter(it -> it.kind() == Operation.LIST)
                 .collect(
                         Collectors.groupingBy(
-                                it -> List.of(it.client(), it.server()),
+                                it -> List.of(it.client(), it.listedServer()),
                                 LinkedHashMap::new,
                                 Collectors.toList()))
                 .values()
@@ -53,14 +53,14 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
 
     /// The writes that the last list lacks.
     public List<ClientCall> missingWrites() {
-        return missingIn(lists.getLast());
+        return writesMissingFrom(listResponses.getLast());
     }
 
-    private List<ClientCall> missingIn(ClientCall list) {
-        var items = Set.copyOf(list.items());
-        return writes.stream()
+    private List<ClientCall> writesMissingFrom(ClientCall list) {
+        var items = Set.copyOf(list.listedItems());
+        return acknowledgedWrites.stream()
                 .filter(it ->
-                        it.end().orElseThrow() < list.begin()
+                        it.endIndex().orElseThrow() < list.invocationIndex()
                                 && it.writtenValue().filter(items::contains).isEmpty())
                 .toList();
     }
@@ -68,10 +68,10 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
     /// In order of arrival.
     public List<Arrival> lateArrivals() {
         var arrivals = new ArrayList<Arrival>();
-        for (int i = 1; i < lists.size(); i++) {
-            var list = lists.get(i);
-            var items = Set.copyOf(list.items());
-            missingIn(lists.get(i - 1)).stream()
+        for (int i = 1; i < listResponses.size(); i++) {
+            var list = listResponses.get(i);
+            var items = Set.copyOf(list.listedItems());
+            writesMissingFrom(listResponses.get(i - 1)).stream()
                     .filter(it -> it.writtenValue().filter(items::contains).isPresent())
                     .forEach(write -> arrivals.add(new Arrival(write, list)));
         }
@@ -82,10 +82,13 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
     /// first write during the warm-up.
     public boolean hasLostStoredWrite() {
         var missing = missingWrites();
-        var seen = lists.stream().flatMap(it -> it.items().stream()).collect(Collectors.toSet());
+        var seen =
+                listResponses.stream()
+                        .flatMap(it -> it.listedItems().stream())
+                        .collect(Collectors.toSet());
         return missing.stream()
                 .anyMatch(it ->
-                        it.equals(writes.getFirst())
+                        it.equals(acknowledgedWrites.getFirst())
                                 || it.writtenValue().filter(seen::contains).isPresent());
     }
 }

@@ -28,7 +28,7 @@ public record LoadProfile(List<Step> steps) {
     private static final double MAX_BURST_FACTOR = 30;
 
     /// A period with a constant rate, in milliseconds from the start of chaos.
-    public record Step(long from, long to, double rate) {}
+    public record Step(long from, long to, double rateFactor) {}
 
     public LoadProfile {
         steps = List.copyOf(steps);
@@ -45,20 +45,21 @@ public record LoadProfile(List<Step> steps) {
         double shortest = Math.min(SHORTEST_IDLE_MILLIS, idleLeft);
         int idle = hasIdle ? 1 + random.nextInt(MAX_PERIODS) : 0;
         for (int i = 0; i < idle && idleLeft >= shortest; i++) {
-            double length = logUniform(shortest, idleLeft, random);
+            double length = sampleLogUniform(shortest, idleLeft, random);
             factors.add(randomlyPlacedStep((long) length, all, 0, random));
             idleLeft -= length;
         }
         int bursts = hasBursts ? 1 + random.nextInt(MAX_PERIODS) : 0;
         for (int i = 0; i < bursts; i++) {
-            long length = (long) (all * logUniform(MIN_BURST_FRACTION, MAX_BURST_FRACTION, random));
-            double factor = logUniform(MIN_BURST_FACTOR, MAX_BURST_FACTOR, random);
+            long length =
+                    (long) (all * sampleLogUniform(MIN_BURST_FRACTION, MAX_BURST_FRACTION, random));
+            double factor = sampleLogUniform(MIN_BURST_FACTOR, MAX_BURST_FACTOR, random);
             factors.add(randomlyPlacedStep(length, all, factor, random));
         }
-        return normalised(factors, all);
+        return withMeanFactorOne(factors, all);
     }
 
-    private static double logUniform(double low, double high, RandomStream random) {
+    private static double sampleLogUniform(double low, double high, RandomStream random) {
         return low * StrictMath.pow(high / low, random.nextUniform());
     }
 
@@ -69,7 +70,7 @@ public record LoadProfile(List<Step> steps) {
     }
 
     /// Where periods overlap, idleness wins, or else the strongest burst.
-    private static LoadProfile normalised(List<Step> factors, long all) {
+    private static LoadProfile withMeanFactorOne(List<Step> factors, long all) {
         var edges = new TreeSet<>(List.of(0L, all));
         factors.forEach(it -> edges.addAll(List.of(it.from, it.to)));
         var steps = new ArrayList<Step>();
@@ -77,21 +78,22 @@ public record LoadProfile(List<Step> steps) {
             double rate =
                     factors.stream()
                             .filter(it -> it.from <= from && from < it.to)
-                            .mapToDouble(Step::rate)
+                            .mapToDouble(Step::rateFactor)
                             .reduce(1, (a, b) -> a == 0 || b == 0 ? 0 : Math.max(a, b));
             steps.add(new Step(from, edges.higher(from), rate));
         }
-        double mean = steps.stream().mapToDouble(it -> it.rate * (it.to - it.from)).sum() / all;
+        double mean =
+                steps.stream().mapToDouble(it -> it.rateFactor * (it.to - it.from)).sum() / all;
         return new LoadProfile(
-                steps.stream().map(it -> new Step(it.from, it.to, it.rate / mean)).toList());
+                steps.stream().map(it -> new Step(it.from, it.to, it.rateFactor / mean)).toList());
     }
 
     /// The form that [io.faultline.client.Pacing] reads.
     ///
     /// @param start the start of chaos in epoch milliseconds
-    public String text(long start) {
+    public String toPacingText(long start) {
         return steps.stream()
-                .map(it -> " " + it.rate + " " + (start + it.to))
+                .map(it -> " " + it.rateFactor + " " + (start + it.to))
                 .collect(Collectors.joining("", Long.toString(start), ""));
     }
 }

@@ -72,7 +72,7 @@ public record RequestTemplate(
                             + " service assigns it, as a JSONPath or Location")
                 Map<String, String> save) {
 
-    static final String HOST = "Host";
+    static final String HOST_HEADER = "Host";
 
     public RequestTemplate {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
@@ -185,14 +185,14 @@ public record RequestTemplate(
         try {
             // The client's process allows Host, which this one would reject.
             HttpRequest.newBuilder()
-                    .header(HOST.equalsIgnoreCase(name) ? "X-Host" : name, value.text());
+                    .header(HOST_HEADER.equalsIgnoreCase(name) ? "X-Host" : name, value.text());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("headers cannot be sent: " + e.getMessage(), e);
         }
     }
 
     /// Whether this is a write whose id the service assigns.
-    boolean savesId() {
+    boolean savesAssignedId() {
         return save.containsKey(Placeholders.ID);
     }
 
@@ -201,11 +201,11 @@ public record RequestTemplate(
     }
 
     public boolean isHttp() {
-        return target().isPresent();
+        return httpMethodAndPath().isPresent();
     }
 
     /// The HTTP method and the path; empty for other protocols.
-    Optional<Map.Entry<String, String>> target() {
+    Optional<Map.Entry<String, String>> httpMethodAndPath() {
         return get.map(path -> Map.entry("GET", path))
                 .or(() -> post.map(path -> Map.entry("POST", path)))
                 .or(() -> put.map(path -> Map.entry("PUT", path)))
@@ -213,7 +213,7 @@ public record RequestTemplate(
     }
 
     /// The JSONPath of the result.
-    public Optional<String> selector() {
+    public Optional<String> resultJsonPath() {
         return ids.or(() -> values);
     }
 
@@ -223,7 +223,7 @@ public record RequestTemplate(
     }
 
     /// All texts that may contain a placeholder or a saved value.
-    Stream<String> texts() {
+    Stream<String> templateTexts() {
         return Stream.concat(
                 Stream.of(get, post, put, patch, query, key, body, json.map(JsonText::text))
                         .flatMap(Optional::stream),
@@ -233,6 +233,6 @@ public record RequestTemplate(
     }
 
     List<String> placeholders() {
-        return texts().flatMap(text -> Placeholders.in(text).stream()).toList();
+        return templateTexts().flatMap(text -> Placeholders.in(text).stream()).toList();
     }
 }

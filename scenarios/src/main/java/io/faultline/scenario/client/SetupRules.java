@@ -22,13 +22,15 @@ final class SetupRules {
         var saved = new HashSet<String>();
         for (var step : setup) {
             require(
-                    step.isHttp() && step.selector().isEmpty() && step.pageParameter().isEmpty(),
+                    step.isHttp()
+                            && step.resultJsonPath().isEmpty()
+                            && step.pageParameter().isEmpty(),
                     "a request in setup must not have topic, query, ids, values or pageParameter;"
                             + " 'save' takes values from its response");
             require(
                     step.placeholders().isEmpty(),
                     "a request in setup belongs to no operation, so it has no $id or $key");
-            step.texts()
+            step.templateTexts()
                     .flatMap(text -> references.in(text).stream())
                     .forEach(name ->
                             require(
@@ -46,7 +48,7 @@ final class SetupRules {
         require(
                 operations.stream()
                         .filter(it -> !it.isHttp())
-                        .flatMap(RequestTemplate::texts)
+                        .flatMap(RequestTemplate::templateTexts)
                         .allMatch(text -> references.in(text).isEmpty()),
                 "a Kafka record, query, command or document cannot contain a saved value; remove"
                         + " it");

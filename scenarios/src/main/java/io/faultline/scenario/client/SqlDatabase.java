@@ -48,10 +48,10 @@ public record SqlDatabase(
     /// PostgreSQL.
     ///
     /// @throws IllegalArgumentException if they are not all the same kind of SQL database
-    ServiceKind kind(ClientServers servers) {
+    ServiceKind serverKind(ClientServers servers) {
         var kinds =
                 hosts.stream()
-                        .map(host -> servers.kind(host).orElse(ServiceKind.POSTGRES))
+                        .map(host -> servers.serviceKind(host).orElse(ServiceKind.POSTGRES))
                         .distinct()
                         .toList();
         if (kinds.size() > 1 || kinds.getFirst().jdbcDriverCoordinates().isEmpty()) {
@@ -65,7 +65,7 @@ public record SqlDatabase(
     Account account(ClientServers servers) {
         var named =
                 Optional.of(user).filter(it -> !it.equals(DEFAULT_USER) || password.isPresent());
-        return servers.account(hosts.getFirst(), kind(servers), named, password)
+        return servers.loginAccount(hosts.getFirst(), serverKind(servers), named, password)
                 .orElse(new Account(user, Optional.empty()));
     }
 }

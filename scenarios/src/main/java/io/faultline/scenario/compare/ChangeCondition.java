@@ -17,12 +17,12 @@ public record ChangeCondition(
         ComparedMetric figure, boolean above, double bound, boolean relative, String text) {
 
     /// The number of failure signatures that occur only in the new results.
-    static final ComparedMetric NEW_SIGNATURES = new ComparedMetric("new.signatures");
+    static final ComparedMetric NEW_SIGNATURE_COUNT = new ComparedMetric("new.signatures");
 
     private static final Pattern SYNTAX =
             Pattern.compile(
                     "\\s*([^<>]+?)\\s*([<>])\\s*([-+]?)\\s*(\\d+(?:\\.\\d+)?)\\s*(%|[a-z]+)?\\s*");
-    private static final String EXAMPLE = "'detection.latency p99 > +10%'";
+    private static final String EXAMPLE_CONDITION = "'detection.latency p99 > +10%'";
 
     /// Whether a condition is met.
     public enum Answer {
@@ -42,16 +42,16 @@ public record ChangeCondition(
         if (!parts.matches()) {
             throw new IllegalArgumentException(
                     "a condition must be a metric, > or <, and a change, as in %2$s; got '%1$s'"
-                            .formatted(text, EXAMPLE));
+                            .formatted(text, EXAMPLE_CONDITION));
         }
         var figure = new ComparedMetric(parts.group(1).replaceAll("\\s+", " "));
-        boolean counts = figure.equals(NEW_SIGNATURES);
+        boolean counts = figure.equals(NEW_SIGNATURE_COUNT);
         if (parts.group(3).isEmpty() && !counts) {
             throw new IllegalArgumentException(
                     "the bound in '"
                             + text
                             + "' is a change and must have a sign, as in "
-                            + EXAMPLE);
+                            + EXAMPLE_CONDITION);
         }
         double size = Double.parseDouble(parts.group(4));
         double signed = parts.group(3).equals("-") ? -size : size;
@@ -83,7 +83,7 @@ public record ChangeCondition(
     ///
     /// @param level the significance level
     Answer evaluate(PairedDifference difference, double level) {
-        if (difference.pairs() == 0) {
+        if (difference.pairCount() == 0) {
             return Answer.OPEN;
         }
         var beyond =

@@ -18,7 +18,7 @@ public record ComparedMetric(String name) {
     /// The fraction of conclusive runs that fail.
     public static final ComparedMetric FAILURE_RATE = new ComparedMetric("failing.runs");
 
-    private static final MathContext FOUR_DIGITS = new MathContext(4);
+    private static final MathContext FOUR_SIGNIFICANT_DIGITS = new MathContext(4);
     private static final int LARGE_NUMBER_THRESHOLD = 10_000;
 
     public enum Unit {
@@ -28,7 +28,7 @@ public record ComparedMetric(String name) {
     }
 
     /// The metric's name with its tag filter, without the statistic.
-    public String metric() {
+    public String nameWithoutStatistic() {
         return name.substring(0, metricEndIndex());
     }
 
@@ -82,7 +82,10 @@ public record ComparedMetric(String name) {
     private static String formatNumber(double value) {
         return Math.abs(value) >= LARGE_NUMBER_THRESHOLD
                 ? Quantity.count(Math.round(value))
-                : BigDecimal.valueOf(value).round(FOUR_DIGITS).stripTrailingZeros().toPlainString();
+                : BigDecimal.valueOf(value)
+                        .round(FOUR_SIGNIFICANT_DIGITS)
+                        .stripTrailingZeros()
+                        .toPlainString();
     }
 
     @Override

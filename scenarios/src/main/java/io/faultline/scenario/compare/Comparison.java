@@ -45,11 +45,11 @@ public final class Comparison {
     private static final int EXIT_INCONCLUSIVE = 2;
 
     private final Pairing pairing;
-    private final List<PairedDifference> differences;
+    private final List<PairedDifference> metricDifferences;
     private final Set<ComparedMetric> significantChanges;
-    private final SequencedMap<ChangeCondition, Answer> conditions = new LinkedHashMap<>();
+    private final SequencedMap<ChangeCondition, Answer> answersByCondition = new LinkedHashMap<>();
     private final boolean usesDefaultConditions;
-    private final Optional<LogComparison> logs;
+    private final Optional<LogComparison> logComparison;
 
     /// The result of a comparison, in order of precedence.
     enum Outcome {
@@ -73,21 +73,21 @@ public final class Comparison {
 
     /// The runs that share one failure signature.
     ///
-    /// @param before their number in the base results
-    /// @param after their number in the new results
-    /// @param example one of the runs
-    record Failures(String signature, long before, long after, Row example) {}
+    /// @param baseRunCount their number in the base results
+    /// @param newRunCount their number in the new results
+    /// @param exampleRun one of the runs
+    record Failures(String signature, long baseRunCount, long newRunCount, Row exampleRun) {}
 
     private Comparison(
             Pairing pairing,
-            List<PairedDifference> differences,
+            List<PairedDifference> metricDifferences,
             List<ChangeCondition> asked,
             boolean isRun,
-            Optional<LogComparison> logs) {
-        this.logs = logs;
+            Optional<LogComparison> logComparison) {
+        this.logComparison = logComparison;
         this.pairing = pairing;
-        this.differences = differences;
-        this.significantChanges = significantChanges(differences);
+        this.metricDifferences = metricDifferences;
+        this.significantChanges = significantChanges(metricDifferences);
         this.usesDefaultConditions = asked.isEmpty();
         var all =
                 asked.isEmpty() && !isRun
@@ -96,12 +96,12 @@ public final class Comparison {
         double level = asked.isEmpty() ? HALF_SIGNIFICANCE_LEVEL : SIGNIFICANCE_LEVEL / all.size();
         for (var condition : all) {
             var answer =
-                    condition.figure().equals(ChangeCondition.NEW_SIGNATURES)
-                            ? pairing.pairs().isEmpty()
+                    condition.figure().equals(ChangeCondition.NEW_SIGNATURE_COUNT)
+                            ? pairing.pairsBySeed().isEmpty()
                                     ? Answer.OPEN
                                     : condition.evaluate(newFailures().size())
                             : condition.evaluate(pairing.difference(condition.figure()), level);
-            conditions.put(condition, answer);
+            answersByCondition.put(condition, answer);
         }
     }
 
@@ -138,15 +138,15 @@ public final class Comparison {
                             .formatted(before, first.kind(), after, second.kind()));
         }
         for (var name : named) {
-            check(first, name);
-            check(second, name);
+            requireKnownMetric(first, name);
+            requireKnownMetric(second, name);
         }
         var pairing = Pairing.of(first, second);
         var figures = new LinkedHashSet<>(chosen);
         if (figures.isEmpty()) {
             figures.add(ComparedMetric.FAILURE_RATE);
-            first.names().stream()
-                    .filter(second.names()::contains)
+            first.numberNames().stream()
+                    .filter(second.numberNames()::contains)
                     .filter(Comparison::isComparedByDefault)
                     .map(ComparedMetric::new)
                     .forEach(figures::add);
@@ -154,12 +154,12 @@ public final class Comparison {
         var differences =
                 figures.stream()
                         .map(pairing::difference)
-                        .filter(difference -> difference.pairs() > 0)
+                        .filter(difference -> difference.pairCount() > 0)
                         .toList();
         boolean isRun = first.kind() == Made.RUN;
         try {
             var logs =
-                    isRun && !pairing.isIdentical() && hasPrograms(first)
+                    isRun && !pairing.hasIdenticalTraces() && hasPrograms(first)
                             ? LogComparison.of(before, after)
                             : Optional.<LogComparison>empty();
             return new Comparison(pairing, differences, asked, isRun, logs);
@@ -169,13 +169,13 @@ public final class Comparison {
     }
 
     private static boolean hasPrograms(StoredRuns run) {
-        return run.cells().getFirst().settings().keySet().stream()
+        return run.cells().getFirst().allSettings().keySet().stream()
                 .anyMatch(path -> path.startsWith("programs."));
     }
 
     /// How the logs differ, for two runs of programs.
-    Optional<LogComparison> logs() {
-        return logs;
+    Optional<LogComparison> logComparison() {
+        return logComparison;
     }
 
     /// By default, one statistic of each metric is compared: the mean, except for the gaps between
@@ -187,26 +187,26 @@ public final class Comparison {
                 || statistic.get() == (isGap ? Statistic.Plain.MAX : Statistic.Plain.MEAN);
     }
 
-    private static void check(StoredRuns runs, String name) {
+    private static void requireKnownMetric(StoredRuns runs, String name) {
         var figure = new ComparedMetric(name);
         if (figure.equals(ComparedMetric.FAILURE_RATE)
-                || figure.equals(ChangeCondition.NEW_SIGNATURES)
-                || runs.names().contains(name)
+                || figure.equals(ChangeCondition.NEW_SIGNATURE_COUNT)
+                || runs.numberNames().contains(name)
                 || runs.cells().stream().allMatch(cell -> cell.rows().isEmpty())) {
             return;
         }
         var mean =
                 Stream.of(" mean", " max")
-                        .map(statistic -> figure.metric() + statistic)
+                        .map(statistic -> figure.nameWithoutStatistic() + statistic)
                         .filter(Comparison::isComparedByDefault)
                         .findFirst()
                         .orElseThrow();
-        if (runs.names().contains(mean) && figure.statistic().isEmpty()) {
+        if (runs.numberNames().contains(mean) && figure.statistic().isEmpty()) {
             throw new IllegalArgumentException(
                     "'%s' is a distribution, so you must name a statistic, as in '%s'"
                             .formatted(name, mean));
         }
-        if (runs.names().contains(mean)) {
+        if (runs.numberNames().contains(mean)) {
             throw new IllegalArgumentException(
                     "%s does not record '%s'; available statistics: mean, p50, p90, p99, p99.9 and max"
                             .formatted(runs.path(), name));
@@ -217,7 +217,7 @@ public final class Comparison {
                                 runs.path(),
                                 name,
                                 ComparedMetric.FAILURE_RATE,
-                                runs.names().stream()
+                                runs.numberNames().stream()
                                         .filter(Comparison::isComparedByDefault)
                                         .sorted()
                                         .collect(Collectors.joining(", "))));
@@ -249,7 +249,7 @@ public final class Comparison {
 
     /// The fewest pairs of runs with which one of some differences can be significant. Even if all
     /// n pairs agree, the p-value is 2 / 2^n.
-    public static int pairsNeeded(List<? extends MetricChange> differences) {
+    public static int minPairsForSignificance(List<? extends MetricChange> differences) {
         long tests =
                 differences.stream()
                         .filter(it ->
@@ -265,8 +265,8 @@ public final class Comparison {
     }
 
     /// The differences of all compared metrics that both sides have.
-    List<PairedDifference> differences() {
-        return differences;
+    List<PairedDifference> metricDifferences() {
+        return metricDifferences;
     }
 
     boolean isSignificant(PairedDifference difference) {
@@ -275,15 +275,16 @@ public final class Comparison {
 
     /// The significant differences: the failure rate first, then by decreasing size.
     List<PairedDifference> significantChanges() {
-        return largestFirst(differences.stream().filter(this::isSignificant));
+        return sortLargestFirst(metricDifferences.stream().filter(this::isSignificant));
     }
 
     /// All nonzero differences, significant or not.
     List<PairedDifference> nonzeroDifferences() {
-        return largestFirst(differences.stream().filter(difference -> !difference.isUnchanged()));
+        return sortLargestFirst(
+                metricDifferences.stream().filter(difference -> !difference.isUnchanged()));
     }
 
-    private static List<PairedDifference> largestFirst(Stream<PairedDifference> differences) {
+    private static List<PairedDifference> sortLargestFirst(Stream<PairedDifference> differences) {
         return differences
                 .sorted(
                         Comparator.comparing((PairedDifference difference) ->
@@ -293,8 +294,9 @@ public final class Comparison {
     }
 
     /// The fewest pairs that give a significant result if all differ in the same direction.
-    int neededPairs() {
-        long tested = Math.max(1, differences.stream().filter(it -> !it.isUnchanged()).count());
+    int minPairsIfAllAgree() {
+        long tested =
+                Math.max(1, metricDifferences.stream().filter(it -> !it.isUnchanged()).count());
         int pairs = 1;
         while (Math.scalb(1.0, 1 - pairs) > HALF_SIGNIFICANCE_LEVEL / tested) {
             pairs++;
@@ -302,8 +304,8 @@ public final class Comparison {
         return pairs;
     }
 
-    SequencedMap<ChangeCondition, Answer> conditions() {
-        return conditions;
+    SequencedMap<ChangeCondition, Answer> answersByCondition() {
+        return answersByCondition;
     }
 
     /// Whether a single run has a more severe exit code than the base run with the same seed.
@@ -325,16 +327,17 @@ public final class Comparison {
     }
 
     Outcome outcome() {
-        if (conditions.containsValue(Answer.MET) || usesDefaultConditions && isMoreSevere()) {
+        if (answersByCondition.containsValue(Answer.MET)
+                || usesDefaultConditions && isMoreSevere()) {
             return Outcome.REGRESSION;
         }
-        if (pairing.pairs().isEmpty()) {
+        if (pairing.pairsBySeed().isEmpty()) {
             return Outcome.NOTHING_COMPARED;
         }
         if (hasConclusiveVerdictChange()) {
             return Outcome.DIFFERENT;
         }
-        if (pairing.isIdentical()) {
+        if (pairing.hasIdenticalTraces()) {
             return Outcome.IDENTICAL;
         }
         return significantChanges.isEmpty() ? Outcome.NO_DIFFERENCE_SHOWN : Outcome.DIFFERENT;
@@ -344,7 +347,7 @@ public final class Comparison {
     /// seed, or the runs are identical and only the checks differ.
     boolean hasConclusiveVerdictChange() {
         return !seedsByVerdictChange().isEmpty()
-                && (pairing.before().kind() == Made.RUN || pairing.isIdentical());
+                && (pairing.before().kind() == Made.RUN || pairing.hasIdenticalTraces());
     }
 
     /// 4 for a regression; 2 if there was nothing to compare, or if one of the user's conditions is
@@ -354,7 +357,7 @@ public final class Comparison {
             case REGRESSION -> EXIT_REGRESSION;
             case NOTHING_COMPARED -> EXIT_INCONCLUSIVE;
             case IDENTICAL, DIFFERENT, NO_DIFFERENCE_SHOWN ->
-                    !usesDefaultConditions && conditions.containsValue(Answer.OPEN)
+                    !usesDefaultConditions && answersByCondition.containsValue(Answer.OPEN)
                             ? EXIT_INCONCLUSIVE
                             : 0;
         };
@@ -363,7 +366,7 @@ public final class Comparison {
     /// The settings that differ. For a sweep, values come from the first cell pair that differs.
     List<Setting> changedSettings() {
         var settings = new LinkedHashMap<String, Setting>();
-        for (var cells : pairing.cells()) {
+        for (var cells : pairing.commonCells()) {
             if (!cells.before().scenario().equals(cells.after().scenario())) {
                 changedSettings(cells)
                         .forEach(setting -> settings.putIfAbsent(setting.path(), setting));
@@ -373,8 +376,8 @@ public final class Comparison {
     }
 
     private static List<Setting> changedSettings(Cells cells) {
-        var before = cells.before().settings();
-        var after = cells.after().settings();
+        var before = cells.before().allSettings();
+        var after = cells.after().allSettings();
         var paths = new LinkedHashSet<>(before.keySet());
         paths.addAll(after.keySet());
         // Each run has a seed of its own.
@@ -392,17 +395,17 @@ public final class Comparison {
     }
 
     /// Whether the scenarios of both sides are known, so that their settings can be compared.
-    boolean knowsSettings() {
-        return pairing.cells().stream()
+    boolean hasBothScenarios() {
+        return pairing.commonCells().stream()
                 .allMatch(cells ->
                         !cells.before().scenario().isEmpty()
                                 && !cells.after().scenario().isEmpty());
     }
 
     /// The failure signatures of the compared runs, the largest increase first.
-    List<Failures> failures() {
-        var before = bySignature(Pairing.Pair::before);
-        var after = bySignature(Pairing.Pair::after);
+    List<Failures> failuresBySignature() {
+        var before = failedRunsBySignature(Pairing.Pair::before);
+        var after = failedRunsBySignature(Pairing.Pair::after);
         var signatures = new LinkedHashSet<>(after.keySet());
         signatures.addAll(before.keySet());
         return signatures.stream()
@@ -416,12 +419,13 @@ public final class Comparison {
                             (later.isEmpty() ? earlier : later).getFirst());
                 })
                 .sorted(
-                        Comparator.comparingLong(
-                                (Failures failures) -> failures.before() - failures.after()))
+                        Comparator.comparingLong((Failures failures) ->
+                                failures.baseRunCount() - failures.newRunCount()))
                 .toList();
     }
 
-    private SequencedMap<String, List<Row>> bySignature(Function<Pairing.Pair, Row> side) {
+    private SequencedMap<String, List<Row>> failedRunsBySignature(
+            Function<Pairing.Pair, Row> side) {
         var rows = new LinkedHashMap<String, List<Row>>();
         pairing.allPairs().stream()
                 .map(side)
@@ -433,12 +437,16 @@ public final class Comparison {
 
     /// The failures that occur only in the new results.
     List<Failures> newFailures() {
-        return failures().stream().filter(failures -> failures.before() == 0).toList();
+        return failuresBySignature().stream()
+                .filter(failures -> failures.baseRunCount() == 0)
+                .toList();
     }
 
     /// The failures that occur only in the base results.
     List<Failures> vanishedFailures() {
-        return failures().stream().filter(failures -> failures.after() == 0).toList();
+        return failuresBySignature().stream()
+                .filter(failures -> failures.newRunCount() == 0)
+                .toList();
     }
 
     /// The seeds whose verdict changed, keyed by the change, as in `held → violated`. Empty if the
@@ -465,12 +473,12 @@ public final class Comparison {
         var remarks = new ArrayList<String>();
         var before = pairing.before();
         var after = pairing.after();
-        if (!before.name().equals(after.name())
-                && !before.name().isEmpty()
-                && !after.name().isEmpty()) {
+        if (!before.scenarioName().equals(after.scenarioName())
+                && !before.scenarioName().isEmpty()
+                && !after.scenarioName().isEmpty()) {
             remarks.add(
                     "the scenarios differ (%s and %s), so the metrics do not show the effect of a single change"
-                            .formatted(before.name(), after.name()));
+                            .formatted(before.scenarioName(), after.scenarioName()));
         }
         if (!before.versionStamp().equals(after.versionStamp())
                 && !before.versionStamp().versions().isEmpty()
@@ -479,7 +487,7 @@ public final class Comparison {
                     "base was produced by Faultline %s and new by %s, which may also cause differences"
                             .formatted(before.versionStamp(), after.versionStamp()));
         }
-        if (!pairing.sameSeeds() && !pairing.pairs().isEmpty()) {
+        if (!pairing.sameSeeds() && !pairing.pairsBySeed().isEmpty()) {
             remarks.add(
                     "the two sides share no seeds, so each pair includes random variation and only"
                             + " larger differences are significant");
@@ -490,8 +498,11 @@ public final class Comparison {
     }
 
     private void caveats(List<String> remarks, StoredRuns one, StoredRuns other) {
-        var values = other.cells().stream().map(StoredRuns.Cell::values).toList();
-        var cells = one.cells().stream().filter(cell -> !values.contains(cell.values())).toList();
+        var values = other.cells().stream().map(StoredRuns.Cell::variedSettings).toList();
+        var cells =
+                one.cells().stream()
+                        .filter(cell -> !values.contains(cell.variedSettings()))
+                        .toList();
         if (!cells.isEmpty()) {
             remarks.add(
                     "ignored %s of %s with no counterpart in %s: %s%s"
@@ -499,14 +510,14 @@ public final class Comparison {
                                     Quantity.count(cells.size(), "cell"),
                                     one.path(),
                                     other.path(),
-                                    cells.getFirst().values().entrySet().stream()
+                                    cells.getFirst().variedSettings().entrySet().stream()
                                             .map(Object::toString)
                                             .collect(Collectors.joining(" ")),
                                     cells.size() == 1 ? "" : ", …"));
         }
         long runs =
                 one.cells().stream()
-                        .filter(cell -> values.contains(cell.values()))
+                        .filter(cell -> values.contains(cell.variedSettings()))
                         .mapToLong(cell -> cell.rows().size())
                         .sum();
         long left = runs - pairing.allPairs().size();
@@ -518,19 +529,19 @@ public final class Comparison {
     }
 
     /// A summary for the terminal that fits on one screen.
-    public String text() {
-        return new ComparisonText(this).text();
+    public String toText() {
+        return new ComparisonText(this).render();
     }
 
     /// The HTML report, which includes both timelines if single runs are compared.
-    public String html() {
-        return ComparisonPage.of(this).html();
+    public String toHtml() {
+        return ComparisonPage.of(this).render();
     }
 
     /// The comparison as one JSON object.
     ///
     /// @param version the Faultline version
-    public String json(String version) {
+    public String toJson(String version) {
         return ComparisonJson.of(this, version);
     }
 }

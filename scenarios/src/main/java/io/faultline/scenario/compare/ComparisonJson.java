@@ -22,7 +22,7 @@ final class ComparisonJson {
         var impact = new ImpactComparison(pairing);
         var compared =
                 new JsonObject()
-                        .with("pairs", pairing.pairs().size())
+                        .with("pairs", pairing.pairsBySeed().size())
                         .with("runs", pairing.allPairs().size())
                         .with("sameSeeds", pairing.sameSeeds());
         var verdicts = new ArrayList<JsonObject>();
@@ -35,7 +35,7 @@ final class ComparisonJson {
                                         .with("seedTexts", seeds.stream().map(Object::toString))));
         var conditions = new ArrayList<JsonObject>();
         comparison
-                .conditions()
+                .answersByCondition()
                 .forEach((condition, answer) ->
                         conditions.add(
                                 new JsonObject()
@@ -49,65 +49,65 @@ final class ComparisonJson {
                         .with("exitCode", comparison.exitCode())
                         .with(
                                 "base",
-                                json(pairing.before())
-                                        .with("impact", impact.json(Pairing.Pair::before)))
+                                toJson(pairing.before())
+                                        .with("impact", impact.impactJson(Pairing.Pair::before)))
                         .with(
                                 "new",
-                                json(pairing.after())
-                                        .with("impact", impact.json(Pairing.Pair::after)))
+                                toJson(pairing.after())
+                                        .with("impact", impact.impactJson(Pairing.Pair::after)))
                         .with("compared", compared)
                         .with("notes", comparison.caveats())
                         .with(
                                 "settings",
-                                comparison.changedSettings().stream().map(ComparisonJson::json))
+                                comparison.changedSettings().stream().map(ComparisonJson::toJson))
                         .with(
                                 "figures",
-                                comparison.differences().stream()
-                                        .map(it -> json(it, comparison.isSignificant(it))))
-                        .with("newFailures", json(comparison.newFailures()))
-                        .with("vanishedFailures", json(comparison.vanishedFailures()))
+                                comparison.metricDifferences().stream()
+                                        .map(it -> toJson(it, comparison.isSignificant(it))))
+                        .with("newFailures", toJson(comparison.newFailures()))
+                        .with("vanishedFailures", toJson(comparison.vanishedFailures()))
                         .with("verdicts", verdicts)
                         .with("conditions", conditions);
         return comparison
-                .logs()
-                .map(it -> json.with("logs", it.json()))
+                .logComparison()
+                .map(it -> json.with("logs", it.toJson()))
                 .orElse(json)
                 .toIndentedJson();
     }
 
-    private static JsonObject json(StoredRuns runs) {
+    private static JsonObject toJson(StoredRuns runs) {
         return new JsonObject()
                 .with("path", runs.path().toString())
                 .with("made", runs.kind().toString())
-                .with("scenario", runs.name())
+                .with("scenario", runs.scenarioName())
                 .with("seeds", runs.seeds().toString())
                 .with("cells", runs.cells().size());
     }
 
-    private static JsonObject json(Comparison.Setting setting) {
+    private static JsonObject toJson(Comparison.Setting setting) {
         return new JsonObject()
                 .with("path", setting.path())
                 .with("base", setting.before())
                 .with("new", setting.after());
     }
 
-    private static JsonObject json(PairedDifference difference, boolean isShown) {
+    private static JsonObject toJson(PairedDifference difference, boolean isShown) {
         return new JsonObject()
                 .with("figure", difference.metric().name())
-                .with("unit", unit(difference.metric()))
-                .with("pairs", difference.pairs())
+                .with("unit", unitName(difference.metric()))
+                .with("pairs", difference.pairCount())
                 .with("base", difference.baseValue())
                 .with("new", difference.newValue())
                 .with("change", difference.change())
-                .with("low95", difference.interval().map(Confidence::low))
-                .with("high95", difference.interval().map(Confidence::high))
+                .with("low95", difference.confidenceInterval().map(Confidence::low))
+                .with("high95", difference.confidenceInterval().map(Confidence::high))
                 .with("larger", difference.increaseCount())
                 .with("smaller", difference.decreaseCount())
                 .with("chance", difference.pValue())
                 .with("shown", isShown);
     }
 
-    private static String unit(ComparedMetric figure) {
+    private static String unitName(ComparedMetric figure) {
         return switch (figure.unit()) {
             case TIME -> "ns";
             case SHARE -> "share";
@@ -115,12 +115,14 @@ final class ComparisonJson {
         };
     }
 
-    private static Stream<JsonObject> json(List<Failures> all) {
+    private static Stream<JsonObject> toJson(List<Failures> all) {
         return all.stream()
                 .map(failures ->
                         new JsonObject()
                                 .with("signature", failures.signature())
-                                .with("runs", Math.max(failures.before(), failures.after()))
-                                .with("seedText", Long.toString(failures.example().seed())));
+                                .with(
+                                        "runs",
+                                        Math.max(failures.baseRunCount(), failures.newRunCount()))
+                                .with("seedText", Long.toString(failures.exampleRun().seed())));
     }
 }

@@ -25,10 +25,12 @@ import java.util.Optional;
 /// and failures that differ. For two single runs, it also shows the first divergence and both
 /// timelines on a common time axis.
 ///
-/// @param before the timeline of the base run, if single runs are compared and it has one
-/// @param after the timeline of the new run
+/// @param baseTimeline the timeline of the base run, if single runs are compared and it has one
+/// @param newTimeline the timeline of the new run
 record ComparisonPage(
-        Comparison comparison, Optional<StoredTimeline> before, Optional<StoredTimeline> after) {
+        Comparison comparison,
+        Optional<StoredTimeline> baseTimeline,
+        Optional<StoredTimeline> newTimeline) {
 
     private static final int MAX_ROWS = 30;
     private static final int MAX_FINDINGS = 6;
@@ -47,55 +49,58 @@ record ComparisonPage(
                         : Optional.empty());
     }
 
-    String html() {
-        var title = "compare: " + comparison.pairing().after().name();
-        if (before.isEmpty() || after.isEmpty()) {
-            return CampaignHtml.page(title, html -> writeBody(Optional.empty(), html));
+    String render() {
+        var title = "compare: " + comparison.pairing().after().scenarioName();
+        if (baseTimeline.isEmpty() || newTimeline.isEmpty()) {
+            return CampaignHtml.renderPage(title, html -> writeBody(Optional.empty(), html));
         }
         var both =
                 new SynchronizedTimelines(
                         List.of(
-                                timelineData("Base", before.get()),
-                                timelineData("New", after.get())),
+                                timelineData("Base", baseTimeline.get()),
+                                timelineData("New", newTimeline.get())),
                         identicalShards());
-        return both.page(title, html -> writeBody(Optional.of(both), html));
+        return both.renderPage(title, html -> writeBody(Optional.of(both), html));
     }
 
     /// The shards whose timeline rows are equal in both reports.
     private List<String> identicalShards() {
-        var others = after.orElseThrow().partitions();
-        return before.orElseThrow().partitions().entrySet().stream()
+        var others = newTimeline.orElseThrow().barsByShard();
+        return baseTimeline.orElseThrow().barsByShard().entrySet().stream()
                 .filter(it -> it.getValue().equals(others.get(it.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     private static Told timelineData(String name, StoredTimeline page) {
-        return new Told(name, page.data(), page.endNanos());
+        return new Told(name, page.embeddedData(), page.endNanos());
     }
 
     private void writeBody(Optional<SynchronizedTimelines> timelines, Html html) {
         writeBanner(html);
         new ImpactComparison(comparison.pairing()).table().ifPresent(table -> table.write(html));
-        html.raw("<div class=\"pair\">");
+        html.appendRaw("<div class=\"pair\">");
         writeSide("Base", comparison.pairing().before(), html);
         writeSide("New", comparison.pairing().after(), html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
         comparison
                 .caveats()
                 .forEach(remark -> {
                     html.write("<p class=\"note\">%s</p>", "Note: " + remark + ".");
-                    html.raw("\n");
+                    html.appendRaw("\n");
                 });
         writeSettings(html);
-        comparison.logs().ifPresent(logs -> logs.write(html));
+        comparison.logComparison().ifPresent(logs -> logs.writeHtml(html));
         if (timelines.isPresent()) {
-            writeDivergence(FirstDivergence.of(before.orElseThrow(), after.orElseThrow()), html);
+            writeDivergence(
+                    FirstDivergence.of(baseTimeline.orElseThrow(), newTimeline.orElseThrow()),
+                    html);
             CampaignHtml.writeSectionHeading("Aligned timelines", html);
             timelines.get().write(html);
         } else if (comparison.pairing().before().kind() == Made.RUN) {
-            html.raw("<p class=\"note\">No timelines: report.html is missing from one of the");
-            html.raw(" results, or comes from a Faultline version without timelines.</p>\n");
+            html.appendRaw(
+                    "<p class=\"note\">No timelines: report.html is missing from one of the");
+            html.appendRaw(" results, or comes from a Faultline version without timelines.</p>\n");
         }
         writeMetrics(html);
         writeFailures("New failures", comparison.newFailures(), html);
@@ -106,7 +111,7 @@ record ComparisonPage(
     private void writeBanner(Html html) {
         var outcome = comparison.outcome();
         var word = outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        var reason = new ComparisonText(comparison).reason(outcome);
+        var reason = new ComparisonText(comparison).describeReason(outcome);
         new Banner(
                         switch (outcome) {
                             case REGRESSION -> "violated";
@@ -122,21 +127,21 @@ record ComparisonPage(
                         },
                         "compare",
                         Html.capitalise(word),
-                        comparison.pairing().after().name(),
+                        comparison.pairing().after().scenarioName(),
                         Html.capitalise(Quantity.inMilliseconds(reason)) + ".")
                 .write(new LinkedHashMap<>(), html);
     }
 
     private void writeSide(String name, StoredRuns runs, Html html) {
-        html.raw("<div class=\"card\"><h3>" + name + "</h3><p><code>");
-        html.text(runs.path().toString());
-        html.raw("</code></p>\n");
+        html.appendRaw("<div class=\"card\"><h3>" + name + "</h3><p><code>");
+        html.appendText(runs.path().toString());
+        html.appendRaw("</code></p>\n");
         var rows = runs.cells().stream().flatMap(cell -> cell.rows().stream()).toList();
         if (runs.kind() == Made.RUN) {
             writeRun(rows.getFirst(), html);
         } else {
             long failed = rows.stream().filter(Row::isFailure).count();
-            html.element(
+            html.appendElement(
                     "p",
                     "%s of %s failed; seeds %s"
                             .formatted(
@@ -144,27 +149,29 @@ record ComparisonPage(
                                     Quantity.count(rows.size(), "run"),
                                     runs.seeds()));
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void writeRun(Row row, Html html) {
         var answer = Kind.name(row.answer());
-        html.raw("<p><span class=\"badge " + answer + "\">" + row.answer().mark() + " " + answer);
-        html.raw("</span> seed " + row.seed() + "</p>");
+        html.appendRaw(
+                "<p><span class=\"badge " + answer + "\">" + row.answer().mark() + " " + answer);
+        html.appendRaw("</span> seed " + row.seed() + "</p>");
         if (!row.findings().isEmpty()) {
-            html.raw("<ul>");
+            html.appendRaw("<ul>");
             row.findings().entrySet().stream()
                     .limit(MAX_FINDINGS)
                     .forEach(finding -> {
-                        html.raw("<li><code>");
-                        html.text(finding.getKey());
-                        html.raw("</code>: ");
-                        html.text(Quantity.inMilliseconds(finding.getValue()));
-                        html.raw("</li>");
+                        html.appendRaw("<li><code>");
+                        html.appendText(finding.getKey());
+                        html.appendRaw("</code>: ");
+                        html.appendText(Quantity.inMilliseconds(finding.getValue()));
+                        html.appendRaw("</li>");
                     });
-            html.raw("</ul>");
+            html.appendRaw("</ul>");
             if (row.findings().size() > MAX_FINDINGS) {
-                html.element("p", "… and " + (row.findings().size() - MAX_FINDINGS) + " more");
+                html.appendElement(
+                        "p", "… and " + (row.findings().size() - MAX_FINDINGS) + " more");
             }
         }
     }
@@ -176,19 +183,25 @@ record ComparisonPage(
             writeTable(
                     List.of("Setting", "Base", "New"),
                     settings.stream()
-                            .map(it -> List.of(it.path(), orNone(it.before()), orNone(it.after())))
+                            .map(it ->
+                                    List.of(
+                                            it.path(),
+                                            dashIfEmpty(it.before()),
+                                            dashIfEmpty(it.after())))
                             .toList(),
                     html);
         }
     }
 
-    private static String orNone(String value) {
+    private static String dashIfEmpty(String value) {
         return value.isEmpty() ? "–" : value;
     }
 
     private static void writeTable(List<String> columns, List<List<String>> rows, Html html) {
-        html.raw("<div class=\"card\">");
-        var table = html.table("", rows.subList(0, Math.min(MAX_ROWS, rows.size()))).focusable();
+        html.appendRaw("<div class=\"card\">");
+        var table =
+                html.startTable("", rows.subList(0, Math.min(MAX_ROWS, rows.size())))
+                        .keyboardScrollable();
         columns.forEach(table::textColumns);
         table.writeRows(row -> {
             html.write("<td><code>%s</code></td>", row.getFirst());
@@ -197,15 +210,15 @@ record ComparisonPage(
             }
         });
         if (rows.size() > MAX_ROWS) {
-            html.element("p", "… and " + (rows.size() - MAX_ROWS) + " more");
+            html.appendElement("p", "… and " + (rows.size() - MAX_ROWS) + " more");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void writeDivergence(FirstDivergence fork, Html html) {
         CampaignHtml.writeSectionHeading("First divergence", html);
         if (fork.isIdentical()) {
-            html.element("p", "None: both reports show the same events.");
+            html.appendElement("p", "None: both reports show the same events.");
             return;
         }
         html.write(
@@ -216,23 +229,23 @@ record ComparisonPage(
                                 .formatted(
                                         Quantity.count(
                                                 fork.commonPrefixLength(), "identical event")));
-        html.raw("<div class=\"pair\">");
+        html.appendRaw("<div class=\"pair\">");
         writeEvents("Base", 1, fork.baseEvents(), html);
         writeEvents("New", 2, fork.newEvents(), html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void writeEvents(String name, int side, List<Event> events, Html html) {
-        html.raw("<div class=\"card\"><h3>" + name + "</h3><ol>");
+        html.appendRaw("<div class=\"card\"><h3>" + name + "</h3><ol>");
         for (var event : events) {
-            html.raw("<li><a href=\"#" + side + "-event-" + event.index() + "\">");
-            html.text(Quantity.inMilliseconds(new SimTime(event.nanos()).toString()));
-            html.raw("</a> ");
-            html.text(event.text());
-            html.raw("</li>");
+            html.appendRaw("<li><a href=\"#" + side + "-event-" + event.traceIndex() + "\">");
+            html.appendText(Quantity.inMilliseconds(new SimTime(event.timeNanos()).toString()));
+            html.appendRaw("</a> ");
+            html.appendText(event.text());
+            html.appendRaw("</li>");
         }
-        html.raw(events.isEmpty() ? "<li>no more events</li>" : "");
-        html.raw("</ol></div>");
+        html.appendRaw(events.isEmpty() ? "<li>no more events</li>" : "");
+        html.appendRaw("</ol></div>");
     }
 
     private void writeMetrics(Html html) {
@@ -268,8 +281,9 @@ record ComparisonPage(
                             .map(it ->
                                     List.of(
                                             it.signature(),
-                                            Quantity.count(Math.max(it.before(), it.after())),
-                                            Long.toString(it.example().seed())))
+                                            Quantity.count(
+                                                    Math.max(it.baseRunCount(), it.newRunCount())),
+                                            Long.toString(it.exampleRun().seed())))
                             .toList(),
                     html);
         }
@@ -280,7 +294,7 @@ record ComparisonPage(
             CampaignHtml.writeSectionHeading("Regression conditions", html);
             writeTable(
                     List.of("Condition", "Result"),
-                    comparison.conditions().entrySet().stream()
+                    comparison.answersByCondition().entrySet().stream()
                             .map(it ->
                                     List.of(
                                             it.getKey().text(),

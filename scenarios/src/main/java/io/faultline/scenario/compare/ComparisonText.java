@@ -24,26 +24,26 @@ record ComparisonText(Comparison comparison) {
     private static final String COLUMN_GAP = "  ";
     private static final int LABEL_WIDTH = 12;
 
-    String text() {
+    String render() {
         var lines = new ArrayList<String>();
         lines.add(headline());
         lines.add("");
         new ImpactComparison(comparison.pairing())
                 .table()
                 .ifPresent(table -> {
-                    lines.addAll(table.lines(MAX_METRICS, "--json and --page"));
+                    lines.addAll(table.terminalLines(MAX_METRICS, "--json and --page"));
                     lines.add("");
                 });
-        lines.add(row("base", describeRuns(comparison.pairing().before())));
-        lines.add(row("new", describeRuns(comparison.pairing().after())));
-        lines.add(row("compared", describeComparedRuns()));
-        comparison.caveats().forEach(remark -> lines.add(row("note", remark)));
+        lines.add(formatRow("base", describeRuns(comparison.pairing().before())));
+        lines.add(formatRow("new", describeRuns(comparison.pairing().after())));
+        lines.add(formatRow("compared", describeComparedRuns()));
+        comparison.caveats().forEach(remark -> lines.add(formatRow("note", remark)));
         addSettings(lines);
         comparison
-                .logs()
+                .logComparison()
                 .ifPresent(logs -> {
                     lines.add("");
-                    lines.addAll(logs.text());
+                    lines.addAll(logs.toTextLines());
                 });
         addMetricsTable(lines);
         addFailures(lines, "new failure", comparison.newFailures());
@@ -53,21 +53,21 @@ record ComparisonText(Comparison comparison) {
         return String.join("\n", lines) + "\n";
     }
 
-    private static String row(String label, String text) {
+    private static String formatRow(String label, String text) {
         return COLUMN_GAP + label + " ".repeat(LABEL_WIDTH - label.length()) + COLUMN_GAP + text;
     }
 
     private String headline() {
         var outcome = comparison.outcome();
-        var name = comparison.pairing().after().name();
+        var name = comparison.pairing().after().scenarioName();
         return outcome.name().replace('_', ' ')
                 + COLUMN_GAP
                 + (name.isEmpty() ? "" : name + ": ")
-                + reason(outcome);
+                + describeReason(outcome);
     }
 
     /// The reason for an outcome, for the headline.
-    String reason(Outcome outcome) {
+    String describeReason(Outcome outcome) {
         return switch (outcome) {
             case REGRESSION -> describeRegression();
             case NOTHING_COMPARED -> "no run has a counterpart on the other side";
@@ -77,7 +77,7 @@ record ComparisonText(Comparison comparison) {
             case DIFFERENT ->
                     comparison.hasConclusiveVerdictChange()
                             ? String.join(", ", changedVerdicts())
-                                    + (comparison.pairing().isIdentical()
+                                    + (comparison.pairing().hasIdenticalTraces()
                                             ? ", although the events are identical"
                                             : "")
                             : describeDifference(comparison.significantChanges().getFirst())
@@ -86,7 +86,7 @@ record ComparisonText(Comparison comparison) {
                     (comparison.seedsByVerdictChange().isEmpty()
                                     ? ""
                                     : String.join(", ", changedVerdicts()) + "; ")
-                            + describeInsignificance(comparison.pairing().pairs().size());
+                            + describeInsignificance(comparison.pairing().pairsBySeed().size());
         };
     }
 
@@ -97,8 +97,8 @@ record ComparisonText(Comparison comparison) {
         }
         return "no significant difference with "
                 + all
-                + (pairs < comparison.neededPairs()
-                        ? "; at least %s are needed".formatted(comparison.neededPairs())
+                + (pairs < comparison.minPairsIfAllAgree()
+                        ? "; at least %s are needed".formatted(comparison.minPairsIfAllAgree())
                         : "");
     }
 
@@ -121,10 +121,10 @@ record ComparisonText(Comparison comparison) {
     }
 
     private String describeRegression() {
-        for (var condition : comparison.conditions().entrySet()) {
+        for (var condition : comparison.answersByCondition().entrySet()) {
             if (condition.getValue() == Answer.MET) {
                 var figure = condition.getKey().figure();
-                return (figure.equals(ChangeCondition.NEW_SIGNATURES)
+                return (figure.equals(ChangeCondition.NEW_SIGNATURE_COUNT)
                                 ? Quantity.count(
                                         comparison.newFailures().size(), "new failure signature")
                                 : describeDifference(comparison.pairing().difference(figure)))
@@ -177,12 +177,12 @@ record ComparisonText(Comparison comparison) {
 
     private String describeComparedRuns() {
         var pairing = comparison.pairing();
-        int pairs = pairing.pairs().size();
+        int pairs = pairing.pairsBySeed().size();
         return pairs == 0
                 ? "nothing"
                 : Quantity.count(pairs, "pair")
-                        + (pairing.cells().size() > 1
-                                ? " in " + Quantity.count(pairing.cells().size(), "cell")
+                        + (pairing.commonCells().size() > 1
+                                ? " in " + Quantity.count(pairing.commonCells().size(), "cell")
                                 : " of runs")
                         + (pairing.sameSeeds()
                                 ? ", paired by seed: " + formatSeeds(pairing.seeds())
@@ -190,18 +190,18 @@ record ComparisonText(Comparison comparison) {
     }
 
     private void addSettings(List<String> lines) {
-        if (!comparison.knowsSettings()) {
-            lines.add(row("settings", "unknown; scenario.resolved.yaml is missing"));
+        if (!comparison.hasBothScenarios()) {
+            lines.add(formatRow("settings", "unknown; scenario.resolved.yaml is missing"));
             return;
         }
         var settings = comparison.changedSettings();
         if (settings.isEmpty()) {
-            lines.add(row("settings", "identical"));
+            lines.add(formatRow("settings", "identical"));
         }
         settings.stream()
                 .limit(MAX_LINES)
                 .map(ComparisonText::formatSetting)
-                .forEach(text -> lines.add(row("setting", text)));
+                .forEach(text -> lines.add(formatRow("setting", text)));
         addOmittedCount(lines, settings.size());
     }
 
@@ -214,7 +214,7 @@ record ComparisonText(Comparison comparison) {
 
     private static void addOmittedCount(List<String> lines, int all) {
         if (all > MAX_LINES) {
-            lines.add(row("", "and " + (all - MAX_LINES) + " more"));
+            lines.add(formatRow("", "and " + (all - MAX_LINES) + " more"));
         }
     }
 
@@ -228,17 +228,17 @@ record ComparisonText(Comparison comparison) {
             var rows = new ArrayList<String[]>();
             var title = shown.isEmpty() ? "measured, may be noise" : "significant";
             rows.add(new String[] {title, "base", "new", "change", "95 % interval"});
-            table.stream().limit(MAX_METRICS).map(ComparisonText::cells).forEach(rows::add);
+            table.stream().limit(MAX_METRICS).map(ComparisonText::tableCells).forEach(rows::add);
             addAlignedRows(lines, rows);
         }
-        int further = comparison.differences().size() - Math.min(table.size(), MAX_METRICS);
-        if (comparison.pairing().pairs().isEmpty() || further == 0) {
+        int further = comparison.metricDifferences().size() - Math.min(table.size(), MAX_METRICS);
+        if (comparison.pairing().pairsBySeed().isEmpty() || further == 0) {
             return;
         }
         var others = new ArrayList<String>();
         addCount(others, table.size() - MAX_METRICS, "like these");
         addCount(others, shown.isEmpty() ? 0 : measured.size() - shown.size(), "not significant");
-        addCount(others, comparison.differences().size() - measured.size(), "unchanged");
+        addCount(others, comparison.metricDifferences().size() - measured.size(), "unchanged");
         lines.add(COLUMN_GAP + "other metrics: " + String.join(", ", others));
     }
 
@@ -248,7 +248,7 @@ record ComparisonText(Comparison comparison) {
         }
     }
 
-    private static String[] cells(PairedDifference difference) {
+    private static String[] tableCells(PairedDifference difference) {
         return Stream.concat(
                         Stream.of(difference.metric().name()), difference.tableCells().stream())
                 .toArray(String[]::new);
@@ -275,10 +275,10 @@ record ComparisonText(Comparison comparison) {
                 .map(it ->
                         "%s × %s; seed %s"
                                 .formatted(
-                                        Math.max(it.before(), it.after()),
+                                        Math.max(it.baseRunCount(), it.newRunCount()),
                                         it.signature(),
-                                        it.example().seed()))
-                .forEach(text -> lines.add(row(label, text)));
+                                        it.exampleRun().seed()))
+                .forEach(text -> lines.add(formatRow(label, text)));
         addOmittedCount(lines, failures.size());
     }
 
@@ -288,7 +288,7 @@ record ComparisonText(Comparison comparison) {
             lines.add("");
         }
         for (var verdict : changed.entrySet()) {
-            lines.add(row("verdict", verdict.getKey() + ": " + formatSeeds(verdict)));
+            lines.add(formatRow("verdict", verdict.getKey() + ": " + formatSeeds(verdict)));
         }
     }
 
@@ -307,7 +307,7 @@ record ComparisonText(Comparison comparison) {
         }
         lines.add("");
         comparison
-                .conditions()
+                .answersByCondition()
                 .forEach((condition, answer) -> {
                     var said =
                             switch (answer) {
@@ -315,7 +315,7 @@ record ComparisonText(Comparison comparison) {
                                 case NOT_MET -> "no regression";
                                 case OPEN -> "not significant; compare more seeds";
                             };
-                    lines.add(row("fail if", condition + ": " + said));
+                    lines.add(formatRow("fail if", condition + ": " + said));
                 });
     }
 }

@@ -29,8 +29,8 @@ record FirstDivergence(int commonPrefixLength, List<Event> baseEvents, List<Even
     private static List<Event> comparableEvents(StoredTimeline page, StoredTimeline other) {
         return page.events().stream()
                 .filter(event ->
-                        !page.truncatedPatterns().contains(event.pattern())
-                                && !other.truncatedPatterns().contains(event.pattern()))
+                        !page.truncatedPatterns().contains(event.textWithoutNumbers())
+                                && !other.truncatedPatterns().contains(event.textWithoutNumbers()))
                 .toList();
     }
 

@@ -21,18 +21,18 @@ record ImpactComparison(Pairing pairing) {
         var other = table(Pairing.Pair::after);
         var missing = new ImpactTable(List.of(), List.of("no impact was recorded"));
         return base.or(() -> other)
-                .map(_ -> ImpactTable.compare(base.orElse(missing), other.orElse(missing)));
+                .map(_ -> ImpactTable.comparisonTable(base.orElse(missing), other.orElse(missing)));
     }
 
     private Optional<ImpactTable> table(Function<Pairing.Pair, Row> side) {
         var runs = pairing.allPairs();
         return pairing.before().kind() == Made.RUN && !runs.isEmpty()
                 ? side.apply(runs.getFirst()).impact().map(ImpactWording::table)
-                : distribution(side).table(runs.size());
+                : distribution(side).toTable(runs.size());
     }
 
-    Optional<JsonObject> json(Function<Pairing.Pair, Row> side) {
-        return distribution(side).json();
+    Optional<JsonObject> impactJson(Function<Pairing.Pair, Row> side) {
+        return distribution(side).toJson();
     }
 
     private ImpactDistribution distribution(Function<Pairing.Pair, Row> side) {

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 /// their templates. A template that a run has before its first fault shows how that side starts,
 /// not how it reacts; such templates are listed only if nothing else differs.
 ///
-/// @param lines the earliest differences and the earliest warnings, in order of time
+/// @param differingLines the earliest differences and the earliest warnings, in order of time
 /// @param omittedLines the number of other differences
-record LogComparison(List<Line> lines, int omittedLines) {
+record LogComparison(List<Line> differingLines, int omittedLines) {
 
     private static final String TITLE = "Log lines of only one run";
     private static final int MAX_EARLIEST_LINES = 5;
@@ -43,8 +43,8 @@ record LogComparison(List<Line> lines, int omittedLines) {
         if (!before.hasPrograms || !after.hasPrograms) {
             return Optional.empty();
         }
-        var all = differences(before, after, false);
-        all = all.isEmpty() ? differences(before, after, true) : all;
+        var all = findDifferingLines(before, after, false);
+        all = all.isEmpty() ? findDifferingLines(before, after, true) : all;
         var shown =
                 Stream.concat(
                                 all.stream().limit(MAX_EARLIEST_LINES),
@@ -56,7 +56,7 @@ record LogComparison(List<Line> lines, int omittedLines) {
         return Optional.of(new LogComparison(shown, all.size() - shown.size()));
     }
 
-    private static List<Line> differences(Log before, Log after, boolean includesStart) {
+    private static List<Line> findDifferingLines(Log before, Log after, boolean includesStart) {
         return Stream.concat(
                         before.linesNotIn(after, "base", includesStart),
                         after.linesNotIn(before, "new", includesStart))
@@ -75,7 +75,7 @@ record LogComparison(List<Line> lines, int omittedLines) {
                     RecordedLog.in(
                             results.endsWith("result.json") ? results.resolveSibling("") : results);
             if (recorded.isPresent()) {
-                recorded.get().read(log);
+                recorded.get().forEachLine(log);
             }
             return log;
         }
@@ -100,25 +100,25 @@ record LogComparison(List<Line> lines, int omittedLines) {
                                     side,
                                     it.first().time(),
                                     it.first().host(),
-                                    it.summary().text(),
-                                    it.level().isProblem()));
+                                    it.firstLineWithCount().text(),
+                                    it.level().isWarningOrError()));
         }
     }
 
     private String caption() {
-        return lines.isEmpty()
+        return differingLines.isEmpty()
                 ? "none: the logs differ at most in numbers, order and repetitions"
                 : "the first few, then warnings; words with digits are ignored";
     }
 
-    List<String> text() {
+    List<String> toTextLines() {
         var text = new ArrayList<String>();
         text.add("  " + TITLE + " (" + caption() + ")");
-        int width = lines.stream().mapToInt(it -> it.host.length()).max().orElse(0) + 1;
-        for (var line : lines) {
+        int width = differingLines.stream().mapToInt(it -> it.host.length()).max().orElse(0) + 1;
+        for (var line : differingLines) {
             text.add(
                     ("    %-4s %9s  %-" + width + "s %s")
-                            .formatted(line.side, time(line), line.host, line.text));
+                            .formatted(line.side, formatTime(line), line.host, line.text));
         }
         if (omittedLines > 0) {
             text.add("    … and " + Quantity.count(omittedLines) + " more");
@@ -126,30 +126,34 @@ record LogComparison(List<Line> lines, int omittedLines) {
         return text;
     }
 
-    private static String time(Line line) {
+    private static String formatTime(Line line) {
         return Quantity.inMilliseconds(line.time.toString());
     }
 
-    JsonObject json() {
-        return new JsonObject().with("lines", lines).with("omitted", omittedLines);
+    JsonObject toJson() {
+        return new JsonObject().with("lines", differingLines).with("omitted", omittedLines);
     }
 
-    void write(Html html) {
+    void writeHtml(Html html) {
         CampaignHtml.writeSectionHeading(TITLE, html);
         html.write("<div class=\"card\"><p class=\"note\">%s.</p>\n", Html.capitalise(caption()));
-        if (!lines.isEmpty()) {
-            var table = html.table("", lines).focusable().textColumns("Run").numberColumns("Time");
+        if (!differingLines.isEmpty()) {
+            var table =
+                    html.startTable("", differingLines)
+                            .keyboardScrollable()
+                            .textColumns("Run")
+                            .numberColumns("Time");
             table.textColumns("Host", "Line");
             table.writeRows(line -> {
                 html.write("<td>%s</td>", line.side);
-                html.numberCell("Time", time(line));
+                html.numberCell("Time", formatTime(line));
                 html.write("<td>%s</td><td><code>%s</code></td>", line.host, line.text);
             });
-            html.raw("\n");
+            html.appendRaw("\n");
         }
         if (omittedLines > 0) {
-            html.element("p", "… and " + Quantity.count(omittedLines) + " more.");
+            html.appendElement("p", "… and " + Quantity.count(omittedLines) + " more.");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 }

@@ -12,7 +12,7 @@ public interface MetricChange {
     ComparedMetric metric();
 
     /// The number of run pairs that have the metric.
-    int pairs();
+    int pairCount();
 
     /// The value in the base results.
     double baseValue();
@@ -31,7 +31,7 @@ public interface MetricChange {
     double pValue();
 
     /// The 95% confidence interval of the change, if it can be computed.
-    Optional<Confidence> interval();
+    Optional<Confidence> confidenceInterval();
 
     /// The change as a fraction of the base value; infinite for a change from 0.
     default double relativeChange() {
@@ -66,7 +66,7 @@ public interface MetricChange {
                                         || metric().unit() == ComparedMetric.Unit.SHARE
                                 ? ""
                                 : String.format(Locale.ROOT, " (%+.1f %%)", 100 * relative)),
-                interval()
+                confidenceInterval()
                         .map(it ->
                                 metric().formatChange(it.low())
                                         + " to "

@@ -12,26 +12,26 @@ import java.util.stream.IntStream;
 /// (with [SignFlipTest]) and its confidence interval.
 ///
 /// @param metric the metric
-/// @param before the base values, one for each pair of runs
-/// @param after the new values, in the same order
-public record PairedDifference(ComparedMetric metric, double[] before, double[] after)
+/// @param baseValues the base values, one for each pair of runs
+/// @param newValues the new values, in the same order
+public record PairedDifference(ComparedMetric metric, double[] baseValues, double[] newValues)
         implements MetricChange {
 
     private static final double ALPHA = 0.05;
 
     @Override
-    public int pairs() {
-        return before.length;
+    public int pairCount() {
+        return baseValues.length;
     }
 
     @Override
     public double baseValue() {
-        return Arrays.stream(before).average().orElse(Double.NaN);
+        return Arrays.stream(baseValues).average().orElse(Double.NaN);
     }
 
     @Override
     public double newValue() {
-        return Arrays.stream(after).average().orElse(Double.NaN);
+        return Arrays.stream(newValues).average().orElse(Double.NaN);
     }
 
     @Override
@@ -61,8 +61,8 @@ public record PairedDifference(ComparedMetric metric, double[] before, double[] 
 
     /// Returns `after - (times * before + more)` for each pair.
     double[] excessOverBound(double times, double more) {
-        return IntStream.range(0, before.length)
-                .mapToDouble(i -> after[i] - times * before[i] - more)
+        return IntStream.range(0, baseValues.length)
+                .mapToDouble(i -> newValues[i] - times * baseValues[i] - more)
                 .toArray();
     }
 
@@ -70,8 +70,8 @@ public record PairedDifference(ComparedMetric metric, double[] before, double[] 
     /// Pass/fail outcomes use the Clopper-Pearson interval (1934) over the discordant pairs; other
     /// metrics use Student's t interval (1908).
     @Override
-    public Optional<Confidence> interval() {
-        if (pairs() < 2 || isUnchanged()) {
+    public Optional<Confidence> confidenceInterval() {
+        if (pairCount() < 2 || isUnchanged()) {
             return Optional.empty();
         }
         var differences = excessOverBound(1, 0);
@@ -93,7 +93,7 @@ public record PairedDifference(ComparedMetric metric, double[] before, double[] 
                         ? 1
                         : new BetaDistribution(null, increaseCount() + 1.0, decreaseCount())
                                 .inverseCumulativeProbability(1 - ALPHA / 2);
-        double share = (double) all / pairs();
+        double share = (double) all / pairCount();
         return new Confidence((2 * low - 1) * share, (2 * high - 1) * share);
     }
 }

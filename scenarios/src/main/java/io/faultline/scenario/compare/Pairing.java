@@ -23,15 +23,15 @@ import java.util.function.ToDoubleFunction;
 ///
 /// @param before the base results
 /// @param after the new results
-/// @param cells the cells that both results have
+/// @param commonCells the cells that both results have
 /// @param sameSeeds whether the runs of a pair have the same seed
-/// @param pairs for each seed, the matched runs of each cell
+/// @param pairsBySeed for each seed, the matched runs of each cell
 record Pairing(
         StoredRuns before,
         StoredRuns after,
-        List<Cells> cells,
+        List<Cells> commonCells,
         boolean sameSeeds,
-        List<List<Pair>> pairs) {
+        List<List<Pair>> pairsBySeed) {
 
     /// A base run and its counterpart.
     record Pair(Row before, Row after) {}
@@ -43,7 +43,7 @@ record Pairing(
         var cells = new ArrayList<Cells>();
         for (var cell : before.cells()) {
             after.cells().stream()
-                    .filter(other -> other.values().equals(cell.values()))
+                    .filter(other -> other.variedSettings().equals(cell.variedSettings()))
                     .findFirst()
                     .ifPresent(other -> cells.add(new Cells(cell, other)));
         }
@@ -58,8 +58,8 @@ record Pairing(
                 cells,
                 sameSeeds,
                 sameSeeds
-                        ? pairs(cells, common, common)
-                        : pairs(cells, List.copyOf(seedsBefore), List.copyOf(seedsAfter)));
+                        ? pairsBySeed(cells, common, common)
+                        : pairsBySeed(cells, List.copyOf(seedsBefore), List.copyOf(seedsAfter)));
     }
 
     private static Collection<Long> seeds(List<Cell> cells) {
@@ -68,15 +68,16 @@ record Pairing(
         return seeds;
     }
 
-    private static List<List<Pair>> pairs(List<Cells> cells, List<Long> before, List<Long> after) {
+    private static List<List<Pair>> pairsBySeed(
+            List<Cells> cells, List<Long> before, List<Long> after) {
         int size = Math.min(before.size(), after.size());
         var pairs = new ArrayList<List<Pair>>();
         for (int i = 0; i < size; i++) {
             pairs.add(new ArrayList<>());
         }
         for (var cell : cells) {
-            var rowsBefore = bySeed(cell.before());
-            var rowsAfter = bySeed(cell.after());
+            var rowsBefore = runsBySeed(cell.before());
+            var rowsAfter = runsBySeed(cell.after());
             for (int i = 0; i < size; i++) {
                 var one = rowsBefore.get(before.get(i));
                 var other = rowsAfter.get(after.get(i));
@@ -89,7 +90,7 @@ record Pairing(
         return pairs;
     }
 
-    private static Map<Long, Row> bySeed(Cell cell) {
+    private static Map<Long, Row> runsBySeed(Cell cell) {
         var rows = new HashMap<Long, Row>();
         cell.rows().forEach(row -> rows.put(row.seed(), row));
         return rows;
@@ -97,11 +98,11 @@ record Pairing(
 
     /// All pairs of runs.
     List<Pair> allPairs() {
-        return pairs.stream().flatMap(List::stream).toList();
+        return pairsBySeed.stream().flatMap(List::stream).toList();
     }
 
     /// Whether the runs of every pair have the same trace fingerprint.
-    boolean isIdentical() {
+    boolean hasIdenticalTraces() {
         return sameSeeds
                 && allPairs().stream()
                         .allMatch(pair ->
@@ -120,8 +121,8 @@ record Pairing(
         }
         return difference(
                 figure,
-                row -> orNaN(before.number(row, figure.name())),
-                row -> orNaN(after.number(row, figure.name())));
+                row -> orNaN(before.measuredValue(row, figure.name())),
+                row -> orNaN(after.measuredValue(row, figure.name())));
     }
 
     private static double orNaN(OptionalDouble value) {
@@ -136,7 +137,7 @@ record Pairing(
             ComparedMetric figure, ToDoubleFunction<Row> ofBefore, ToDoubleFunction<Row> ofAfter) {
         var valuesBefore = new ArrayList<Double>();
         var valuesAfter = new ArrayList<Double>();
-        for (var runs : pairs) {
+        for (var runs : pairsBySeed) {
             double sumBefore = 0;
             double sumAfter = 0;
             int count = 0;

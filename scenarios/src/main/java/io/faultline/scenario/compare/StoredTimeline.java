@@ -18,21 +18,21 @@ import java.util.Set;
 /// The timeline of an earlier run, parsed from the data embedded in its `report.html`. It lets a
 /// comparison show both timelines and find their first divergence without rerunning anything.
 ///
-/// @param data the embedded timeline data
+/// @param embeddedData the embedded timeline data
 /// @param endNanos the end of the run, in nanoseconds
 /// @param events the events, in order
-/// @param partitions the timeline bars of each shard that has its own row
+/// @param barsByShard the timeline bars of each shard that has its own row
 /// @param truncatedPatterns the event patterns that were too frequent for the report to list in
 ///   full, with `…` for their numbers
 record StoredTimeline(
-        String data,
+        String embeddedData,
         long endNanos,
         List<Event> events,
-        Map<String, Object> partitions,
+        Map<String, Object> barsByShard,
         Set<String> truncatedPatterns) {
 
     private static final String REPORT_FILE = "report.html";
-    private static final int RADIX = 36;
+    private static final int EVENT_LOG_RADIX = 36;
 
     /// Fields of an event before its numbers: index, time, sentence, actor, cause.
     private static final int FIXED_FIELD_COUNT = 5;
@@ -41,12 +41,15 @@ record StoredTimeline(
 
     /// One event of the report.
     ///
-    /// @param index the index of its trace entry
-    /// @param pattern its text with `…` for numbers
-    record Event(long index, long nanos, String text, String pattern, String actor) {
+    /// @param traceIndex the index of its trace entry
+    /// @param textWithoutNumbers its text with `…` for numbers
+    record Event(
+            long traceIndex, long timeNanos, String text, String textWithoutNumbers, String actor) {
 
         boolean matches(Event other) {
-            return nanos == other.nanos && text.equals(other.text) && actor.equals(other.actor);
+            return timeNanos == other.timeNanos
+                    && text.equals(other.text)
+                    && actor.equals(other.actor);
         }
     }
 
@@ -79,15 +82,16 @@ record StoredTimeline(
         long time = 0;
         for (var line : told.text("log").lines().toList()) {
             var parts = line.split(" ");
-            index += Long.parseLong(parts[0], RADIX);
-            time += Long.parseLong(parts[1], RADIX);
-            var sentence = (String) sentences.get(2 * Integer.parseInt(parts[2], RADIX) + 1);
-            var actor = (String) actors.get(Integer.parseInt(parts[3], RADIX));
+            index += Long.parseLong(parts[0], EVENT_LOG_RADIX);
+            time += Long.parseLong(parts[1], EVENT_LOG_RADIX);
+            var sentence =
+                    (String) sentences.get(2 * Integer.parseInt(parts[2], EVENT_LOG_RADIX) + 1);
+            var actor = (String) actors.get(Integer.parseInt(parts[3], EVENT_LOG_RADIX));
             events.add(
                     new Event(
                             index,
                             time,
-                            text(sentence, parts),
+                            fillInNumbers(sentence, parts),
                             sentence.replace(NUMBER_PLACEHOLDER, '…'),
                             actor));
         }
@@ -105,7 +109,7 @@ record StoredTimeline(
         return new StoredTimeline(data, fields.number("end"), events, partitions, leftOut);
     }
 
-    private static String text(String sentence, String... parts) {
+    private static String fillInNumbers(String sentence, String... parts) {
         var text = new StringBuilder();
         int next = FIXED_FIELD_COUNT;
         for (int i = 0; i < sentence.length(); i++) {

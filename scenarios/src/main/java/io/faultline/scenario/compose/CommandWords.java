@@ -19,7 +19,7 @@ final class CommandWords {
         while (at < text.length()) {
             char c = text.charAt(at++);
             if (c == '\\' && closing != '\'' && at < text.length()) {
-                word.append(escaped(text.charAt(at++)));
+                word.append(unescape(text.charAt(at++)));
             } else if (closing != 0) {
                 if (c != closing || c == '`' || c == ')') {
                     word.append(c);
@@ -56,7 +56,7 @@ final class CommandWords {
         return List.copyOf(words);
     }
 
-    private static char escaped(char c) {
+    private static char unescape(char c) {
         return switch (c) {
             case 'n' -> '\n';
             case 't' -> '\t';

@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 
 /// Tells the user where a run differs from `docker compose up`, and what reaches it from outside
 /// the project. A difference that would break a service is an error, and any other is a note.
-record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, DataFiles inputs) {
+record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, DataFiles dataFiles) {
 
     void report() {
         var notApplied = new LinkedHashMap<List<String>, List<Occurrence>>();
-        programs.forEach(it -> reportKeys(it, notApplied));
+        programs.forEach(it -> reportUnsupportedKeys(it, notApplied));
         notApplied
                 .values()
                 .forEach(all -> {
                     var key = all.getFirst().key;
-                    note(
+                    reportNote(
                             key.place(),
                             "%s of %s is not applied: %s"
                                     .formatted(
@@ -41,21 +41,24 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
     private record Occurrence(String service, UnsupportedKey key) {}
 
     /// @param notApplied collects the keys that are not refused, so that each gets one note
-    private void reportKeys(ProgramTree program, Map<List<String>, List<Occurrence>> notApplied) {
+    private void reportUnsupportedKeys(
+            ProgramTree program, Map<List<String>, List<Occurrence>> notApplied) {
         var service = program.service();
-        var mounted = program.mounts().stream().map(Mount::place).toList();
+        var mounted = program.retainedMounts().stream().map(Mount::place).toList();
         var replaced =
                 service.mounts().stream()
                         .map(Mount::place)
                         .filter(it -> !mounted.contains(it))
                         .toList();
-        for (var key : program.runsImage() ? service.unsupported() : List.<UnsupportedKey>of()) {
+        for (var key :
+                program.runsImage() ? service.unsupportedKeys() : List.<UnsupportedKey>of()) {
             var path = service.name() + "." + key.key();
             if (replaced.contains(key.place())) {
                 continue;
             }
             if (key.isRefused()) {
-                inputs.problems()
+                dataFiles
+                        .problems()
                         .add(
                                 key.place(),
                                 "%s is not supported: %s; in the scenario, add '%s' to compose.exclude to run without it, or '%s' to run without the service"
@@ -70,23 +73,23 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
 
     private void reportBindMounts(ProgramTree program) {
         var name = program.service().name();
-        for (var mount : program.mounts()) {
+        for (var mount : program.retainedMounts()) {
             if (mount.kind() != Mount.Kind.BIND) {
                 continue;
             }
             var source = Path.of(mount.source().orElseThrow());
             if (!program.runsImage()) {
-                note(
+                reportNote(
                         mount.place(),
                         "%s is not mounted, because programs.%s replaces the image"
-                                .formatted(source, program.name()));
+                                .formatted(source, program.programName()));
             } else if (Files.notExists(source)) {
-                note(
+                reportNote(
                         mount.place(),
                         "%s does not exist, so %s mounts an empty directory"
                                 .formatted(source, name));
             } else if (!source.startsWith(project.directory())) {
-                note(
+                reportNote(
                         mount.place(),
                         "%s mounts %s from outside the project".formatted(name, source));
             }
@@ -98,7 +101,7 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
     private void reportSharedMounts() {
         var uses = new LinkedHashMap<String, List<Use>>();
         for (var program : programs) {
-            for (var mount : program.runsImage() ? program.mounts() : List.<Mount>of()) {
+            for (var mount : program.runsImage() ? program.retainedMounts() : List.<Mount>of()) {
                 mount.source()
                         .ifPresent(it ->
                                 uses.computeIfAbsent(it, _ -> new ArrayList<>())
@@ -116,7 +119,7 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
                             .toList();
             boolean isShared = users.size() > 1 || all.getFirst().program.isReplicated();
             if (isShared && all.stream().anyMatch(it -> !it.mount.isReadOnly())) {
-                note(
+                reportNote(
                         all.getLast().mount.place(),
                         "%s is not shared by %s: each host has its own copy, and does not see what another writes"
                                 .formatted(source, String.join(", ", users)));
@@ -129,22 +132,22 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
         var reported = new HashSet<String>();
         for (var variable : project.unsetVariables()) {
             if (reported.add(variable.name())) {
-                note(
+                reportNote(
                         variable.place(),
                         "the variable %s is not set, and reads as empty; set it in .env"
                                 .formatted(variable.name()));
             }
         }
-        if (!project.processVariables().isEmpty()) {
-            note(
+        if (!project.variablesFromProcess().isEmpty()) {
+            reportNote(
                     Place.whole(project.files().getFirst().toString()),
                     "uses these variables of your environment, whose values are stored with the"
                             + " results: "
-                            + String.join(", ", project.processVariables()));
+                            + String.join(", ", project.variablesFromProcess()));
         }
     }
 
-    private void note(Place place, String text) {
-        inputs.noteListener().accept(place.problem(text).toString());
+    private void reportNote(Place place, String text) {
+        dataFiles.noteListener().accept(place.problem(text).toString());
     }
 }

@@ -20,19 +20,19 @@ import java.util.stream.Stream;
 ///   earlier files do not count
 record ComposeDocument(Mapping tree, List<List<String>> resetPaths) {
 
-    private static final String RESET = "!reset";
-    private static final String OVERRIDE = "!override";
-    private static final String MERGE = "<<";
+    private static final String RESET_TAG = "!reset";
+    private static final String OVERRIDE_TAG = "!override";
+    private static final String MERGE_KEY = "<<";
 
     static ComposeDocument parse(String file, String text, Problems problems) {
         var values = new Values(problems);
         var resets = new ArrayList<List<String>>();
         var tree =
-                YamlReader.readTagged(file, text, Set.of(RESET, OVERRIDE), problems)
+                YamlReader.readTagged(file, text, Set.of(RESET_TAG, OVERRIDE_TAG), problems)
                         .map(it ->
-                                values.mapping(
+                                values.readMapping(
                                         stripTags(resolveMergeKeys(it, values), List.of(), resets)))
-                        .orElse(Trees.empty(Place.whole(file)));
+                        .orElse(Trees.emptyMapping(Place.whole(file)));
         return new ComposeDocument(tree, List.copyOf(resets));
     }
 
@@ -61,9 +61,9 @@ record ComposeDocument(Mapping tree, List<List<String>> resetPaths) {
         }
         var entries = new LinkedHashMap<String, Entry>();
         for (var entry : own.entries()) {
-            if (entry.name().equals(MERGE)) {
+            if (entry.name().equals(MERGE_KEY)) {
                 Trees.items(entry.value()).stream()
-                        .flatMap(it -> values.mapping(it).entries().stream())
+                        .flatMap(it -> values.readMapping(it).entries().stream())
                         .forEach(it -> entries.putIfAbsent(it.name(), it));
             } else {
                 entries.put(entry.name(), entry);
@@ -79,8 +79,8 @@ record ComposeDocument(Mapping tree, List<List<String>> resetPaths) {
         var kept = new ArrayList<Entry>();
         for (var entry : entries) {
             var below = Stream.concat(path.stream(), Stream.of(entry.name())).toList();
-            var override = Trees.find(entry.value(), OVERRIDE);
-            boolean isReset = Trees.find(entry.value(), RESET).isPresent();
+            var override = Trees.find(entry.value(), OVERRIDE_TAG);
+            boolean isReset = Trees.find(entry.value(), RESET_TAG).isPresent();
             if (isReset || override.isPresent()) {
                 resets.add(below);
             }

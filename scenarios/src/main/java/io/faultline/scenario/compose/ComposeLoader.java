@@ -22,14 +22,14 @@ import java.util.Set;
 /// `include`, and merges them in order.
 final class ComposeLoader {
 
-    private static final String SERVICES = "services";
-    private static final List<String> RESOURCES =
-            List.of(SERVICES, "volumes", "networks", "secrets", "configs", "models");
-    private static final int MAX_DEPTH = 30;
+    private static final String SERVICES_KEY = "services";
+    private static final List<String> RESOURCE_KEYS =
+            List.of(SERVICES_KEY, "volumes", "networks", "secrets", "configs", "models");
+    private static final int MAX_REFERENCE_DEPTH = 30;
 
     private final Problems problems;
     private final Values values;
-    private final Map<Path, Optional<ComposeDocument>> documents = new HashMap<>();
+    private final Map<Path, Optional<ComposeDocument>> documentCache = new HashMap<>();
     private final Set<Path> includesInProgress = new HashSet<>();
 
     ComposeLoader(Problems problems) {
@@ -40,17 +40,17 @@ final class ComposeLoader {
     /// @param directory the base of the relative paths in all these files
     /// @param named where the files are named
     Mapping load(List<Path> files, Path directory, Variables variables, Place named) {
-        var project = Trees.empty(named);
+        var project = Trees.emptyMapping(named);
         for (var file : files) {
-            var document = document(file, named);
+            var document = loadDocument(file, named);
             if (document.isEmpty()) {
                 continue;
             }
-            var loaded = prepare(document.get(), directory, variables);
+            var loaded = interpolateAndExpand(document.get(), directory, variables);
             var tree =
                     Trees.updateValue(
                             loaded.tree,
-                            SERVICES,
+                            SERVICES_KEY,
                             all -> Trees.mapValues(all, it -> resolveExtends(loaded, it, 0)));
             includesInProgress.add(file.toAbsolutePath().normalize());
             for (var include : Trees.find(tree, "include").map(Trees::items).orElse(List.of())) {
@@ -64,31 +64,31 @@ final class ComposeLoader {
         return project;
     }
 
-    Optional<ComposeDocument> document(Path file, Place named) {
-        return documents.computeIfAbsent(
+    Optional<ComposeDocument> loadDocument(Path file, Place named) {
+        return documentCache.computeIfAbsent(
                 file,
                 _ ->
-                        text(file, named)
+                        readText(file, named)
                                 .map(it -> ComposeDocument.parse(file.toString(), it, problems)));
     }
 
-    Mapping envFile(
+    Mapping readEnvFile(
             Path file,
             Place named,
             Variables variables,
             Map<String, String> earlier,
             boolean isRaw) {
-        return text(file, named)
+        return readText(file, named)
                 .map(it ->
                         new EnvFile(file.toString(), it, variables, problems).read(earlier, isRaw))
-                .orElse(Trees.empty(named));
+                .orElse(Trees.emptyMapping(named));
     }
 
     /// Adds the variables of a directory's `.env`, if it has one.
     Variables withDotEnv(Variables variables, Path directory, Place named) {
         var file = directory.resolve(".env");
         return Files.isRegularFile(file)
-                ? variables.withDefaults(envFile(file, named, variables, Map.of(), false))
+                ? variables.withDefaults(readEnvFile(file, named, variables, Map.of(), false))
                 : variables;
     }
 
@@ -96,15 +96,16 @@ final class ComposeLoader {
         return file.resolveSibling("");
     }
 
-    private Optional<String> text(Path file, Place named) {
+    private Optional<String> readText(Path file, Place named) {
         return new DataFiles(Optional.of(Path.of("")), problems, _ -> {})
-                .text(named, file.toString());
+                .readText(named, file.toString());
     }
 
     private record Loaded(
             ComposeDocument document, Mapping tree, Path directory, Variables variables) {}
 
-    private Loaded prepare(ComposeDocument document, Path directory, Variables variables) {
+    private Loaded interpolateAndExpand(
+            ComposeDocument document, Path directory, Variables variables) {
         var tree =
                 new LongSyntax(directory, variables, values)
                         .expandProject((Mapping) variables.interpolate(document.tree()));
@@ -112,23 +113,23 @@ final class ComposeLoader {
     }
 
     private Mapping resolveExtends(Loaded file, Entry service, int depth) {
-        var own = values.mapping(service.value());
+        var own = values.readMapping(service.value());
         var reference = Trees.find(own, "extends");
         var rest = own.with("extends", null);
         if (reference.isEmpty()) {
             return rest;
         }
         var place = reference.get().place();
-        if (depth == MAX_DEPTH) {
+        if (depth == MAX_REFERENCE_DEPTH) {
             problems.add(place, "service '%s' extends itself".formatted(service.name()));
             return rest;
         }
-        var source = extendedFile(file, reference.get());
+        var source = loadExtendedFile(file, reference.get());
         if (source.isEmpty()) {
             return rest;
         }
-        var name = values.text(reference.get(), "service").orElse("");
-        var candidates = Trees.entries(source.get().tree, SERVICES);
+        var name = values.readText(reference.get(), "service").orElse("");
+        var candidates = Trees.entries(source.get().tree, SERVICES_KEY);
         var base = candidates.stream().filter(it -> it.name().equals(name)).findFirst();
         if (base.isEmpty()) {
             var names = candidates.stream().map(Entry::name).toList();
@@ -137,38 +138,40 @@ final class ComposeLoader {
                     "extends unknown service '%s'%s".formatted(name, Names.known(name, names)));
             return rest;
         }
-        var path = List.of(SERVICES, service.name());
+        var path = List.of(SERVICES_KEY, service.name());
         var inherited =
                 file.document.applyResets(
                         resolveExtends(source.get(), base.get(), depth + 1), path);
         return ComposeMerge.merge(inherited, rest, path);
     }
 
-    private Optional<Loaded> extendedFile(Loaded file, Yaml reference) {
+    private Optional<Loaded> loadExtendedFile(Loaded file, Yaml reference) {
         var named = Trees.find(reference, "file");
         if (named.isEmpty()) {
             return Optional.of(file);
         }
-        return path(named.get(), file.directory)
+        return resolvePath(named.get(), file.directory)
                 .flatMap(path ->
-                        document(path, named.get().place())
-                                .map(it -> prepare(it, directoryOf(path), file.variables)));
+                        loadDocument(path, named.get().place())
+                                .map(it ->
+                                        interpolateAndExpand(
+                                                it, directoryOf(path), file.variables)));
     }
 
-    private Optional<Path> path(Yaml named, Path directory) {
-        return values.parsed(named, it -> directory.resolve(it).normalize());
+    private Optional<Path> resolvePath(Yaml named, Path directory) {
+        return values.parseWith(named, it -> directory.resolve(it).normalize());
     }
 
-    private List<Path> paths(Optional<Yaml> named, Path directory) {
+    private List<Path> resolvePaths(Optional<Yaml> named, Path directory) {
         return named.map(Trees::items).orElse(List.of()).stream()
-                .flatMap(it -> path(it, directory).stream())
+                .flatMap(it -> resolvePath(it, directory).stream())
                 .toList();
     }
 
     private Mapping resolveInclude(Mapping tree, Yaml include, Path directory, Variables outer) {
         var place = include.place();
         var files =
-                paths(
+                resolvePaths(
                         include instanceof Scalar
                                 ? Optional.of(include)
                                 : Trees.find(include, "path"),
@@ -180,22 +183,22 @@ final class ComposeLoader {
         if (files.stream()
                         .anyMatch(
                                 it -> includesInProgress.contains(it.toAbsolutePath().normalize()))
-                || includesInProgress.size() > MAX_DEPTH) {
+                || includesInProgress.size() > MAX_REFERENCE_DEPTH) {
             problems.add(place, files.getFirst() + " includes itself");
             return tree;
         }
         var own =
-                paths(Trees.find(include, "project_directory"), directory).stream()
+                resolvePaths(Trees.find(include, "project_directory"), directory).stream()
                         .findFirst()
                         .orElse(directoryOf(files.getFirst()));
-        var envFiles = paths(Trees.find(include, "env_file"), directory);
+        var envFiles = resolvePaths(Trees.find(include, "env_file"), directory);
         var variables = envFiles.isEmpty() ? withDotEnv(outer, own, place) : outer;
         for (var file : envFiles.reversed()) {
-            variables = variables.withDefaults(envFile(file, place, outer, Map.of(), false));
+            variables = variables.withDefaults(readEnvFile(file, place, outer, Map.of(), false));
         }
         var included = load(files, own, variables, place);
-        var resources = Trees.empty(place);
-        for (var kind : RESOURCES) {
+        var resources = Trees.emptyMapping(place);
+        for (var kind : RESOURCE_KEYS) {
             if (Trees.find(included, kind).isPresent()) {
                 resources = Trees.put(resources, included.entry(kind).orElseThrow());
             }

@@ -32,7 +32,7 @@ final class ComposeMerge {
         var merged = earlier;
         for (var entry : later.entries()) {
             var below = Stream.concat(path.stream(), Stream.of(entry.name())).toList();
-            var old = earlier.entry(entry.name()).filter(_ -> !isReplaced(below));
+            var old = earlier.entry(entry.name()).filter(_ -> !isReplacedWhole(below));
             merged =
                     Trees.put(
                             merged,
@@ -56,7 +56,7 @@ final class ComposeMerge {
         return Trees.isNull(later) ? earlier : later;
     }
 
-    private static boolean isReplaced(List<String> path) {
+    private static boolean isReplacedWhole(List<String> path) {
         return path.size() > 2
                 && path.getFirst().equals("services")
                 && (REPLACED_PATHS.contains(path.subList(2, path.size()))

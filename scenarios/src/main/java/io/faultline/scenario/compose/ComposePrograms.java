@@ -21,59 +21,64 @@ import java.util.stream.Stream;
 /// Replaces the `compose` key in a scenario's YAML tree with one program for each Compose service.
 /// The result refers to no Compose file or variable, so a stored scenario replays without them.
 ///
-/// @param inputs locates the scenario file, and collects problems and notes
+/// @param dataFiles locates the scenario file, and collects problems and notes
 /// @param environment the variables of the process
-public record ComposePrograms(DataFiles inputs, Map<String, String> environment) {
+public record ComposePrograms(DataFiles dataFiles, Map<String, String> environment) {
 
     /// The scenario's key.
-    public static final String KEY = "compose";
+    public static final String COMPOSE_KEY = "compose";
 
-    private static final String PROGRAMS = "programs";
+    private static final String PROGRAMS_KEY = "programs";
 
     /// The name of the program that a service becomes: `My_App` becomes `my-app`.
     public static String programName(String service) {
-        return ProgramTree.name(service);
+        return ProgramTree.programName(service);
     }
 
     /// Returns the scenario with the programs, or empty if the Compose project has errors. A
     /// scenario without `compose` is unchanged.
     public Optional<Mapping> expandCompose(Mapping scenario) {
-        var given = Trees.find(scenario, KEY);
+        var given = Trees.find(scenario, COMPOSE_KEY);
         if (given.isEmpty()) {
             return Optional.of(scenario);
         }
-        var problems = inputs.problems();
+        var problems = dataFiles.problems();
         int before = problems.count();
         var written =
                 new Values(problems)
-                        .mapping(scenario.get(PROGRAMS).orElse(Trees.empty(given.get().place())));
-        return selection(given.get())
-                .map(this::read)
+                        .readMapping(
+                                scenario.get(PROGRAMS_KEY)
+                                        .orElse(Trees.emptyMapping(given.get().place())));
+        return parseSelection(given.get())
+                .map(this::readProject)
                 .filter(_ -> problems.count() == before)
-                .map(project -> programs(project, given.get(), written))
+                .map(project -> toProgramsSection(project, given.get(), written))
                 .filter(_ -> problems.count() == before)
-                .map(it -> scenario.with(KEY, null).completed(PROGRAMS, it).with(PROGRAMS, it));
+                .map(it ->
+                        scenario.with(COMPOSE_KEY, null)
+                                .completed(PROGRAMS_KEY, it)
+                                .with(PROGRAMS_KEY, it));
     }
 
-    private ComposeProject read(ComposeSelection selection) {
-        var project = ComposeReader.read(selection, environment, inputs.problems());
-        new ComposeDifferences(project, List.of(), inputs).reportVariables();
+    private ComposeProject readProject(ComposeSelection selection) {
+        var project = ComposeReader.read(selection, environment, dataFiles.problems());
+        new ComposeDifferences(project, List.of(), dataFiles).reportVariables();
         return project;
     }
 
-    private static Yaml files(Yaml given) {
+    private static Yaml filesSetting(Yaml given) {
         return Trees.find(given, "files").orElse(given);
     }
 
-    private Optional<ComposeSelection> selection(Yaml given) {
-        var problems = inputs.problems();
+    private Optional<ComposeSelection> parseSelection(Yaml given) {
+        var problems = dataFiles.problems();
         int before = problems.count();
-        var settings = new Binder(problems).bind(ComposeSettings.class, given, KEY);
+        var settings = new Binder(problems).bind(ComposeSettings.class, given, COMPOSE_KEY);
         if (settings.isEmpty()) {
             return Optional.empty();
         }
-        var named = files(given);
-        var folder = inputs.baseDirectory(named.place());
+        var named = filesSetting(given);
+        var folder = dataFiles.baseDirectory(named.place());
         if (folder.isEmpty()) {
             problems.add(named.place(), "compose needs a scenario that is read from a file");
             return Optional.empty();
@@ -81,7 +86,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
         var files =
                 Trees.items(named).stream()
                         .flatMap(it ->
-                                new Values(problems).parsed(it, folder.get()::resolve).stream())
+                                new Values(problems).parseWith(it, folder.get()::resolve).stream())
                         .toList();
         var exclude =
                 Trees.find(given, "exclude").map(Trees::items).orElse(List.of()).stream()
@@ -97,7 +102,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
                 .filter(_ -> problems.count() == before);
     }
 
-    private Mapping programs(ComposeProject project, Yaml given, Mapping written) {
+    private Mapping toProgramsSection(ComposeProject project, Yaml given, Mapping written) {
         var all = new LinkedHashMap<String, ProgramTree>();
         var others = written;
         for (var service : project.services()) {
@@ -105,29 +110,32 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
                     others.entry(service.name())
                             .or(() -> written.entry(programName(service.name())));
             var override =
-                    new Values(inputs.problems())
-                            .mapping(entry.map(Entry::value).orElse(Trees.empty(service.place())));
+                    new Values(dataFiles.problems())
+                            .readMapping(
+                                    entry.map(Entry::value)
+                                            .orElse(Trees.emptyMapping(service.place())));
             if (service.replicas() > 0 || entry.isPresent()) {
                 all.put(service.name(), new ProgramTree(service, override));
                 others = others.with(entry.map(Entry::name).orElse(""), null);
             }
         }
-        check(all, given, others);
-        new ComposeDifferences(project, List.copyOf(all.values()), inputs).report();
+        checkPrograms(all, given, others);
+        new ComposeDifferences(project, List.copyOf(all.values()), dataFiles).report();
         var entries =
                 all.values().stream()
                         .map(it ->
                                 new Entry(
-                                        Trees.text(it.service().place(), it.name()),
-                                        it.settings(
+                                        Trees.textScalar(it.service().place(), it.programName()),
+                                        it.buildSettings(
                                                 buildCommand(project, it.service(), given), all)));
         return new Mapping(
                 written.place(), Stream.concat(entries, others.entries().stream()).toList());
     }
 
-    private void check(Map<String, ProgramTree> all, Yaml given, Mapping others) {
+    private void checkPrograms(Map<String, ProgramTree> all, Yaml given, Mapping others) {
         if (all.isEmpty()) {
-            inputs.problems()
+            dataFiles
+                    .problems()
                     .add(
                             given.place(),
                             "no Compose service would run; check compose.profiles and"
@@ -135,13 +143,14 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
         }
         var owners = new HashMap<String, String>();
         all.forEach((service, program) -> {
-            var owner = owners.putIfAbsent(program.name(), service);
+            var owner = owners.putIfAbsent(program.programName(), service);
             if (owner != null) {
-                inputs.problems()
+                dataFiles
+                        .problems()
                         .add(
                                 program.service().place(),
                                 "the services '%s' and '%s' would both be the program '%s'; rename or exclude one of them"
-                                        .formatted(owner, service, program.name()));
+                                        .formatted(owner, service, program.programName()));
             }
         });
         for (var entry : others.entries()) {
@@ -149,7 +158,8 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
                     || entry.value() instanceof Mapping program
                             && ProgramTree.isOverrideOnly(program)
                             && others.get("classPath").isEmpty()) {
-                inputs.problems()
+                dataFiles
+                        .problems()
                         .add(
                                 entry.key().place(),
                                 owners.containsKey(entry.name())
@@ -166,7 +176,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
     /// The command that builds a service's image. Another service may be the one that builds it.
     private Optional<String> buildCommand(
             ComposeProject project, ComposeService service, Yaml given) {
-        var named = files(given);
+        var named = filesSetting(given);
         var first = Path.of(((Scalar) Trees.items(named).getFirst()).text());
         var directory = ComposeLoader.directoryOf(first).normalize().toString();
         var options =

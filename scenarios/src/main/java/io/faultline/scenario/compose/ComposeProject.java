@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param services those of the active profiles, in the order of the files
 /// @param builderByImage the service that builds an image, by the name of the image; it need not
 ///   run
-/// @param processVariables the variables whose values came from the process's environment
+/// @param variablesFromProcess the variables whose values came from the process's environment
 /// @param unsetVariables the variables that the services use without a value; they read as empty
 public record ComposeProject(
         String name,
@@ -23,7 +23,7 @@ public record ComposeProject(
         List<Path> files,
         List<ComposeService> services,
         Map<String, String> builderByImage,
-        List<String> processVariables,
+        List<String> variablesFromProcess,
         List<UnsetVariable> unsetVariables) {
 
     /// @param place the value that uses the variable

@@ -28,15 +28,15 @@ import java.util.stream.Stream;
 /// could be read.
 public final class ComposeReader {
 
-    private static final String SERVICES = "services";
-    private static final String ENVIRONMENT = "environment";
-    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
-    private static final List<String> KEYS =
+    private static final String SERVICES_KEY = "services";
+    private static final String ENVIRONMENT_KEY = "environment";
+    private static final String PROJECT_NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
+    private static final List<String> TOP_LEVEL_KEYS =
             List.of(
                     "version",
                     "name",
                     "include",
-                    SERVICES,
+                    SERVICES_KEY,
                     "networks",
                     "volumes",
                     "secrets",
@@ -81,24 +81,30 @@ public final class ComposeReader {
 
     private ComposeProject read(Variables process) {
         var place = selection.place();
-        var directory = selection.directory().toAbsolutePath().normalize();
+        var directory = selection.projectDirectory().toAbsolutePath().normalize();
         var given =
-                readsEnvFiles ? loader.withDotEnv(process, selection.directory(), place) : process;
-        var files = selection.allFiles(given, values);
-        var name = name(files, directory, given);
+                readsEnvFiles
+                        ? loader.withDotEnv(process, selection.projectDirectory(), place)
+                        : process;
+        var files = selection.filesToMerge(given, values);
+        var name = resolveProjectName(files, directory, given);
         var variables =
                 given.withDefaults(
-                        Trees.empty(place).completed(PROJECT_NAME, Trees.text(place, name)));
-        var tree = loader.load(files, selection.directory(), variables, place);
-        ServiceKeys.checkKnown(tree.entries(), KEYS, problems);
-        var all = values.mapping(tree.get(SERVICES).orElse(Trees.empty(place)));
+                        Trees.emptyMapping(place)
+                                .completed(PROJECT_NAME_VARIABLE, Trees.textScalar(place, name)));
+        var tree = loader.load(files, selection.projectDirectory(), variables, place);
+        ServiceKeys.reportUnknownKeys(tree.entries(), TOP_LEVEL_KEYS, problems);
+        var all = values.readMapping(tree.get(SERVICES_KEY).orElse(Trees.emptyMapping(place)));
         var selected = activeServices(withoutExcluded(all), variables);
         var running =
                 (Mapping)
                         Trees.mapValues(
                                 selected,
-                                it -> withEnvironment(values.mapping(it.value()), variables));
-        var excluded = selection.exclude().stream().map(Scalar::text).collect(Collectors.toSet());
+                                it ->
+                                        withResolvedEnvironment(
+                                                values.readMapping(it.value()), variables));
+        var excluded =
+                selection.exclusions().stream().map(Scalar::text).collect(Collectors.toSet());
         var reader = new ServiceReader(name, directory, tree, running, excluded, values);
         var services = running.entries().stream().map(reader::read).toList();
         var used = Trees.sourcePositions(running).collect(Collectors.toSet());
@@ -118,20 +124,22 @@ public final class ComposeReader {
         var builders = new TreeMap<String, String>();
         for (var service : services.entries()) {
             if (Trees.find(service.value(), "build").isPresent()) {
-                builders.putIfAbsent(ServiceReader.image(project, service, values), service.name());
+                builders.putIfAbsent(
+                        ServiceReader.imageName(project, service, values), service.name());
             }
         }
         return Collections.unmodifiableMap(builders);
     }
 
-    private String name(List<Path> files, Path directory, Variables variables) {
+    private String resolveProjectName(List<Path> files, Path directory, Variables variables) {
         var written =
                 files.stream()
-                        .flatMap(it -> loader.document(it, selection.place()).stream())
+                        .flatMap(it -> loader.loadDocument(it, selection.place()).stream())
                         .flatMap(it -> Trees.find(it.tree(), "name").stream())
-                        .flatMap(it -> values.text(variables.interpolate(it)).stream())
+                        .flatMap(it -> values.readText(variables.interpolate(it)).stream())
                         .toList();
-        return Stream.concat(variables.get(PROJECT_NAME).stream(), written.reversed().stream())
+        return Stream.concat(
+                        variables.get(PROJECT_NAME_VARIABLE).stream(), written.reversed().stream())
                 .filter(it -> !it.isEmpty())
                 .findFirst()
                 .orElse(String.valueOf(directory.getFileName()))
@@ -142,7 +150,7 @@ public final class ComposeReader {
 
     private Mapping withoutExcluded(Mapping services) {
         var rest = services;
-        for (var exclusion : selection.exclude()) {
+        for (var exclusion : selection.exclusions()) {
             var path = splitDottedPath(services, exclusion.text());
             if (path.isPresent()) {
                 rest = Trees.remove(rest, path.get());
@@ -186,7 +194,7 @@ public final class ComposeReader {
         var known = new TreeSet<>(Set.of("*"));
         var active = new ArrayList<Entry>();
         for (var service : services.entries()) {
-            var own = values.texts(service.value(), "profiles");
+            var own = values.readTexts(service.value(), "profiles");
             known.addAll(own);
             if (own.isEmpty() || profiles.contains("*") || !Collections.disjoint(own, profiles)) {
                 active.add(service);
@@ -205,38 +213,42 @@ public final class ComposeReader {
 
     /// Merges the `env_file` entries into `environment`, and gives a variable without a value that
     /// of the project.
-    private Mapping withEnvironment(Mapping service, Variables variables) {
+    private Mapping withResolvedEnvironment(Mapping service, Variables variables) {
         var own = new LinkedHashMap<String, Entry>();
         var known = new HashMap<String, String>();
-        for (var entry : Trees.entries(service, ENVIRONMENT)) {
-            var value = values.text(entry.value()).or(() -> variables.get(entry.name()));
+        for (var entry : Trees.entries(service, ENVIRONMENT_KEY)) {
+            var value = values.readText(entry.value()).or(() -> variables.get(entry.name()));
             value.ifPresent(it -> known.put(entry.name(), it));
             own.put(
                     entry.name(),
-                    value.map(it -> new Entry(entry.key(), Trees.text(entry.value().place(), it)))
+                    value.map(it ->
+                                    new Entry(
+                                            entry.key(),
+                                            Trees.textScalar(entry.value().place(), it)))
                             .orElse(entry));
         }
         var scope = variables.withDefaults(new Mapping(service.place(), List.copyOf(own.values())));
         var all = new LinkedHashMap<String, Entry>();
         for (var file : readsEnvFiles ? Trees.entries(service, "env_file") : List.<Entry>of()) {
-            for (var entry : envFile(file, scope, known)) {
+            for (var entry : readEnvFile(file, scope, known)) {
                 all.put(entry.name(), entry);
-                values.text(entry.value()).ifPresent(it -> known.put(entry.name(), it));
+                values.readText(entry.value()).ifPresent(it -> known.put(entry.name(), it));
             }
         }
         all.putAll(own);
-        return service.with(ENVIRONMENT, null)
-                .completed(ENVIRONMENT, new Mapping(service.place(), List.copyOf(all.values())));
+        return service.with(ENVIRONMENT_KEY, null)
+                .completed(
+                        ENVIRONMENT_KEY, new Mapping(service.place(), List.copyOf(all.values())));
     }
 
-    private List<Entry> envFile(Entry file, Variables variables, Map<String, String> earlier) {
+    private List<Entry> readEnvFile(Entry file, Variables variables, Map<String, String> earlier) {
         var path = Path.of(file.name());
         var place = file.key().place();
         if (Files.exists(path)) {
-            boolean isRaw = values.text(file.value(), "format").equals(Optional.of("raw"));
-            return loader.envFile(path, place, variables, earlier, isRaw).entries();
+            boolean isRaw = values.readText(file.value(), "format").equals(Optional.of("raw"));
+            return loader.readEnvFile(path, place, variables, earlier, isRaw).entries();
         }
-        if (values.flag(file.value(), "required").orElse(true)) {
+        if (values.readBoolean(file.value(), "required").orElse(true)) {
             var remedy =
                     Stream.of(".example", ".sample", ".template", ".dist")
                             .map(it -> Path.of(path + it))

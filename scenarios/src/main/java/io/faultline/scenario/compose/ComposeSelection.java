@@ -14,23 +14,24 @@ import java.util.stream.Stream;
 /// Which Compose files to read, and which of their services.
 ///
 /// @param files at least one; the directory of the first is that of the project
-/// @param findsOverride whether the only file, if it has a default name, is completed as by `docker
-///   compose` without `-f`: with the override file beside it, or the files in `COMPOSE_FILE`
+/// @param searchesForOverrideFile whether the only file, if it has a default name, is completed as
+///   by `docker compose` without `-f`: with the override file beside it, or the files in
+///   `COMPOSE_FILE`
 /// @param profiles the active profiles, or `*` for all; if empty, those in `COMPOSE_PROFILES`
-/// @param exclude the services (`adminer`) and the keys of services (`web.cap_add`) to leave out
+/// @param exclusions the services (`adminer`) and the keys of services (`web.cap_add`) to leave out
 /// @param place where the files are named, for errors
 public record ComposeSelection(
         List<Path> files,
-        boolean findsOverride,
+        boolean searchesForOverrideFile,
         List<String> profiles,
-        List<Scalar> exclude,
+        List<Scalar> exclusions,
         Place place) {
 
     /// In Compose's order of preference.
-    private static final List<String> DEFAULT_NAMES =
+    private static final List<String> DEFAULT_FILE_NAMES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
-    private static final List<String> OVERRIDE_NAMES =
+    private static final List<String> OVERRIDE_FILE_NAMES =
             List.of(
                     "compose.override.yml",
                     "compose.override.yaml",
@@ -45,7 +46,7 @@ public record ComposeSelection(
 
     /// The file that `docker compose` reads in a directory.
     public static Optional<Path> defaultFile(Path directory) {
-        return firstExistingFile(directory, DEFAULT_NAMES);
+        return firstExistingFile(directory, DEFAULT_FILE_NAMES);
     }
 
     private static Optional<Path> firstExistingFile(Path directory, List<String> names) {
@@ -53,16 +54,16 @@ public record ComposeSelection(
     }
 
     static boolean hasDefaultName(Path file) {
-        return DEFAULT_NAMES.contains(String.valueOf(file.getFileName()));
+        return DEFAULT_FILE_NAMES.contains(String.valueOf(file.getFileName()));
     }
 
-    Path directory() {
+    Path projectDirectory() {
         return ComposeLoader.directoryOf(files.getFirst());
     }
 
-    List<Path> allFiles(Variables variables, Values values) {
+    List<Path> filesToMerge(Variables variables, Values values) {
         var file = files.getFirst();
-        if (!findsOverride || !hasDefaultName(file)) {
+        if (!searchesForOverrideFile || !hasDefaultName(file)) {
             return files;
         }
         var separator = variables.get("COMPOSE_PATH_SEPARATOR").orElse(File.pathSeparator);
@@ -70,14 +71,18 @@ public record ComposeSelection(
                 variables.get("COMPOSE_FILE").stream()
                         .flatMap(it -> Stream.of(it.split(Pattern.quote(separator))))
                         .flatMap(it ->
-                                values.parsed(Trees.text(place, it), directory()::resolve).stream())
+                                values
+                                        .parseWith(
+                                                Trees.textScalar(place, it),
+                                                projectDirectory()::resolve)
+                                        .stream())
                         .map(Path::normalize)
                         .toList();
         return listed.contains(file.normalize())
                 ? listed
                 : Stream.concat(
                                 Stream.of(file),
-                                firstExistingFile(directory(), OVERRIDE_NAMES).stream())
+                                firstExistingFile(projectDirectory(), OVERRIDE_FILE_NAMES).stream())
                         .toList();
     }
 }

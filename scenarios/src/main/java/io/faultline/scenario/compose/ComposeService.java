@@ -21,8 +21,9 @@ import java.util.Optional;
 /// @param dependsOn the services of `depends_on` and `links` that are part of the project
 /// @param aliases its other names: `container_name`, `hostname`, network aliases and those in the
 ///   `links` of other services
-/// @param unsupported the keys that would change its behaviour, but that Faultline does not apply
-/// @param source the merged settings in the long syntax
+/// @param unsupportedKeys the keys that would change its behaviour, but that Faultline does not
+///   apply
+/// @param mergedYaml the merged settings in the long syntax
 public record ComposeService(
         String name,
         Place place,
@@ -35,15 +36,15 @@ public record ComposeService(
         List<Mount> mounts,
         List<Dependency> dependsOn,
         Optional<Healthcheck> healthcheck,
-        Restart restart,
+        Restart restartPolicy,
         Optional<String> user,
         Optional<String> workingDir,
         Optional<String> stopSignal,
         boolean hasInit,
         List<String> aliases,
         int replicas,
-        List<UnsupportedKey> unsupported,
-        Mapping source) {
+        List<UnsupportedKey> unsupportedKeys,
+        Mapping mergedYaml) {
 
     /// @param context an absolute path, or a URL
     public record Build(String context) {}
@@ -99,6 +100,6 @@ public record ComposeService(
     /// Where a setting is written, as in `place("environment", "PORT")`; the place of the service
     /// if it has no such setting.
     public Place place(String... path) {
-        return Trees.find(source, path).map(Yaml::place).orElse(place);
+        return Trees.find(mergedYaml, path).map(Yaml::place).orElse(place);
     }
 }

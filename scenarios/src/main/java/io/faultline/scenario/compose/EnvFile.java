@@ -21,19 +21,19 @@ public final class EnvFile {
 
     private final String file;
     private final List<String> lines;
-    private final Variables variables;
+    private final Variables parseVariables;
     private final Problems problems;
-    private int line;
+    private int nextLineIndex;
 
-    EnvFile(String file, String text, Variables variables, Problems problems) {
+    EnvFile(String file, String text, Variables parseVariables, Problems problems) {
         this.file = file;
         this.lines = text.lines().toList();
-        this.variables = variables;
+        this.parseVariables = parseVariables;
         this.problems = problems;
     }
 
     /// The variables of a file, without any from the process. Invalid lines are left out.
-    public static Map<String, String> variables(String text) {
+    public static Map<String, String> parseVariables(String text) {
         var problems = new Problems();
         var variables = new LinkedHashMap<String, String>();
         for (var entry :
@@ -50,13 +50,13 @@ public final class EnvFile {
     Mapping read(Map<String, String> earlier, boolean isRaw) {
         var known = new HashMap<>(earlier);
         var entries = new LinkedHashMap<String, Entry>();
-        while (line < lines.size()) {
-            var text = lines.get(line++).stripLeading();
+        while (nextLineIndex < lines.size()) {
+            var text = lines.get(nextLineIndex++).stripLeading();
             if (text.isEmpty() || text.startsWith("#")) {
                 continue;
             }
             // The place has no excerpt, because such lines often hold passwords.
-            var place = new Place(file, line, 1, "", "");
+            var place = new Place(file, nextLineIndex, 1, "", "");
             var parts = text.replaceFirst("^export\\s+", "").split(isRaw ? "=" : "[=:]", 2);
             var name = parts[0].strip();
             if (!name.matches("[\\p{L}\\p{N}_.\\[\\]-]+")) {
@@ -65,22 +65,24 @@ public final class EnvFile {
             }
             var value =
                     parts.length == 1
-                            ? variables.get(name)
-                            : Optional.of(isRaw ? parts[1] : value(place, parts[1], known));
+                            ? parseVariables.get(name)
+                            : Optional.of(isRaw ? parts[1] : parseValue(place, parts[1], known));
             value.ifPresent(it -> {
                 known.put(name, it);
-                entries.put(name, new Entry(Trees.text(place, name), Trees.text(place, it)));
+                entries.put(
+                        name,
+                        new Entry(Trees.textScalar(place, name), Trees.textScalar(place, it)));
             });
         }
         return new Mapping(Place.whole(file), List.copyOf(entries.values()));
     }
 
-    private String value(Place place, String written, Map<String, String> known) {
+    private String parseValue(Place place, String written, Map<String, String> known) {
         var text = written.stripLeading();
         if (text.startsWith("'")) {
             return readQuoted(place, text);
         }
-        return variables.interpolate(
+        return parseVariables.interpolate(
                 place,
                 text.startsWith("\"") ? readQuoted(place, text) : text.split(" #", 2)[0].strip(),
                 known);
@@ -106,12 +108,12 @@ public final class EnvFile {
                 value.append(
                         c == '\\' && at < text.length() ? unescape(text.charAt(at++), quote) : c);
             }
-            if (line == lines.size()) {
+            if (nextLineIndex == lines.size()) {
                 problems.add(place, "the quote %s of this value is not closed".formatted(quote));
                 return "";
             }
             value.append('\n');
-            text = lines.get(line++);
+            text = lines.get(nextLineIndex++);
         }
     }
 

@@ -7,10 +7,10 @@ import java.util.function.Function;
 /// Replaces `$NAME`, `${NAME}` and the forms with `-`, `+` and `?` in one text. `$$` is a dollar
 /// sign.
 ///
-/// @param variables the value of a variable, if it is set
+/// @param variableLookup the value of a variable, if it is set
 /// @param onUnsetVariable receives each variable that is used without a value or a default
 record Interpolation(
-        Function<String, Optional<String>> variables, Consumer<String> onUnsetVariable) {
+        Function<String, Optional<String>> variableLookup, Consumer<String> onUnsetVariable) {
 
     private static final int MAX_NESTING = 100;
 
@@ -22,9 +22,9 @@ record Interpolation(
             result.append(text, at, dollar);
             at = endOfName(text, dollar + 1);
             if (at > dollar + 1) {
-                result.append(value(text.substring(dollar + 1, at)));
+                result.append(valueOrEmpty(text.substring(dollar + 1, at)));
             } else if (text.startsWith("{", at)) {
-                at = closingBrace(text, at) + 1;
+                at = indexOfClosingBrace(text, at) + 1;
                 result.append(expandBraced(text.substring(dollar + 2, at - 1)));
             } else {
                 result.append('$');
@@ -34,8 +34,8 @@ record Interpolation(
         return result.append(text, at, text.length()).toString();
     }
 
-    private String value(String name) {
-        var value = variables.apply(name);
+    private String valueOrEmpty(String name) {
+        var value = variableLookup.apply(name);
         if (value.isEmpty()) {
             onUnsetVariable.accept(name);
         }
@@ -45,7 +45,7 @@ record Interpolation(
     private String expandBraced(String expression) {
         int end = endOfName(expression, 0);
         if (end > 0 && end == expression.length()) {
-            return value(expression);
+            return valueOrEmpty(expression);
         }
         boolean needsText = expression.startsWith(":", end);
         int operator = end + (needsText ? 1 : 0);
@@ -55,7 +55,7 @@ record Interpolation(
             throw invalidReferenceError("${" + expression + "}");
         }
         var name = expression.substring(0, end);
-        var value = variables.apply(name).filter(it -> !needsText || !it.isEmpty());
+        var value = variableLookup.apply(name).filter(it -> !needsText || !it.isEmpty());
         var operand = expression.substring(operator + 1);
         return switch (expression.charAt(operator)) {
             case '-' -> value.orElseGet(() -> apply(operand));
@@ -76,7 +76,7 @@ record Interpolation(
         return c == '_' || c < 128 && (Character.isLetter(c) || !isFirst && Character.isDigit(c));
     }
 
-    private static int closingBrace(String text, int opening) {
+    private static int indexOfClosingBrace(String text, int opening) {
         int depth = 0;
         for (int at = opening; at < text.length() && depth <= MAX_NESTING; at++) {
             if (text.charAt(at) == '{') {

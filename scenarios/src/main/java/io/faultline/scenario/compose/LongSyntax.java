@@ -33,7 +33,8 @@ record LongSyntax(Path directory, Variables variables, Values values) {
     }
 
     private Yaml mapEach(Yaml all, UnaryOperator<Mapping> change) {
-        return Trees.mapValues(values.mapping(all), it -> change.apply(values.mapping(it.value())));
+        return Trees.mapValues(
+                values.readMapping(all), it -> change.apply(values.readMapping(it.value())));
     }
 
     private Mapping expandService(Mapping service) {
@@ -55,8 +56,10 @@ record LongSyntax(Path directory, Variables variables, Values values) {
             case "depends_on" ->
                     expandNameList(
                             value,
-                            it -> singletonMapping("condition", Trees.text(it, "service_started")));
-            case "networks", "models" -> expandNameList(value, Trees::empty);
+                            it ->
+                                    singletonMapping(
+                                            "condition", Trees.textScalar(it, "service_started")));
+            case "networks", "models" -> expandNameList(value, Trees::emptyMapping);
             case "env_file" -> indexByIdentity(value, "path", this::expandEnvFile);
             case "volumes" -> indexByIdentity(value, "target", this::expandVolume);
             case "secrets" ->
@@ -70,16 +73,16 @@ record LongSyntax(Path directory, Variables variables, Values values) {
     }
 
     private static Mapping singletonMapping(String key, Yaml value) {
-        return Trees.empty(value.place()).completed(key, value);
+        return Trees.emptyMapping(value.place()).completed(key, value);
     }
 
     private Mapping expandScalar(Yaml value, String key) {
-        return value instanceof Scalar ? singletonMapping(key, value) : values.mapping(value);
+        return value instanceof Scalar ? singletonMapping(key, value) : values.readMapping(value);
     }
 
     private Mapping expandBuild(Mapping build) {
         boolean isRemote =
-                values.text(build, "context")
+                values.readText(build, "context")
                         .filter(it -> it.contains("://") || it.startsWith("git@"))
                         .isPresent();
         return Trees.updateValue(
@@ -91,16 +94,16 @@ record LongSyntax(Path directory, Variables variables, Values values) {
     /// `[A=1, B]` becomes `{A: 1, B: null}`.
     private Mapping expandKeyValueList(Yaml value) {
         if (!(value instanceof Sequence(var place, var items))) {
-            return values.mapping(value);
+            return values.readMapping(value);
         }
-        var pairs = Trees.empty(place);
+        var pairs = Trees.emptyMapping(place);
         for (var item : items) {
-            var parts = values.text(item).orElse("").split("=", 2);
+            var parts = values.readText(item).orElse("").split("=", 2);
             var text =
                     parts.length == 2
-                            ? Trees.text(item.place(), parts[1])
+                            ? Trees.textScalar(item.place(), parts[1])
                             : new Scalar(item.place(), "", Yaml.Type.NULL);
-            pairs = Trees.put(pairs, new Entry(Trees.text(item.place(), parts[0]), text));
+            pairs = Trees.put(pairs, new Entry(Trees.textScalar(item.place(), parts[0]), text));
         }
         return pairs;
     }
@@ -108,18 +111,21 @@ record LongSyntax(Path directory, Variables variables, Values values) {
     private Yaml expandNameList(Yaml value, Function<Place, Yaml> settings) {
         return value instanceof Sequence
                 ? Trees.mapValues(expandKeyValueList(value), it -> settings.apply(it.key().place()))
-                : values.mapping(value);
+                : values.readMapping(value);
     }
 
     private Mapping indexByIdentity(Yaml value, String identity, Function<Yaml, Mapping> expand) {
-        var all = Trees.empty(value.place());
+        var all = Trees.emptyMapping(value.place());
         for (var item : Trees.items(value)) {
             var settings = expand.apply(item);
-            var key = values.text(settings, identity).filter(it -> !it.isEmpty());
+            var key = values.readText(settings, identity).filter(it -> !it.isEmpty());
             if (key.isEmpty()) {
                 values.problems().add(item.place(), "this entry needs a " + identity);
             } else {
-                all = Trees.put(all, new Entry(Trees.text(item.place(), key.get()), settings));
+                all =
+                        Trees.put(
+                                all,
+                                new Entry(Trees.textScalar(item.place(), key.get()), settings));
             }
         }
         return all;
@@ -131,26 +137,31 @@ record LongSyntax(Path directory, Variables variables, Values values) {
 
     private Mapping expandSecretOrConfig(Yaml item, String targetDirectory) {
         var grant = expandScalar(item, "source");
-        var target = values.text(grant, "target").or(() -> values.text(grant, "source")).orElse("");
+        var target =
+                values.readText(grant, "target")
+                        .or(() -> values.readText(grant, "source"))
+                        .orElse("");
         var absolute = target.startsWith("/") ? target : targetDirectory + target;
-        return grant.with("target", null).completed("target", Trees.text(item.place(), absolute));
+        return grant.with("target", null)
+                .completed("target", Trees.textScalar(item.place(), absolute));
     }
 
     private Mapping expandVolume(Yaml item) {
         var volume =
                 item instanceof Scalar
-                        ? values.parsed(item, it -> parseShortVolume(item.place(), it))
+                        ? values.parseWith(item, it -> parseShortVolume(item.place(), it))
                                 .orElse(singletonMapping("target", item))
-                        : values.mapping(item);
+                        : values.readMapping(item);
         var cleaned =
                 Trees.updateValue(
                         volume,
                         "target",
                         it ->
-                                Trees.text(
+                                Trees.textScalar(
                                         it.place(),
-                                        values.parsed(it, LongSyntax::normaliseTarget).orElse("")));
-        return values.text(volume, "type").equals(Optional.of("bind"))
+                                        values.parseWith(it, LongSyntax::normaliseTarget)
+                                                .orElse("")));
+        return values.readText(volume, "type").equals(Optional.of("bind"))
                 ? withAbsolutePath(cleaned, "source")
                 : cleaned;
     }
@@ -173,27 +184,30 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         }
         boolean isBind = parts.size() > 1 && (hasDrive || "./~".indexOf(text.charAt(0)) >= 0);
         var volume =
-                singletonMapping("type", Trees.text(place, isBind ? "bind" : "volume"))
+                singletonMapping("type", Trees.textScalar(place, isBind ? "bind" : "volume"))
                         .completed(
-                                "target", Trees.text(place, parts.get(parts.size() > 1 ? 1 : 0)));
+                                "target",
+                                Trees.textScalar(place, parts.get(parts.size() > 1 ? 1 : 0)));
         if (parts.size() > 1) {
-            volume = volume.completed("source", Trees.text(place, parts.getFirst()));
+            volume = volume.completed("source", Trees.textScalar(place, parts.getFirst()));
         }
         var options = parts.size() > 2 ? List.of(parts.get(2).split(",")) : List.<String>of();
         if (options.contains("nocopy")) {
             volume =
                     volume.completed(
-                            "volume", singletonMapping("nocopy", Trees.text(place, "true")));
+                            "volume", singletonMapping("nocopy", Trees.textScalar(place, "true")));
         }
         return volume.completed(
-                "read_only", Trees.text(place, String.valueOf(options.contains("ro"))));
+                "read_only", Trees.textScalar(place, String.valueOf(options.contains("ro"))));
     }
 
     private Mapping withAbsolutePath(Mapping settings, String key) {
         return Trees.updateValue(
                 settings,
                 key,
-                it -> Trees.text(it.place(), values.parsed(it, this::absolutePath).orElse("")));
+                it ->
+                        Trees.textScalar(
+                                it.place(), values.parseWith(it, this::absolutePath).orElse("")));
     }
 
     private String absolutePath(String path) {

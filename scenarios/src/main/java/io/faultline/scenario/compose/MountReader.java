@@ -17,14 +17,14 @@ import java.util.function.Consumer;
 /// @param onUnsupportedKey receives what Faultline cannot mount as Compose does
 record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUnsupportedKey) {
 
-    private static final String VOLUMES = "volumes";
-    private static final String SOURCE = "source";
+    private static final String VOLUMES_KEY = "volumes";
+    private static final String SOURCE_KEY = "source";
 
     List<Mount> read(Mapping service) {
         var mounts = new ArrayList<Mount>();
-        Trees.entries(service, VOLUMES).forEach(it -> readVolume(it).ifPresent(mounts::add));
+        Trees.entries(service, VOLUMES_KEY).forEach(it -> readVolume(it).ifPresent(mounts::add));
         for (var item : Trees.find(service, "tmpfs").map(Trees::items).orElse(List.of())) {
-            values.text(item)
+            values.readText(item)
                     .map(it -> it.split(":", 2)[0])
                     .map(it ->
                             new Mount(Mount.Kind.TMPFS, Optional.empty(), it, false, item.place()))
@@ -39,8 +39,8 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
 
     private Optional<Mount> readVolume(Entry entry) {
         var settings = entry.value();
-        var source = values.text(settings, SOURCE).filter(it -> !it.isEmpty());
-        var type = values.text(settings, "type").orElse("");
+        var source = values.readText(settings, SOURCE_KEY).filter(it -> !it.isEmpty());
+        var type = values.readText(settings, "type").orElse("");
         Mount.Kind kind;
         switch (type) {
             case "bind" -> {
@@ -51,19 +51,22 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
                 }
                 if (source.get().endsWith(".sock")) {
                     reportUnsupported(
-                            VOLUMES, entry, "a host cannot reach a socket of your machine", true);
+                            VOLUMES_KEY,
+                            entry,
+                            "a host cannot reach a socket of your machine",
+                            true);
                 }
             }
             case "volume" -> {
                 kind = Mount.Kind.VOLUME;
-                source.flatMap(it -> declaration(VOLUMES, it, settings.place()))
+                source.flatMap(it -> findDeclaration(VOLUMES_KEY, it, settings.place()))
                         .ifPresent(it -> checkVolume(entry, it));
                 if (Trees.find(settings, "volume", "subpath").isPresent()) {
-                    reportUnsupported(VOLUMES, entry, "a volume has no subpath", true);
+                    reportUnsupported(VOLUMES_KEY, entry, "a volume has no subpath", true);
                 }
-                if (values.flag(settings, "volume", "nocopy").orElse(false)) {
+                if (values.readBoolean(settings, "volume", "nocopy").orElse(false)) {
                     reportUnsupported(
-                            VOLUMES,
+                            VOLUMES_KEY,
                             entry,
                             "despite nocopy, it starts with the image's files",
                             false);
@@ -71,25 +74,27 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
             }
             case "tmpfs" -> {
                 kind = Mount.Kind.TMPFS;
-                reportUnsupported(VOLUMES, entry, "the files of a tmpfs survive a restart", false);
+                reportUnsupported(
+                        VOLUMES_KEY, entry, "the files of a tmpfs survive a restart", false);
             }
             default -> {
-                reportUnsupported(VOLUMES, entry, "its type must be bind, volume or tmpfs", true);
+                reportUnsupported(
+                        VOLUMES_KEY, entry, "its type must be bind, volume or tmpfs", true);
                 return Optional.empty();
             }
         }
-        boolean isReadOnly = values.flag(settings, "read_only").orElse(false);
+        boolean isReadOnly = values.readBoolean(settings, "read_only").orElse(false);
         return Optional.of(new Mount(kind, source, entry.name(), isReadOnly, entry.key().place()));
     }
 
     private void checkVolume(Entry mount, Yaml declaration) {
         boolean isExternal =
                 Trees.find(declaration, "external")
-                        .filter(it -> it instanceof Mapping || values.flag(it).orElse(false))
+                        .filter(it -> it instanceof Mapping || values.readBoolean(it).orElse(false))
                         .isPresent();
         if (isExternal || Trees.find(declaration, "driver_opts").isPresent()) {
             reportUnsupported(
-                    VOLUMES,
+                    VOLUMES_KEY,
                     mount,
                     "a volume with 'external' or 'driver_opts' starts as a new volume",
                     false);
@@ -98,8 +103,9 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
 
     private Optional<Mount> readFileMount(String kind, Entry entry) {
         var place = entry.key().place();
-        var declaration = declaration(kind, values.text(entry.value(), SOURCE).orElse(""), place);
-        var file = declaration.flatMap(it -> values.text(it, "file"));
+        var declaration =
+                findDeclaration(kind, values.readText(entry.value(), SOURCE_KEY).orElse(""), place);
+        var file = declaration.flatMap(it -> values.readText(it, "file"));
         if (declaration.isPresent() && file.isEmpty()) {
             reportUnsupported(
                     kind, entry, "only %s that have a 'file' are mounted".formatted(kind), true);
@@ -107,7 +113,7 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
         return file.map(_ -> new Mount(Mount.Kind.BIND, file, entry.name(), true, place));
     }
 
-    private Optional<Yaml> declaration(String kind, String name, Place place) {
+    private Optional<Yaml> findDeclaration(String kind, String name, Place place) {
         var declaration =
                 Trees.entries(project, kind).stream()
                         .filter(it -> it.name().equals(name))

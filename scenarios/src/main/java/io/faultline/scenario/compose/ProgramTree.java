@@ -26,20 +26,20 @@ import java.util.stream.Stream;
 /// The settings of the program that one Compose service becomes, as a YAML tree whose positions
 /// point into the Compose file.
 ///
-/// @param override the service's entry under `programs`; empty if it has none
-record ProgramTree(ComposeService service, Mapping override) {
+/// @param scenarioOverrides the service's entry under `programs`; empty if it has none
+record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
 
-    private static final String RESTART_DELAY = "1s";
+    private static final String DEFAULT_RESTART_DELAY = "1s";
     private static final int MAX_NAME_LENGTH = 60;
-    private static final String HEALTHCHECK = "healthcheck";
-    private static final String ALIASES = "aliases";
+    private static final String HEALTHCHECK_KEY = "healthcheck";
+    private static final String ALIASES_KEY = "aliases";
 
     /// The settings with which a program runs something else than an image.
     private static final List<String> IMAGE_REPLACING_KEYS =
             List.of("service", "main", "project", "classPath", "directory", "like");
 
     /// The name of a service's program, which must be a hostname.
-    static String name(String service) {
+    static String programName(String service) {
         var plain =
                 service.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+", "");
         // 'libraries' is a setting of the programs section.
@@ -48,12 +48,12 @@ record ProgramTree(ComposeService service, Mapping override) {
         return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)).replaceAll("-+$", "");
     }
 
-    String name() {
-        return name(service.name());
+    String programName() {
+        return programName(service.name());
     }
 
     boolean runsImage() {
-        return IMAGE_REPLACING_KEYS.stream().allMatch(it -> override.get(it).isEmpty());
+        return IMAGE_REPLACING_KEYS.stream().allMatch(it -> scenarioOverrides.get(it).isEmpty());
     }
 
     /// Whether an entry under `programs` could only be meant to override a service.
@@ -63,19 +63,22 @@ record ProgramTree(ComposeService service, Mapping override) {
     }
 
     boolean isReplicated() {
-        return service.replicas() > 1 || override.get("replicas").isPresent();
+        return service.replicas() > 1 || scenarioOverrides.get("replicas").isPresent();
     }
 
     /// The mounts of the Compose file that `programs` does not replace.
-    List<Mount> mounts() {
+    List<Mount> retainedMounts() {
         var replaced =
-                Trees.find(override, "volumes").map(Trees::items).orElse(List.of()).stream()
-                        .flatMap(it -> target(it).stream())
+                Trees.find(scenarioOverrides, "volumes")
+                        .map(Trees::items)
+                        .orElse(List.of())
+                        .stream()
+                        .flatMap(it -> parseVolumeTarget(it).stream())
                         .toList();
         return service.mounts().stream().filter(it -> !replaced.contains(it.target())).toList();
     }
 
-    private static Optional<String> target(Yaml volume) {
+    private static Optional<String> parseVolumeTarget(Yaml volume) {
         try {
             return volume instanceof Scalar scalar
                     ? Optional.of(Volume.parse(scalar.text()).target())
@@ -87,29 +90,29 @@ record ProgramTree(ComposeService service, Mapping override) {
 
     /// @param build the command that builds its image, if a service builds it
     /// @param all the programs of the project, by the name of the service
-    Mapping settings(Optional<String> build, Map<String, ProgramTree> all) {
+    Mapping buildSettings(Optional<String> build, Map<String, ProgramTree> all) {
         var settings = new LinkedHashMap<String, Yaml>();
         if (runsImage()) {
-            addContainer(settings, build);
+            addContainerSettings(settings, build);
         }
-        if (override.get("service").isEmpty()) {
+        if (scenarioOverrides.get("service").isEmpty()) {
             settings.put("environment", environment());
-            addRestart(settings);
+            addRestartSettings(settings);
         }
         if (service.replicas() > 1) {
             settings.put(
-                    "replicas", number(service.place("deploy", "replicas"), service.replicas()));
+                    "replicas", toScalar(service.place("deploy", "replicas"), service.replicas()));
         }
-        addList(settings, ALIASES, aliases());
-        addList(
+        putListUnlessEmpty(settings, ALIASES_KEY, aliases());
+        putListUnlessEmpty(
                 settings,
                 "depends_on",
                 service.dependsOn().stream()
                         .filter(it -> all.containsKey(it.service()))
                         .<Yaml>map(it -> all.get(it.service()).dependsOnEntry(it))
                         .toList());
-        var merged = mapping(service.place(), settings);
-        for (var entry : override.entries()) {
+        var merged = toMapping(service.place(), settings);
+        for (var entry : scenarioOverrides.entries()) {
             var value = merged.get(entry.name()).map(it -> merge(it, entry)).orElse(entry.value());
             merged = Trees.put(merged, new Entry(entry.key(), value));
         }
@@ -118,12 +121,12 @@ record ProgramTree(ComposeService service, Mapping override) {
 
     private static Yaml merge(Yaml own, Entry override) {
         return switch (override.name()) {
-            case "environment", HEALTHCHECK -> {
+            case "environment", HEALTHCHECK_KEY -> {
                 if (!(override.value() instanceof Mapping given)) {
                     yield override.value();
                 }
                 var merged = (Mapping) own;
-                if (override.name().equals(HEALTHCHECK) && given.get("http").isPresent()) {
+                if (override.name().equals(HEALTHCHECK_KEY) && given.get("http").isPresent()) {
                     merged = merged.with("test", null);
                 }
                 for (var entry : given.entries()) {
@@ -131,7 +134,7 @@ record ProgramTree(ComposeService service, Mapping override) {
                 }
                 yield merged;
             }
-            case "volumes", ALIASES ->
+            case "volumes", ALIASES_KEY ->
                     new Sequence(
                             override.value().place(),
                             Stream.of(own, override.value())
@@ -141,32 +144,41 @@ record ProgramTree(ComposeService service, Mapping override) {
         };
     }
 
-    private void addContainer(Map<String, Yaml> settings, Optional<String> build) {
-        var place = service.place(service.source().get("image").isPresent() ? "image" : "build");
-        var image = Trees.empty(place).completed("name", Trees.text(place, service.image()));
+    private void addContainerSettings(Map<String, Yaml> settings, Optional<String> build) {
+        var place =
+                service.place(service.mergedYaml().get("image").isPresent() ? "image" : "build");
+        var image =
+                Trees.emptyMapping(place)
+                        .completed("name", Trees.textScalar(place, service.image()));
         settings.put(
                 "image",
-                build.map(it -> image.completed("build", Trees.text(place, it))).orElse(image));
-        service.entrypoint().ifPresent(it -> settings.put("entrypoint", words(it, "entrypoint")));
-        service.command().ifPresent(it -> settings.put("command", words(it, "command")));
+                build.map(it -> image.completed("build", Trees.textScalar(place, it)))
+                        .orElse(image));
+        service.entrypoint()
+                .ifPresent(it -> settings.put("entrypoint", toSequence(it, "entrypoint")));
+        service.command().ifPresent(it -> settings.put("command", toSequence(it, "command")));
         BiConsumer<String, Optional<String>> add =
                 (key, text) ->
-                        text.ifPresent(it -> settings.put(key, Trees.text(service.place(key), it)));
+                        text.ifPresent(
+                                it -> settings.put(key, Trees.textScalar(service.place(key), it)));
         add.accept("user", service.user());
         add.accept("working_dir", service.workingDir());
         add.accept("stop_signal", service.stopSignal());
         if (service.hasInit()) {
             settings.put("init", new Scalar(service.place("init"), "true", Yaml.Type.BOOLEAN));
         }
-        addList(settings, "volumes", mounts().stream().map(ProgramTree::volume).toList());
+        putListUnlessEmpty(
+                settings,
+                "volumes",
+                retainedMounts().stream().map(ProgramTree::volumeSetting).toList());
         service.healthcheck()
-                .map(this::healthcheck)
+                .map(this::healthcheckSettings)
                 .filter(it -> !it.entries().isEmpty())
-                .ifPresent(it -> settings.put(HEALTHCHECK, it));
+                .ifPresent(it -> settings.put(HEALTHCHECK_KEY, it));
     }
 
-    private static Yaml volume(Mount mount) {
-        return Trees.text(
+    private static Yaml volumeSetting(Mount mount) {
+        return Trees.textScalar(
                 mount.place(),
                 mount.source().map(it -> it + ":").orElse("")
                         + mount.target()
@@ -174,17 +186,17 @@ record ProgramTree(ComposeService service, Mapping override) {
     }
 
     /// Zero means the image's value, as it does for Docker.
-    private Mapping healthcheck(Healthcheck check) {
+    private Mapping healthcheckSettings(Healthcheck check) {
         var settings = new LinkedHashMap<String, Yaml>();
         if (!check.test().isEmpty()) {
-            settings.put("test", words(check.test(), HEALTHCHECK, "test"));
+            settings.put("test", toSequence(check.test(), HEALTHCHECK_KEY, "test"));
         }
         BiConsumer<String, Optional<Duration>> add =
                 (key, time) ->
                         time.filter(Duration::isPositive)
                                 .map(it ->
-                                        Trees.text(
-                                                service.place(HEALTHCHECK, key),
+                                        Trees.textScalar(
+                                                service.place(HEALTHCHECK_KEY, key),
                                                 Durations.print(it)))
                                 .ifPresent(it -> settings.put(key, it));
         add.accept("interval", check.interval());
@@ -194,17 +206,19 @@ record ProgramTree(ComposeService service, Mapping override) {
         check.retries()
                 .filter(it -> it > 0)
                 .ifPresent(it ->
-                        settings.put("retries", number(service.place(HEALTHCHECK, "retries"), it)));
-        return mapping(service.place(HEALTHCHECK), settings);
+                        settings.put(
+                                "retries",
+                                toScalar(service.place(HEALTHCHECK_KEY, "retries"), it)));
+        return toMapping(service.place(HEALTHCHECK_KEY), settings);
     }
 
-    private void addRestart(Map<String, Yaml> settings) {
+    private void addRestartSettings(Map<String, Yaml> settings) {
         var place = service.place("restart");
-        if (service.restart() != Restart.NEVER) {
-            settings.put("restartAfter", Trees.text(place, RESTART_DELAY));
+        if (service.restartPolicy() != Restart.NEVER) {
+            settings.put("restartAfter", Trees.textScalar(place, DEFAULT_RESTART_DELAY));
         }
-        if (service.restart() == Restart.ON_FAILURE) {
-            settings.put("restartOn", Trees.text(place, "failure"));
+        if (service.restartPolicy() == Restart.ON_FAILURE) {
+            settings.put("restartOn", Trees.textScalar(place, "failure"));
         }
     }
 
@@ -212,16 +226,17 @@ record ProgramTree(ComposeService service, Mapping override) {
         var variables = new LinkedHashMap<String, Yaml>();
         service.environment()
                 .forEach((name, value) ->
-                        variables.put(name, Trees.text(service.place("environment", name), value)));
-        return mapping(service.place(), variables);
+                        variables.put(
+                                name, Trees.textScalar(service.place("environment", name), value)));
+        return toMapping(service.place(), variables);
     }
 
     private List<Yaml> aliases() {
         return Stream.concat(Stream.of(service.name()), service.aliases().stream())
                 .map(it -> it.toLowerCase(Locale.ROOT))
                 .distinct()
-                .filter(it -> isReplicated() || !it.equals(name()))
-                .<Yaml>map(it -> Trees.text(service.place(), it))
+                .filter(it -> isReplicated() || !it.equals(programName()))
+                .<Yaml>map(it -> Trees.textScalar(service.place(), it))
                 .toList();
     }
 
@@ -229,34 +244,39 @@ record ProgramTree(ComposeService service, Mapping override) {
     /// replaces the image has a health check only if the scenario gives it one.
     private Mapping dependsOnEntry(Dependency dependency) {
         var place = dependency.place();
-        var entry = Trees.empty(place).completed("program", Trees.text(place, name()));
+        var entry =
+                Trees.emptyMapping(place)
+                        .completed("program", Trees.textScalar(place, programName()));
         return runsImage() || dependency.condition() != Condition.SERVICE_HEALTHY
-                ? entry.completed("condition", Trees.text(place, dependency.condition().key()))
+                ? entry.completed(
+                        "condition", Trees.textScalar(place, dependency.condition().key()))
                 : entry;
     }
 
-    private Sequence words(List<String> words, String... path) {
+    private Sequence toSequence(List<String> words, String... path) {
         var place = service.place(path);
-        return new Sequence(place, words.stream().<Yaml>map(it -> Trees.text(place, it)).toList());
+        return new Sequence(
+                place, words.stream().<Yaml>map(it -> Trees.textScalar(place, it)).toList());
     }
 
-    private static void addList(Map<String, Yaml> settings, String key, List<Yaml> items) {
+    private static void putListUnlessEmpty(
+            Map<String, Yaml> settings, String key, List<Yaml> items) {
         if (!items.isEmpty()) {
             settings.put(key, new Sequence(items.getFirst().place(), items));
         }
     }
 
-    private static Scalar number(Place place, int value) {
+    private static Scalar toScalar(Place place, int value) {
         return new Scalar(place, String.valueOf(value), Yaml.Type.INTEGER);
     }
 
-    private static Mapping mapping(Place place, Map<String, Yaml> values) {
+    private static Mapping toMapping(Place place, Map<String, Yaml> values) {
         return new Mapping(
                 place,
                 values.entrySet().stream()
                         .map(it ->
                                 new Entry(
-                                        Trees.text(it.getValue().place(), it.getKey()),
+                                        Trees.textScalar(it.getValue().place(), it.getKey()),
                                         it.getValue()))
                         .toList());
     }

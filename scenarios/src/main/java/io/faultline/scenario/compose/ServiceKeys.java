@@ -21,28 +21,28 @@ final class ServiceKeys {
     private static final Architecture.Names ARCHITECTURE_NAMES = Abi.ARCHITECTURE.names();
 
     private static final List<String> APPLIED_KEYS =
-            words(
+            splitWords(
                     "image build init command entrypoint environment env_file volumes secrets"
                         + " configs depends_on links healthcheck restart user working_dir"
                         + " stop_signal container_name hostname domainname scale deploy profiles"
                         + " extends");
 
     static final List<String> IGNORED_KEYS =
-            words(
+            splitWords(
                     "annotations attach cgroup_parent develop expose isolation label_file labels"
                             + " logging mem_reservation networks oom_score_adj ports"
                             + " pull_refresh_after");
 
     private static final List<String> DEPLOY_KEYS =
-            words(
+            splitWords(
                     "replicas restart_policy resources mode endpoint_mode labels placement"
                             + " rollback_config update_config");
 
     private static final List<String> HEALTHCHECK_KEYS =
-            words("test interval timeout retries start_period start_interval disable");
+            splitWords("test interval timeout retries start_period start_interval disable");
 
-    /// @param defaults the values with which the keys change nothing
-    record Rule(List<String> keys, String reason, boolean isRefused, List<String> defaults) {}
+    /// @param noOpValues the values with which the keys change nothing
+    record Rule(List<String> keys, String reason, boolean isRefused, List<String> noOpValues) {}
 
     static final List<Rule> RULES =
             List.of(
@@ -56,7 +56,7 @@ final class ServiceKeys {
                             "cap_add cap_drop cgroup privileged security_opt userns_mode",
                             "a host has the default privileges"),
                     new Rule(
-                            words("pull_policy"),
+                            splitWords("pull_policy"),
                             "an image that no service builds is pulled once if it is missing",
                             false,
                             List.of("missing", "if_not_present", "build")),
@@ -80,7 +80,7 @@ final class ServiceKeys {
                             "bridge",
                             "default"),
                     new Rule(
-                            words("ipc pid uts"),
+                            splitWords("ipc pid uts"),
                             "hosts share no namespaces",
                             false,
                             List.of("private", "shareable")),
@@ -109,32 +109,32 @@ final class ServiceKeys {
 
     private ServiceKeys() {}
 
-    private static List<String> words(String text) {
+    private static List<String> splitWords(String text) {
         return List.of(text.split(" "));
     }
 
     private static Rule noteRule(String keys, String reason) {
-        return new Rule(words(keys), reason, false, List.of());
+        return new Rule(splitWords(keys), reason, false, List.of());
     }
 
     private static Rule refusalRule(String keys, String reason, String... defaults) {
-        return new Rule(words(keys), reason, true, List.of(defaults));
+        return new Rule(splitWords(keys), reason, true, List.of(defaults));
     }
 
     /// Reports the keys that Compose does not have.
-    static void checkKnown(Mapping service, Problems problems) {
+    static void reportUnknownKeys(Mapping service, Problems problems) {
         var unsupported = RULES.stream().flatMap(it -> it.keys.stream());
         var known =
                 Stream.of(APPLIED_KEYS.stream(), IGNORED_KEYS.stream(), unsupported)
                         .flatMap(it -> it)
                         .filter(it -> !it.contains("."))
                         .toList();
-        checkKnown(service.entries(), known, problems);
-        checkKnown(Trees.entries(service, "deploy"), DEPLOY_KEYS, problems);
-        checkKnown(Trees.entries(service, "healthcheck"), HEALTHCHECK_KEYS, problems);
+        reportUnknownKeys(service.entries(), known, problems);
+        reportUnknownKeys(Trees.entries(service, "deploy"), DEPLOY_KEYS, problems);
+        reportUnknownKeys(Trees.entries(service, "healthcheck"), HEALTHCHECK_KEYS, problems);
     }
 
-    static void checkKnown(List<Entry> entries, List<String> known, Problems problems) {
+    static void reportUnknownKeys(List<Entry> entries, List<String> known, Problems problems) {
         for (var entry : entries) {
             if (!known.contains(entry.name()) && !entry.name().startsWith("x-")) {
                 problems.add(
@@ -145,17 +145,17 @@ final class ServiceKeys {
         }
     }
 
-    static List<UnsupportedKey> unsupported(Mapping service) {
+    static List<UnsupportedKey> findUnsupportedKeys(Mapping service) {
         var found = new ArrayList<UnsupportedKey>();
         for (var rule : RULES) {
             for (var key : rule.keys) {
-                collect(service, "", List.of(key.split("\\.")), rule, found);
+                collectUnsupportedKeys(service, "", List.of(key.split("\\.")), rule, found);
             }
         }
         return found;
     }
 
-    private static void collect(
+    private static void collectUnsupportedKeys(
             Yaml node, String prefix, List<String> path, Rule rule, List<UnsupportedKey> found) {
         for (var entry : Trees.entries(node)) {
             if (!path.getFirst().equals("*") && !path.getFirst().equals(entry.name())) {
@@ -163,21 +163,22 @@ final class ServiceKeys {
             }
             var key = prefix + entry.name();
             if (path.size() > 1) {
-                collect(entry.value(), key + ".", path.subList(1, path.size()), rule, found);
-            } else if (!isDefault(entry.value(), rule)) {
+                collectUnsupportedKeys(
+                        entry.value(), key + ".", path.subList(1, path.size()), rule, found);
+            } else if (!isNoOpValue(entry.value(), rule)) {
                 found.add(
                         new UnsupportedKey(key, entry.key().place(), rule.reason, rule.isRefused));
             }
         }
     }
 
-    private static boolean isDefault(Yaml value, Rule rule) {
+    private static boolean isNoOpValue(Yaml value, Rule rule) {
         return switch (value) {
             case Scalar(_, var text, _) ->
                     Trees.isNull(value)
                             || text.isEmpty()
                             || text.equalsIgnoreCase("false")
-                            || rule.defaults.contains(text);
+                            || rule.noOpValues.contains(text);
             case Sequence(_, var items) -> items.isEmpty();
             case Mapping(_, var entries) -> entries.isEmpty();
         };

@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 ///
 /// @param project the whole tree, in the [LongSyntax]
 /// @param services the services that run, with their `env_file` merged into `environment`
-/// @param excluded the services that the user left out, on which others may still depend
+/// @param excludedServices the services that the user left out, on which others may still depend
 record ServiceReader(
         String projectName,
         Path directory,
         Mapping project,
         Mapping services,
-        Set<String> excluded,
+        Set<String> excludedServices,
         Values values) {
 
     private static final int MAX_PORT = 65_535;
@@ -43,69 +43,73 @@ record ServiceReader(
     ComposeService read(Entry entry) {
         var name = entry.name();
         var place = entry.key().place();
-        var service = values.mapping(entry.value());
-        ServiceKeys.checkKnown(service, values.problems());
-        var unsupported = new ArrayList<>(ServiceKeys.unsupported(service));
+        var service = values.readMapping(entry.value());
+        ServiceKeys.reportUnknownKeys(service, values.problems());
+        var unsupported = new ArrayList<>(ServiceKeys.findUnsupportedKeys(service));
         var mounts = new MountReader(project, values, unsupported::add).read(service);
-        var restart = restart(service, unsupported);
+        var restart = parseRestartPolicy(service, unsupported);
         var build =
                 Trees.find(service, "build")
                         .map(it ->
-                                new Build(values.text(it, "context").orElse(directory.toString())));
-        if (text(service, "image").isEmpty()
+                                new Build(
+                                        values.readText(it, "context")
+                                                .orElse(directory.toString())));
+        if (readNonEmptyText(service, "image").isEmpty()
                 && build.isEmpty()
                 && service.get("provider").isEmpty()) {
             values.problems().add(place, "service '%s' needs an image or a build".formatted(name));
         }
         var environment = new LinkedHashMap<String, String>();
         for (var variable : Trees.entries(service, "environment")) {
-            values.text(variable.value()).ifPresent(it -> environment.put(variable.name(), it));
+            values.readText(variable.value()).ifPresent(it -> environment.put(variable.name(), it));
         }
         return new ComposeService(
                 name,
                 place,
-                image(projectName, entry, values),
+                imageName(projectName, entry, values),
                 build,
-                words(service, "entrypoint"),
-                words(service, "command"),
+                readCommandWords(service, "entrypoint"),
+                readCommandWords(service, "command"),
                 Collections.unmodifiableMap(environment),
-                ports(service),
+                readPorts(service),
                 mounts,
-                dependencies(service),
-                Trees.find(service, "healthcheck").map(values::mapping).map(this::healthcheck),
+                readDependencies(service),
+                Trees.find(service, "healthcheck")
+                        .map(values::readMapping)
+                        .map(this::readHealthcheck),
                 restart,
-                text(service, "user"),
-                text(service, "working_dir"),
-                text(service, "stop_signal"),
-                values.flag(service, "init").orElse(false),
-                aliases(name, service),
-                values.count(service, "deploy", "replicas")
-                        .or(() -> values.count(service, "scale"))
+                readNonEmptyText(service, "user"),
+                readNonEmptyText(service, "working_dir"),
+                readNonEmptyText(service, "stop_signal"),
+                values.readBoolean(service, "init").orElse(false),
+                collectAliases(name, service),
+                values.parseCount(service, "deploy", "replicas")
+                        .or(() -> values.parseCount(service, "scale"))
                         .orElse(1),
                 List.copyOf(unsupported),
                 service);
     }
 
     /// Compose names an image that it builds after the project and the service.
-    static String image(String project, Entry service, Values values) {
-        return values.text(service.value(), "image")
+    static String imageName(String project, Entry service, Values values) {
+        return values.readText(service.value(), "image")
                 .filter(it -> !it.isEmpty())
                 .orElse((project + "-" + service.name()).toLowerCase(Locale.ROOT));
     }
 
-    private Optional<String> text(Yaml service, String key) {
-        return values.text(service, key).filter(it -> !it.isEmpty());
+    private Optional<String> readNonEmptyText(Yaml service, String key) {
+        return values.readText(service, key).filter(it -> !it.isEmpty());
     }
 
-    private Optional<List<String>> words(Mapping service, String key) {
+    private Optional<List<String>> readCommandWords(Mapping service, String key) {
         return Trees.find(service, key)
                 .flatMap(it ->
                         it instanceof Sequence
-                                ? Optional.of(values.texts(it))
-                                : values.parsed(it, CommandWords::split));
+                                ? Optional.of(values.readTexts(it))
+                                : values.parseWith(it, CommandWords::split));
     }
 
-    private List<Port> ports(Mapping service) {
+    private List<Port> readPorts(Mapping service) {
         return Stream.of("ports", "expose")
                 .flatMap(key -> Trees.find(service, key).stream())
                 .flatMap(it -> Trees.items(it).stream())
@@ -113,7 +117,7 @@ record ServiceReader(
                         it instanceof Mapping full
                                 ? parseLongSyntaxPort(full).stream()
                                 : values
-                                        .parsed(it, ServiceReader::parseShortSyntaxPorts)
+                                        .parseWith(it, ServiceReader::parseShortSyntaxPorts)
                                         .orElse(List.of())
                                         .stream())
                 .distinct()
@@ -121,10 +125,12 @@ record ServiceReader(
     }
 
     private Optional<Port> parseLongSyntaxPort(Mapping port) {
-        return values.count(port, "target")
+        return values.parseCount(port, "target")
                 .map(it ->
                         new Port(
-                                it, text(port, "published"), text(port, "protocol").orElse("tcp")));
+                                it,
+                                readNonEmptyText(port, "published"),
+                                readNonEmptyText(port, "protocol").orElse("tcp")));
     }
 
     /// `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, where a port may be a range.
@@ -159,26 +165,27 @@ record ServiceReader(
         return IntStream.rangeClosed(first, last).boxed().toList();
     }
 
-    private List<Dependency> dependencies(Mapping service) {
+    private List<Dependency> readDependencies(Mapping service) {
         var all = new LinkedHashMap<String, Dependency>();
         for (var entry : Trees.entries(service, "depends_on")) {
             var condition =
                     Trees.find(entry.value(), "condition")
-                            .flatMap(it -> values.parsed(it, ServiceReader::condition))
+                            .flatMap(it -> values.parseWith(it, ServiceReader::parseCondition))
                             .orElse(Condition.SERVICE_STARTED);
-            if (values.flag(entry.value(), "required").orElse(true)
+            if (values.readBoolean(entry.value(), "required").orElse(true)
                     || isActiveService(entry.name())) {
                 all.put(entry.name(), new Dependency(entry.name(), condition, entry.key().place()));
             }
         }
-        for (var link : values.texts(service, "links")) {
+        for (var link : values.readTexts(service, "links")) {
             var place = service.get("links").orElseThrow().place();
             all.computeIfAbsent(
                     link.split(":", 2)[0],
                     it -> new Dependency(it, Condition.SERVICE_STARTED, place));
         }
         all.values().stream()
-                .filter(it -> !isActiveService(it.service()) && !excluded.contains(it.service()))
+                .filter(it ->
+                        !isActiveService(it.service()) && !excludedServices.contains(it.service()))
                 .forEach(this::reportMissing);
         return all.values().stream().filter(it -> isActiveService(it.service())).toList();
     }
@@ -189,7 +196,7 @@ record ServiceReader(
 
     private void reportMissing(Dependency dependency) {
         var name = dependency.service();
-        var profiles = values.texts(project, "services", name, "profiles");
+        var profiles = values.readTexts(project, "services", name, "profiles");
         var known = services.entries().stream().map(Entry::name).toList();
         values.problems()
                 .add(
@@ -200,7 +207,7 @@ record ServiceReader(
                                         .formatted(name, profiles.getFirst()));
     }
 
-    private static Condition condition(String text) {
+    private static Condition parseCondition(String text) {
         var known = Stream.of(Condition.values()).map(Condition::key).toList();
         if (!known.contains(text)) {
             throw new IllegalArgumentException(
@@ -209,8 +216,8 @@ record ServiceReader(
         return Condition.values()[known.indexOf(text)];
     }
 
-    private Healthcheck healthcheck(Mapping check) {
-        var test = new ArrayList<>(values.texts(check, "test"));
+    private Healthcheck readHealthcheck(Mapping check) {
+        var test = new ArrayList<>(values.readTexts(check, "test"));
         if (Trees.find(check, "test").orElse(null) instanceof Scalar) {
             test.addFirst("CMD-SHELL");
         } else if (!test.isEmpty()
@@ -222,26 +229,28 @@ record ServiceReader(
                                     .formatted(test.getFirst()));
         }
         return new Healthcheck(
-                values.flag(check, "disable").orElse(false) ? List.of("NONE") : List.copyOf(test),
-                values.duration(check, "interval"),
-                values.duration(check, "timeout"),
-                values.count(check, "retries"),
-                values.duration(check, "start_period"),
-                values.duration(check, "start_interval"));
+                values.readBoolean(check, "disable").orElse(false)
+                        ? List.of("NONE")
+                        : List.copyOf(test),
+                values.readDuration(check, "interval"),
+                values.readDuration(check, "timeout"),
+                values.parseCount(check, "retries"),
+                values.readDuration(check, "start_period"),
+                values.readDuration(check, "start_interval"));
     }
 
-    private Restart restart(Mapping service, List<UnsupportedKey> unsupported) {
+    private Restart parseRestartPolicy(Mapping service, List<UnsupportedKey> unsupported) {
         var policy =
                 Trees.find(service, "deploy", "restart_policy", "condition")
                         .or(() -> Trees.find(service, "restart"));
         if (policy.orElse(null) instanceof Scalar(var place, var text, _) && text.contains(":")) {
             unsupported.add(new UnsupportedKey("restart", place, "restarts have no limit", false));
         }
-        return policy.flatMap(it -> values.parsed(it, ServiceReader::restart))
+        return policy.flatMap(it -> values.parseWith(it, ServiceReader::parseRestartPolicy))
                 .orElse(Restart.NEVER);
     }
 
-    private static Restart restart(String text) {
+    private static Restart parseRestartPolicy(String text) {
         return switch (text.split(":", 2)[0]) {
             case "no", "none", "false", "" -> Restart.NEVER;
             case "on-failure" -> Restart.ON_FAILURE;
@@ -253,19 +262,20 @@ record ServiceReader(
         };
     }
 
-    private List<String> aliases(String name, Mapping service) {
+    private List<String> collectAliases(String name, Mapping service) {
         var aliases = new LinkedHashSet<String>();
-        text(service, "container_name").ifPresent(aliases::add);
-        text(service, "hostname")
+        readNonEmptyText(service, "container_name").ifPresent(aliases::add);
+        readNonEmptyText(service, "hostname")
                 .ifPresent(host -> {
                     aliases.add(host);
-                    text(service, "domainname").ifPresent(it -> aliases.add(host + "." + it));
+                    readNonEmptyText(service, "domainname")
+                            .ifPresent(it -> aliases.add(host + "." + it));
                 });
         for (var network : Trees.entries(service, "networks")) {
-            aliases.addAll(values.texts(network.value(), "aliases"));
+            aliases.addAll(values.readTexts(network.value(), "aliases"));
         }
         services.entries().stream()
-                .flatMap(it -> values.texts(it.value(), "links").stream())
+                .flatMap(it -> values.readTexts(it.value(), "links").stream())
                 .filter(it -> it.startsWith(name + ":"))
                 .forEach(it -> aliases.add(it.substring(name.length() + 1)));
         aliases.remove(name);

@@ -19,11 +19,11 @@ final class Trees {
 
     private Trees() {}
 
-    static Scalar text(Place place, String text) {
+    static Scalar textScalar(Place place, String text) {
         return new Scalar(place, text, Yaml.Type.TEXT);
     }
 
-    static Mapping empty(Place place) {
+    static Mapping emptyMapping(Place place) {
         return new Mapping(place, List.of());
     }
 

@@ -20,7 +20,7 @@ record Values(Problems problems) {
     private static final int SMALLEST_PLAIN_EXPONENT = -4;
     private static final int LARGEST_PLAIN_EXPONENT = 5;
 
-    Optional<String> text(Yaml node, String... path) {
+    Optional<String> readText(Yaml node, String... path) {
         return Trees.find(node, path)
                 .map(it ->
                         it instanceof Scalar scalar
@@ -29,14 +29,14 @@ record Values(Problems problems) {
     }
 
     /// A list of texts, or a single text.
-    List<String> texts(Yaml node, String... path) {
+    List<String> readTexts(Yaml node, String... path) {
         return Trees.find(node, path).map(Trees::items).orElse(List.of()).stream()
-                .flatMap(it -> text(it).stream())
+                .flatMap(it -> readText(it).stream())
                 .toList();
     }
 
-    Optional<Boolean> flag(Yaml node, String... path) {
-        return parsed(
+    Optional<Boolean> readBoolean(Yaml node, String... path) {
+        return parseWith(
                 node,
                 path,
                 text ->
@@ -49,44 +49,44 @@ record Values(Problems problems) {
                         });
     }
 
-    Optional<Integer> count(Yaml node, String... path) {
-        return parsed(node, path, Values::count);
+    Optional<Integer> parseCount(Yaml node, String... path) {
+        return parseWith(node, path, Values::parseCount);
     }
 
-    static int count(String text) {
+    static int parseCount(String text) {
         if (!text.matches("[0-9]{1,9}")) {
             throw new IllegalArgumentException("expected a whole number; got '%s'".formatted(text));
         }
         return Integer.parseInt(text);
     }
 
-    Optional<Duration> duration(Yaml node, String... path) {
-        return parsed(node, path, it -> it.equals("0") ? Duration.ZERO : Durations.parse(it));
+    Optional<Duration> readDuration(Yaml node, String... path) {
+        return parseWith(node, path, it -> it.equals("0") ? Duration.ZERO : Durations.parse(it));
     }
 
     /// @param parser throws an [IllegalArgumentException] with the message for the user
-    <T> Optional<T> parsed(Yaml node, String[] path, Function<String, T> parser) {
+    <T> Optional<T> parseWith(Yaml node, String[] path, Function<String, T> parser) {
         try {
-            return text(node, path).map(parser);
+            return readText(node, path).map(parser);
         } catch (IllegalArgumentException e) {
             problems.add(Trees.find(node, path).orElse(node).place(), e.getMessage());
             return Optional.empty();
         }
     }
 
-    <T> Optional<T> parsed(Yaml node, Function<String, T> parser) {
-        return parsed(node, new String[0], parser);
+    <T> Optional<T> parseWith(Yaml node, Function<String, T> parser) {
+        return parseWith(node, new String[0], parser);
     }
 
     /// A null value is an empty mapping.
-    Mapping mapping(Yaml node) {
+    Mapping readMapping(Yaml node) {
         if (node instanceof Mapping mapping) {
             return mapping;
         }
         if (!Trees.isNull(node)) {
             wrongTypeMessage(node, "a mapping");
         }
-        return Trees.empty(node.place());
+        return Trees.emptyMapping(node.place());
     }
 
     private String wrongTypeMessage(Yaml node, String expected) {
@@ -101,8 +101,8 @@ record Values(Problems problems) {
         try {
             return switch (scalar.type()) {
                 case BOOLEAN -> text.toLowerCase(Locale.ROOT);
-                case INTEGER -> integer(text).toString();
-                case DECIMAL -> decimal(BigDecimal.valueOf(Double.parseDouble(text)));
+                case INTEGER -> parseInteger(text).toString();
+                case DECIMAL -> formatDecimal(BigDecimal.valueOf(Double.parseDouble(text)));
                 case TEXT, NULL, REFUSED -> text;
             };
         } catch (NumberFormatException _) {
@@ -110,14 +110,14 @@ record Values(Problems problems) {
         }
     }
 
-    private static BigInteger integer(String text) {
+    private static BigInteger parseInteger(String text) {
         if (text.startsWith("0x") || text.startsWith("0o")) {
             return new BigInteger(text.substring(2), text.charAt(1) == 'x' ? 16 : 8);
         }
         return new BigInteger(text, text.matches("[-+]?0[0-7]+") ? 8 : 10);
     }
 
-    private static String decimal(BigDecimal number) {
+    private static String formatDecimal(BigDecimal number) {
         var plain = number.stripTrailingZeros();
         int exponent = plain.precision() - plain.scale() - 1;
         return exponent >= SMALLEST_PLAIN_EXPONENT && exponent <= LARGEST_PLAIN_EXPONENT

@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 /// which of the process's variables were used, and which variables were not set.
 final class Variables {
 
-    private final Map<String, String> process;
+    private final Map<String, String> processEnvironment;
     private final Map<String, String> fromFiles;
     private final SortedSet<String> usedFromProcess;
     private final Set<ComposeProject.UnsetVariable> unsetVariables;
     private final Problems problems;
 
-    Variables(Map<String, String> process, Problems problems) {
-        this.process = process;
+    Variables(Map<String, String> processEnvironment, Problems problems) {
+        this.processEnvironment = processEnvironment;
         this.fromFiles = Map.of();
         this.usedFromProcess = new TreeSet<>();
         this.unsetVariables = new LinkedHashSet<>();
@@ -36,7 +36,7 @@ final class Variables {
     }
 
     private Variables(Variables outer, Map<String, String> fromFiles) {
-        this.process = outer.process;
+        this.processEnvironment = outer.processEnvironment;
         this.fromFiles = fromFiles;
         this.usedFromProcess = outer.usedFromProcess;
         this.unsetVariables = outer.unsetVariables;
@@ -48,16 +48,16 @@ final class Variables {
         var all = new HashMap<>(fromFiles);
         for (var entry : defaults.entries()) {
             new Values(problems)
-                    .text(entry.value())
+                    .readText(entry.value())
                     .ifPresent(it -> all.putIfAbsent(entry.name(), it));
         }
         return new Variables(this, all);
     }
 
     Optional<String> get(String name) {
-        if (process.containsKey(name)) {
+        if (processEnvironment.containsKey(name)) {
             usedFromProcess.add(name);
-            return Optional.of(process.get(name));
+            return Optional.of(processEnvironment.get(name));
         }
         return Optional.ofNullable(fromFiles.get(name));
     }
@@ -67,7 +67,7 @@ final class Variables {
         return switch (node) {
             case Scalar(var place, var text, _) ->
                     text.contains("$")
-                            ? Trees.text(place, interpolate(place, text, Map.of()))
+                            ? Trees.textScalar(place, interpolate(place, text, Map.of()))
                             : node;
             case Sequence(var place, var items) ->
                     new Sequence(place, items.stream().map(this::interpolate).toList());

@@ -13,16 +13,16 @@ import java.util.stream.IntStream;
 /// Renders `estimate.html`, the report of a rare-event [RareEventEstimate]: the probability, its
 /// confidence interval, and the number of runs that reached each splitting level.
 ///
-/// @param scenario the name of the scenario
-/// @param found the estimate so far; empty if no repetition is complete
+/// @param scenarioName the name of the scenario
+/// @param estimateSoFar the estimate so far; empty if no repetition is complete
 /// @param isComplete whether all repetitions are complete
-/// @param command the command that reproduces the estimate
+/// @param replayCommand the command that reproduces the estimate
 /// @param version the Faultline versions that executed the runs
 public record EstimatePage(
-        String scenario,
-        Optional<RareEventEstimate> found,
+        String scenarioName,
+        Optional<RareEventEstimate> estimateSoFar,
         boolean isComplete,
-        String command,
+        String replayCommand,
         String version) {
 
     public static final String NAME = "estimate.html";
@@ -30,24 +30,25 @@ public record EstimatePage(
     /// Renders the report.
     ///
     /// @param howFar the progress text, if the estimate is still running
-    public String html(Optional<String> howFar) {
-        return CampaignHtml.page("estimate: " + scenario, howFar, html -> writeBody(howFar, html));
+    public String render(Optional<String> howFar) {
+        return CampaignHtml.renderPage(
+                "estimate: " + scenarioName, howFar, html -> writeBody(howFar, html));
     }
 
     private void writeBody(Optional<String> howFar, Html html) {
-        howFar.map(words -> Banner.inProgress("estimate", scenario, words))
+        howFar.map(words -> Banner.inProgress("estimate", scenarioName, words))
                 .orElseGet(this::banner)
                 .write(new LinkedHashMap<>(), html);
-        found.ifPresentOrElse(
+        estimateSoFar.ifPresentOrElse(
                 it -> {
                     writeSummary(it, html);
                     writeLevels(it, html);
                 },
-                () -> html.raw("<p class=\"note\">No repetition is complete yet.</p>\n"));
+                () -> html.appendRaw("<p class=\"note\">No repetition is complete yet.</p>\n"));
         CampaignHtml.writeSectionHeading("Reproduce the estimate", html);
-        html.raw("<div class=\"card\">");
-        CampaignHtml.writeCommand("Estimate", command, html);
-        html.raw("</div>\n");
+        html.appendRaw("<div class=\"card\">");
+        CampaignHtml.writeCommand("Estimate", replayCommand, html);
+        html.appendRaw("</div>\n");
     }
 
     private Banner banner() {
@@ -57,19 +58,19 @@ public record EstimatePage(
                     '?',
                     "estimate",
                     "Interrupted",
-                    scenario,
+                    scenarioName,
                     "The results so far are below; continue with --resume.");
         }
-        var estimate = found.orElseThrow();
+        var estimate = estimateSoFar.orElseThrow();
         boolean isSeen = estimate.probability() > 0;
         return new Banner(
                 isSeen ? "neutral" : "inconclusive",
                 isSeen ? '%' : '?',
                 "estimate",
                 isSeen ? Quantity.share(estimate.probability()) : "Not seen",
-                (isSeen ? "of the runs of " + scenario + " reach " : scenario + ": ")
+                (isSeen ? "of the runs of " + scenarioName + " reach " : scenarioName + ": ")
                         + estimate.event().name(),
-                estimate.interval()
+                estimate.confidenceInterval()
                         .map(Confidence::percent)
                         .map(ends ->
                                 "Between %s and %s, at 95 %% confidence."
@@ -83,7 +84,7 @@ public record EstimatePage(
         if (!isComplete) {
             facts.put("Probability", Quantity.share(estimate.probability()));
         }
-        facts.put("Runs", Quantity.count(estimate.runs()) + describeEquivalentRuns(estimate));
+        facts.put("Runs", Quantity.count(estimate.totalRuns()) + describeEquivalentRuns(estimate));
         facts.put("Version", version);
         CampaignHtml.writeFacts(facts, html);
     }
@@ -97,25 +98,25 @@ public record EstimatePage(
 
     private static void writeLevels(RareEventEstimate estimate, Html html) {
         CampaignHtml.writeSectionHeading("Steps towards the event", html);
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         var indices = IntStream.range(0, estimate.levels().size()).boxed().toList();
-        var table = html.table("numbers steps", indices).textColumns("Step");
+        var table = html.startTable("numbers steps", indices).textColumns("Step");
         table.numberColumns("Runs", "Reached").textColumns("Fraction");
         table.writeRows(i -> {
             var step = estimate.levels().get(i);
             var event = estimate.event();
-            html.element(
+            html.appendElement(
                     "td", estimate.isPlainMonteCarlo() ? event.name() : event.levelLabel(i + 1));
             html.numberCell("Runs", Quantity.count(step.runs()));
             html.numberCell("Reached", Quantity.count(step.reached()));
-            html.cell(() -> CampaignHtml.writeBar(step.fractionReached(), html));
+            html.appendCell(() -> CampaignHtml.writeBar(step.fractionReached(), html));
         });
-        html.raw("\n<p class=\"note\">");
-        html.text(
+        html.appendRaw("\n<p class=\"note\">");
+        html.appendText(
                 estimate.isPlainMonteCarlo()
                         ? "All runs are independent."
                         : "Runs that reach a step are continued with different random numbers. The"
                                 + " probability is the product of the fractions.");
-        html.raw("</p></div>\n");
+        html.appendRaw("</p></div>\n");
     }
 }

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 ///
 /// @param event the event
 /// @param probability the estimated probability per run
-/// @param interval the 95% confidence interval; with splitting, empty if the event was not seen or
-///   there was only one repetition
+/// @param confidenceInterval the 95% confidence interval; with splitting, empty if the event was
+///   not seen or there was only one repetition
 /// @param equivalentRuns the number of independent runs that would give the same standard error;
 ///   empty if the event was not seen
 /// @param levels the counts of each level, summed over all repetitions
@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 public record RareEventEstimate(
         RareEvent event,
         double probability,
-        Optional<Confidence> interval,
+        Optional<Confidence> confidenceInterval,
         Optional<Long> equivalentRuns,
         List<Step> levels,
         boolean isPlainMonteCarlo) {
@@ -78,11 +78,11 @@ public record RareEventEstimate(
                                         seed,
                                         earlier,
                                         made,
-                                        () -> run(scenario, peril, seed, made)));
-        return ofRuns(peril, all);
+                                        () -> runMonteCarloTrial(scenario, peril, seed, made)));
+        return fromMonteCarloRuns(peril, all);
     }
 
-    private static RareEventEstimate ofRuns(RareEvent peril, List<List<Step>> all) {
+    private static RareEventEstimate fromMonteCarloRuns(RareEvent peril, List<List<Step>> all) {
         int runs = all.size();
         int reached = all.stream().mapToInt(ascent -> ascent.getFirst().reached()).sum();
         return new RareEventEstimate(
@@ -102,7 +102,7 @@ public record RareEventEstimate(
         var all = made.allResults();
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(isPlain ? ofRuns(peril, all) : ofRepetitions(peril, all));
+                : Optional.of(isPlain ? fromMonteCarloRuns(peril, all) : ofRepetitions(peril, all));
     }
 
     /// Estimates by multilevel splitting.
@@ -142,7 +142,12 @@ public record RareEventEstimate(
                         .toList();
         double mean = DoubleStream.of(values).average().orElseThrow();
         return new RareEventEstimate(
-                peril, mean, interval(values), equivalentRuns(mean, values), steps, false);
+                peril,
+                mean,
+                confidenceInterval(values),
+                equivalentRuns(mean, values),
+                steps,
+                false);
     }
 
     /// Returns the logged result of an ascent, or else executes and logs it.
@@ -154,11 +159,12 @@ public record RareEventEstimate(
             return known.get();
         }
         var steps = ascent.get();
-        earlier.ifPresent(log -> log.add(seed, steps));
+        earlier.ifPresent(log -> log.appendAscent(seed, steps));
         return steps;
     }
 
-    private static List<Step> run(Scenario scenario, RareEvent peril, long seed, Runnable made) {
+    private static List<Step> runMonteCarloTrial(
+            Scenario scenario, RareEvent peril, long seed, Runnable made) {
         var time = new SplitRun(seed, List.of()).runUntilLevel(scenario, peril, peril.levels());
         made.run();
         return List.of(new Step(1, time.isPresent() ? 1 : 0));
@@ -183,7 +189,7 @@ public record RareEventEstimate(
                 == 1;
     }
 
-    private static Optional<Confidence> interval(double[] values) {
+    private static Optional<Confidence> confidenceInterval(double[] values) {
         if (values.length < 2) {
             return Optional.empty();
         }
@@ -237,7 +243,7 @@ public record RareEventEstimate(
     }
 
     /// The total number of runs.
-    public int runs() {
+    public int totalRuns() {
         return levels.stream().mapToInt(Step::runs).sum();
     }
 }

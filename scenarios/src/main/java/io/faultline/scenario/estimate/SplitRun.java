@@ -17,12 +17,12 @@ import java.util.Optional;
 /// is reseeded to branch off its ancestors. A simulation cannot be cloned, so each branch is
 /// replayed from time zero.
 ///
-/// @param rerolls the branch points and their new seeds, in order of time
-record SplitRun(long seed, List<Reroll> rerolls) {
+/// @param branchPoints the branch points and their new seeds, in order of time
+record SplitRun(long seed, List<Reroll> branchPoints) {
 
     /// Returns a child that follows this branch until a time, and then uses a new seed.
     SplitRun branchAt(SimTime after, long chances) {
-        var all = new ArrayList<>(rerolls);
+        var all = new ArrayList<>(branchPoints);
         all.add(new Reroll(after, chances));
         return new SplitRun(seed, List.copyOf(all));
     }
@@ -31,22 +31,22 @@ record SplitRun(long seed, List<Reroll> rerolls) {
     ///
     /// @return the time at which the level was reached; empty if it never was
     Optional<SimTime> runUntilLevel(Scenario scenario, RareEvent peril, int step) {
-        var simulation = InProcessRunner.prepareSimulation(scenario.withSeed(seed), rerolls);
+        var simulation = InProcessRunner.prepareSimulation(scenario.withSeed(seed), branchPoints);
         var climb = new LevelWatcher(peril, step);
         simulation.within(() -> Kronos.onObservation(climb::onEntry));
-        for (var reroll : rerolls) {
+        for (var reroll : branchPoints) {
             if (climb.reachedAt().isEmpty()) {
-                check(simulation.runUntil(reroll.at()));
+                requireWithinEventLimit(simulation.runUntil(reroll.at()));
                 simulation.reseed(reroll.seed());
             }
         }
         if (climb.reachedAt().isEmpty()) {
-            check(simulation.runUntil(scenario.phases().end()));
+            requireWithinEventLimit(simulation.runUntil(scenario.phases().end()));
         }
         return climb.reachedAt();
     }
 
-    private static void check(Outcome outcome) {
+    private static void requireWithinEventLimit(Outcome outcome) {
         if (outcome.ending() == Ending.BUDGET) {
             throw new IllegalArgumentException(
                     "a run did not finish within %s; raise limits.events"

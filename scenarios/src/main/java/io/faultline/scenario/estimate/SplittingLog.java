@@ -62,8 +62,9 @@ public final class SplittingLog implements AutoCloseable {
         return lockAndOpen(
                 folder,
                 file -> {
-                    refuseUnfinished(file);
-                    return new VersionStamp(List.of(version)).applyTo(plan(scenario, peril, runs))
+                    requireNoUnfinishedEstimate(file);
+                    return new VersionStamp(List.of(version))
+                                    .applyTo(formatPlanLine(scenario, peril, runs))
                             + "\n";
                 });
     }
@@ -79,7 +80,8 @@ public final class SplittingLog implements AutoCloseable {
         readVersionStamp(folder);
         var ours = new VersionStamp(List.of(version));
         return lockAndOpen(
-                folder, file -> resumableContent(file, plan(scenario, peril, runs), ours));
+                folder,
+                file -> resumableContent(file, formatPlanLine(scenario, peril, runs), ours));
     }
 
     /// The versions of Faultline that produced the estimate in a directory.
@@ -119,7 +121,7 @@ public final class SplittingLog implements AutoCloseable {
         }
     }
 
-    private static void refuseUnfinished(Path file) throws IOException {
+    private static void requireNoUnfinishedEstimate(Path file) throws IOException {
         if (!Files.exists(file)) {
             return;
         }
@@ -167,7 +169,7 @@ public final class SplittingLog implements AutoCloseable {
                 .forEach(line -> {
                     try {
                         var ascent = Fields.read(line);
-                        known.put(ascent.number("seed"), steps(ascent));
+                        known.put(ascent.number("seed"), parseSteps(ascent));
                     } catch (IllegalArgumentException e) {
                         throw new DamagedResults(file, e.getMessage());
                     }
@@ -176,7 +178,7 @@ public final class SplittingLog implements AutoCloseable {
     }
 
     /// @param runs the number of runs per level; 0 for plain Monte Carlo
-    private static String plan(Scenario scenario, RareEvent peril, int runs) {
+    private static String formatPlanLine(Scenario scenario, RareEvent peril, int runs) {
         return new JsonObject()
                 .with("schemaVersion", 1)
                 .with("event", peril.name())
@@ -185,7 +187,7 @@ public final class SplittingLog implements AutoCloseable {
                 .toCompactJson();
     }
 
-    private static List<Step> steps(Fields ascent) {
+    private static List<Step> parseSteps(Fields ascent) {
         return ascent.list("steps").stream()
                 .map(Fields.class::cast)
                 .map(step -> new Step((int) step.number("runs"), (int) step.number("reached")))
@@ -206,17 +208,17 @@ public final class SplittingLog implements AutoCloseable {
     }
 
     /// Logs a finished ascent.
-    synchronized void add(long seed, List<Step> steps) {
+    synchronized void appendAscent(long seed, List<Step> steps) {
         resultsBySeed.put(seed, steps);
-        write(new JsonObject().with("seed", seed).with("steps", steps).toCompactJson());
+        appendLine(new JsonObject().with("seed", seed).with("steps", steps).toCompactJson());
     }
 
     /// Marks the estimate as complete.
     public void markComplete() {
-        write(COMPLETION_MARKER);
+        appendLine(COMPLETION_MARKER);
     }
 
-    private synchronized void write(String line) {
+    private synchronized void appendLine(String line) {
         try {
             var bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {

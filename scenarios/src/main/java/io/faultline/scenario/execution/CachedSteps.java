@@ -34,7 +34,7 @@ record CachedSteps(
         Map<String, String> stamps, List<MachineInputs.OpenedFile> opened, Map<String, Host> hosts)
         implements Serializable {
 
-    private static final String FILE = "steps";
+    private static final String FILE_NAME = "steps";
 
     /// @param uncopied as in [FileSnapshot]
     /// @param refused the names of optional features that the steps were refused
@@ -46,7 +46,7 @@ record CachedSteps(
     static CachedSteps in(Path entry) {
         try (var in =
                 new ObjectInputStream(
-                        new BufferedInputStream(Files.newInputStream(entry.resolve(FILE))))) {
+                        new BufferedInputStream(Files.newInputStream(entry.resolve(FILE_NAME))))) {
             return (CachedSteps) in.readObject();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -58,32 +58,34 @@ record CachedSteps(
     void write(Path entry) throws IOException {
         try (var out =
                 new ObjectOutputStream(
-                        new BufferedOutputStream(Files.newOutputStream(entry.resolve(FILE))))) {
+                        new BufferedOutputStream(
+                                Files.newOutputStream(entry.resolve(FILE_NAME))))) {
             out.writeObject(this);
         }
     }
 
-    static Path snapshot(Path entry, String host) {
+    static Path snapshotDirectory(Path entry, String host) {
         return entry.resolve("hosts").resolve(host);
     }
 
-    static String stamp(String path) {
+    static String readFileStamp(String path) {
         return FileStamp.of(Path.of(path), LinkOption.NOFOLLOW_LINKS).orElse("");
     }
 
     /// Whether the steps would find the same files now.
-    boolean isCurrent() {
-        return stamps.entrySet().stream().allMatch(it -> stamp(it.getKey()).equals(it.getValue()));
+    boolean isUpToDate() {
+        return stamps.entrySet().stream()
+                .allMatch(it -> readFileStamp(it.getKey()).equals(it.getValue()));
     }
 
     /// By the names of the hosts; looked up, never iterated.
-    Map<String, SetupResult> results(Path entry) {
+    Map<String, SetupResult> setupResultsByHost(Path entry) {
         var results = new HashMap<String, SetupResult>();
         hosts.forEach((name, host) ->
                 results.put(
                         name,
                         new SetupResult(
-                                new FileSnapshot(snapshot(entry, name), host.uncopied),
+                                new FileSnapshot(snapshotDirectory(entry, name), host.uncopied),
                                 Stream.<Observation>concat(
                                                 host.output.stream()
                                                         .map(it ->

@@ -30,7 +30,7 @@ import java.util.function.Function;
 final class ClientPhases {
 
     private final Simulation simulation;
-    private final List<Path> directories = new ArrayList<>();
+    private final List<Path> clientDirectories = new ArrayList<>();
     private Scenario scenario;
     private Consumer<Scenario> faultScheduler = _ -> {};
     private RunPhase phase = RunPhase.WARMUP;
@@ -57,8 +57,8 @@ final class ClientPhases {
                         all.clients()
                                 .forEach((name, client) -> {
                                     var directory = roots.createRoot(name, Optional.empty());
-                                    phase.announce(directory);
-                                    directories.add(directory);
+                                    phase.writePhaseFile(directory);
+                                    clientDirectories.add(directory);
                                     parts.add(
                                             ClientProcess.of(
                                                     name,
@@ -130,7 +130,7 @@ final class ClientPhases {
     private void tryNextPhase(Clients clients) {
         if (phase == RunPhase.WARMUP) {
             var least = scenario.phases().warmup();
-            if (clients.warmup(least, simulation.trace()).isEmpty()) {
+            if (clients.actualWarmup(least, simulation.trace()).isEmpty()) {
                 var limit = SimTime.of(clients.longestWarmup(least));
                 nextPhaseAt =
                         nextPhaseAt
@@ -142,7 +142,7 @@ final class ClientPhases {
             simulation.within(() -> faultScheduler.accept(scenario));
         }
         phase = RunPhase.values()[phase.ordinal() + 1];
-        directories.forEach(phase::announce);
+        clientDirectories.forEach(phase::writePhaseFile);
         var parts = scenario.phases().parts();
         nextPhaseAt =
                 switch (phase) {

@@ -33,9 +33,9 @@ public final class CrashLoop {
     private final Set<String> watchedHosts = new HashSet<>();
     private final Set<String> servers = new HashSet<>();
     private final Set<String> unstartedHosts = new HashSet<>();
-    private final Map<String, Attempt> attempts = new HashMap<>(); // never iterated
-    private final Map<String, List<Exit>> exits = new HashMap<>(); // never iterated
-    private boolean hasFault;
+    private final Map<String, Attempt> currentAttemptByHost = new HashMap<>(); // never iterated
+    private final Map<String, List<Exit>> exitsByHost = new HashMap<>(); // never iterated
+    private boolean wasFaultInjected;
 
     private static final class Attempt {
         private String lastLine = "";
@@ -51,7 +51,7 @@ public final class CrashLoop {
     private record Exit(int code, String cause) {}
 
     private CrashLoop(Scenario scenario, Programs programs) {
-        var hosts = programs.hosts();
+        var hosts = programs.expandName();
         hosts.stream()
                 .filter(host -> !waitsForInitSteps(programs, host))
                 .forEach(unstartedHosts::add);
@@ -65,21 +65,21 @@ public final class CrashLoop {
         scenario.clients().stream()
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
-                .forEach(host -> servers.addAll(scenario.system().hostsBehind(host.name())));
+                .forEach(host -> servers.addAll(scenario.system().resolveHosts(host.name())));
     }
 
     /// Such a replica never starts if a step fails, so no program can usefully wait for it.
     private static boolean waitsForInitSteps(Programs programs, String host) {
         var program = programs.programOn(host).orElseThrow();
         return programs.resolvedSettings(program).before().isPresent()
-                && !programs.hosts(program).getFirst().equals(host);
+                && !programs.expandName(program).getFirst().equals(host);
     }
 
     /// Stops a simulation at the exit that completes a loop.
-    static void watch(Scenario scenario, Programs programs, Simulation simulation) {
+    static void stopOnCrashLoop(Scenario scenario, Programs programs, Simulation simulation) {
         var loop = new CrashLoop(scenario, programs);
         simulation.listen(entry -> {
-            if (loop.isCompletedBy(entry)) {
+            if (loop.recordAndDetectLoop(entry)) {
                 simulation.stop();
             }
         });
@@ -93,31 +93,32 @@ public final class CrashLoop {
         var loop = new CrashLoop(scenario, programs);
         for (var entry :
                 trace.only(FaultInjected.class, ProgramObserved.class, ConnectionFailed.class)) {
-            if (loop.isCompletedBy(entry)) {
+            if (loop.recordAndDetectLoop(entry)) {
                 return Optional.of(entry);
             }
         }
         return Optional.empty();
     }
 
-    private boolean isCompletedBy(Trace.Entry entry) {
-        if (hasFault) {
+    private boolean recordAndDetectLoop(Trace.Entry entry) {
+        if (wasFaultInjected) {
             return false;
         }
         var host = entry.actor();
         switch (entry.what()) {
-            case FaultInjected _ -> hasFault = true;
+            case FaultInjected _ -> wasFaultInjected = true;
             case ProgramStarted _ -> {
                 unstartedHosts.remove(host);
-                attempts.put(host, new Attempt(watchedHosts.contains(host)));
+                currentAttemptByHost.put(host, new Attempt(watchedHosts.contains(host)));
             }
             case Printed(var line, _)
                     when !line.isBlank() && !Character.isWhitespace(line.charAt(0)) ->
-                    attempt(host).lastLine = line;
+                    currentAttempt(host).lastLine = line;
             case ProgramObserved.UncaughtException thrown ->
-                    attempt(host).exception = Optional.of(thrown.exception());
-            case PortOpened _ -> attempt(host).countsTowardsLoop = false;
-            case ConnectionFailed failed -> attempt(failed.node().name()).countsTowardsLoop = false;
+                    currentAttempt(host).exception = Optional.of(thrown.exception());
+            case PortOpened _ -> currentAttempt(host).countsTowardsLoop = false;
+            case ConnectionFailed failed ->
+                    currentAttempt(failed.node().name()).countsTowardsLoop = false;
             case ProgramExited(int code) -> {
                 return recordExit(host, code);
             }
@@ -126,15 +127,17 @@ public final class CrashLoop {
         return false;
     }
 
-    private Attempt attempt(String host) {
-        return attempts.computeIfAbsent(host, _ -> new Attempt(false));
+    private Attempt currentAttempt(String host) {
+        return currentAttemptByHost.computeIfAbsent(host, _ -> new Attempt(false));
     }
 
     private boolean recordExit(String host, int code) {
-        var exit = new Exit(code, attempt(host).exception.orElse(attempt(host).lastLine));
-        var row = exits.computeIfAbsent(host, _ -> new ArrayList<>());
+        var exit =
+                new Exit(
+                        code, currentAttempt(host).exception.orElse(currentAttempt(host).lastLine));
+        var row = exitsByHost.computeIfAbsent(host, _ -> new ArrayList<>());
         boolean counts =
-                attempt(host).countsTowardsLoop
+                currentAttempt(host).countsTowardsLoop
                         && unstartedHosts.isEmpty()
                         && (code != 0 || servers.contains(host));
         if (!counts || !row.contains(exit)) {

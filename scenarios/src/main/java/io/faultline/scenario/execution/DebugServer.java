@@ -32,25 +32,27 @@ public final class DebugServer implements AutoCloseable {
     private static final String SKIPPED_RUNTIME_CLASSES = "io.faultline.*";
 
     private final SimTime stopTime;
-    private final Consumer<String> onStop;
+    private final Consumer<String> onSuspended;
     private final ServerSocket debuggerSocket;
     private final ServerSocket agentSocket;
-    private final List<Closeable> sockets = new ArrayList<>();
+    private final List<Closeable> socketsToClose = new ArrayList<>();
     private final CompletableFuture<SimulationHandle> simulation = new CompletableFuture<>();
     private boolean isClosed;
-    private volatile boolean hasStopped;
-    private volatile boolean wasTerminated;
+    private volatile boolean hasReachedStopTime;
+    private volatile boolean wasTerminatedByDebugger;
 
     /// Binds the port at once, so that a port in use is reported before the run.
     ///
     /// @param port the port for the debugger; 0 selects a free port
-    /// @param onStop receives the address for the debugger when the run has stopped
-    public DebugServer(int port, SimTime stopTime, Consumer<String> onStop) throws IOException {
+    /// @param onSuspended receives the address for the debugger when the run has stopped
+    public DebugServer(int port, SimTime stopTime, Consumer<String> onSuspended)
+            throws IOException {
         this.stopTime = stopTime;
-        this.onStop = onStop;
+        this.onSuspended = onSuspended;
         this.debuggerSocket =
-                closeLater(new ServerSocket(port, 0, InetAddress.ofLiteral(LOOPBACK)));
-        this.agentSocket = closeLater(new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK)));
+                registerForClosing(new ServerSocket(port, 0, InetAddress.ofLiteral(LOOPBACK)));
+        this.agentSocket =
+                registerForClosing(new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK)));
     }
 
     /// Whether this Java runtime includes the JDWP agent.
@@ -63,22 +65,22 @@ public final class DebugServer implements AutoCloseable {
     }
 
     /// Whether the run reached the time of the stop.
-    public boolean hasStopped() {
-        return hasStopped;
+    public boolean hasReachedStopTime() {
+        return hasReachedStopTime;
     }
 
     /// Whether the debugger asked the JVM to exit, which interrupts the run.
-    public boolean wasTerminated() {
-        return wasTerminated;
+    public boolean wasTerminatedByDebugger() {
+        return wasTerminatedByDebugger;
     }
 
     /// Starts to wait for a worker, and returns the JVM options that the worker needs.
     List<String> start() {
-        Thread.ofPlatform().daemon().name("debugger").start(this::serve);
+        Thread.ofPlatform().daemon().name("debugger").start(this::serveDebugSession);
         return List.of(
                 "-agentlib:jdwp=transport=dt_socket,server=n,suspend=y,quiet=y,"
                         + "includevirtualthreads=y,address="
-                        + address(agentSocket),
+                        + loopbackAddress(agentSocket),
                 "-D" + GuestJvm.DEBUG_PROPERTY + "=true",
                 // Sequential identity hash codes; see DebuggerHashCodes in the patched JDK.
                 "-XX:+UnlockExperimentalVMOptions",
@@ -87,7 +89,7 @@ public final class DebugServer implements AutoCloseable {
 
     /// Notifies a watcher of the simulation. An interrupt also disconnects the debugger, because a
     /// suspended worker cannot stop its run.
-    void watch(SimulationHandle running, Run.Watcher watcher) {
+    void notifyWatcher(SimulationHandle running, Run.Watcher watcher) {
         var debugged =
                 new SimulationHandle() {
                     @Override
@@ -105,37 +107,37 @@ public final class DebugServer implements AutoCloseable {
         simulation.complete(debugged);
     }
 
-    private void serve() {
+    private void serveDebugSession() {
         try {
-            var agent = new JdwpConnection(closeLater(agentSocket.accept()));
+            var agent = new JdwpConnection(registerForClosing(agentSocket.accept()));
             agentSocket.close();
             agent.initiateHandshake();
             var vmStart = agent.read();
-            runUntilStop(agent);
+            runUntilStopTime(agent);
             var running = simulation.join();
-            hasStopped = true;
-            onStop.accept(address(debuggerSocket));
+            hasReachedStopTime = true;
+            onSuspended.accept(loopbackAddress(debuggerSocket));
             var debugger = acceptDebugger();
             debugger.write(vmStart);
             Thread.ofPlatform().daemon().name("debuggee").start(() -> relay(agent, debugger));
             var command = debugger.read();
-            for (; !command.isExit(); command = debugger.read()) {
+            for (; !command.isExitCommand(); command = debugger.read()) {
                 agent.write(
                         command.isStepRequest()
                                 ? command.withClassExclusion(SKIPPED_RUNTIME_CLASSES)
                                 : command);
             }
-            wasTerminated = true;
-            debugger.write(command.reply());
+            wasTerminatedByDebugger = true;
+            debugger.write(command.successReply());
             running.interrupt();
         } catch (IOException _) {
             close(); // The worker has ended, or the debugger has disconnected.
         }
     }
 
-    private static void runUntilStop(JdwpConnection agent) throws IOException {
+    private static void runUntilStopTime(JdwpConnection agent) throws IOException {
         agent.write(Packet.suspendWhenPrepared(1, InspectionJob.DebuggerStop.class));
-        agent.write(Packet.resume(2));
+        agent.write(Packet.resumeCommand(2));
         int replies = 0;
         boolean isStopped = false;
         while (replies < 2 || !isStopped) {
@@ -147,7 +149,7 @@ public final class DebugServer implements AutoCloseable {
 
     private JdwpConnection acceptDebugger() throws IOException {
         while (true) {
-            var socket = closeLater(debuggerSocket.accept());
+            var socket = registerForClosing(debuggerSocket.accept());
             try {
                 var debugger = new JdwpConnection(socket);
                 debugger.acceptHandshake();
@@ -169,12 +171,12 @@ public final class DebugServer implements AutoCloseable {
         }
     }
 
-    private static String address(ServerSocket socket) {
+    private static String loopbackAddress(ServerSocket socket) {
         return LOOPBACK + ":" + socket.getLocalPort();
     }
 
-    private synchronized <S extends Closeable> S closeLater(S socket) {
-        sockets.add(socket);
+    private synchronized <S extends Closeable> S registerForClosing(S socket) {
+        socketsToClose.add(socket);
         if (isClosed) {
             close();
         }
@@ -184,7 +186,7 @@ public final class DebugServer implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        for (var socket : sockets) {
+        for (var socket : socketsToClose) {
             try {
                 socket.close();
             } catch (IOException _) {

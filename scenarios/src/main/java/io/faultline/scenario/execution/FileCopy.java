@@ -28,6 +28,6 @@ public record FileCopy(String host, SimTime at, Optional<Integer> crash, String 
         var disks = HostDisks.of(world);
         crash.ifPresentOrElse(
                 number -> disks.requestCrashCopies(host, number, Path.of(to)),
-                () -> disks.copy(host, Path.of(to)));
+                () -> disks.copyHostFiles(host, Path.of(to)));
     }
 }

@@ -36,7 +36,8 @@ final class ForkedRunner implements SimulationRunner {
     private static final long MIN_TIMEOUT_SECONDS = 60;
     private static final long MAX_TIMEOUT_SECONDS = 600;
 
-    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
+    private static final Path HUGE_PAGES_SYSFS_DIRECTORY =
+            Path.of("/sys/kernel/mm/transparent_hugepage");
 
     /// They start a worker when it is first needed.
     private static final WorkerJvmPool PATCHED_JDK_POOL =
@@ -45,7 +46,7 @@ final class ForkedRunner implements SimulationRunner {
     private static final WorkerJvmPool LINKED_JDK_POOL =
             new WorkerJvmPool(() ->
                     WorkerImage.forCurrentBuild()
-                            .flatMap(WorkerImage::command)
+                            .flatMap(WorkerImage::workerCommand)
                             .orElseGet(ForkedRunner::patchedJvmCommand));
 
     private static final AtomicBoolean HAS_RUN_NATIVE_PROGRAMS = new AtomicBoolean();
@@ -57,7 +58,7 @@ final class ForkedRunner implements SimulationRunner {
     }
 
     /// Whether all hosts but the declared clients are native.
-    private boolean isNative() {
+    private boolean areAllServersNative() {
         return plannedScenario.system() instanceof Programs programs
                 && programs.code().stream()
                         .map(ProgramCode::settings)
@@ -67,11 +68,12 @@ final class ForkedRunner implements SimulationRunner {
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         var job = RunJob.of(scenario, options);
-        if (isNative()) {
+        if (areAllServersNative()) {
             HAS_RUN_NATIVE_PROGRAMS.set(true);
         }
-        return isNative() && WorkerBypass.tryClaim(scenario, options)
-                ? job.simulate(scenario, options.watcher()::runs, InspectionPoints.none())
+        return areAllServersNative() && WorkerBypass.tryClaim(scenario, options)
+                ? job.simulateWithoutCleanup(
+                        scenario, options.watcher()::runs, InspectionPoints.none())
                 : run(job, options);
     }
 
@@ -81,10 +83,10 @@ final class ForkedRunner implements SimulationRunner {
                     .run(
                             job,
                             options.watcher()::runs,
-                            remains -> remains.hasStopped() && !options.isFresh(),
+                            remains -> remains.haveAllThreadsStopped() && !options.isFresh(),
                             remains -> remains.memory().isPresent());
         } catch (AbandonedJobException _) {
-            return SimulationOutput.abandoned();
+            return SimulationOutput.ofKilledWorker();
         }
     }
 
@@ -96,7 +98,7 @@ final class ForkedRunner implements SimulationRunner {
     @Override
     public Trace traceUntil(Scenario scenario, SimTime until) {
         var options = new Run.Options("", "");
-        return run(RunJob.of(scenario, options).until(until), options).trace();
+        return run(RunJob.of(scenario, options).endingAfter(until), options).trace();
     }
 
     @Override
@@ -132,12 +134,12 @@ final class ForkedRunner implements SimulationRunner {
     }
 
     @Override
-    public boolean sharesHeap() {
+    public boolean runsShareHeap() {
         return false;
     }
 
     private WorkerJvmPool pool() {
-        return isNative() && WorkerImage.forCurrentBuild().isPresent()
+        return areAllServersNative() && WorkerImage.forCurrentBuild().isPresent()
                 ? LINKED_JDK_POOL
                 : PATCHED_JDK_POOL;
     }
@@ -159,7 +161,7 @@ final class ForkedRunner implements SimulationRunner {
         try {
             var jdk = PatchedJdk.key();
             var options = new ArrayList<>(PatchedJdk.optionsFor(patchDirectory(jdk)));
-            options.add(TransformedClassFiles.option(jdk));
+            options.add(TransformedClassFiles.cacheJvmOption(jdk));
             options.addAll(tuningOptions());
             return options;
         } catch (IllegalStateException e) {
@@ -190,7 +192,7 @@ final class ForkedRunner implements SimulationRunner {
         options.add("-XX:SymbolTableSize=1048576");
         options.add("-XX:-UnlockExperimentalVMOptions");
         // Huge pages save about a tenth of the first run.
-        if (Files.isDirectory(HUGE_PAGES)) {
+        if (Files.isDirectory(HUGE_PAGES_SYSFS_DIRECTORY)) {
             options.add("-XX:+UseTransparentHugePages");
         }
         options.add("-Xlog:disable");

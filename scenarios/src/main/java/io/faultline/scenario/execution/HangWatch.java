@@ -40,13 +40,13 @@ final class HangWatch {
         if (scenario.system().isBlackBox()) {
             simulation.listen(entry -> {
                 if (entry.what() instanceof ThreadDeadlock && stacksAtDeadlock.isEmpty()) {
-                    stacksAtDeadlock = dump(entry.time());
+                    stacksAtDeadlock = takeDump(entry.time());
                 }
             });
         }
     }
 
-    private static boolean isProgramsUp(Eventually expected) {
+    private static boolean isProgramsUpGoal(Eventually expected) {
         return expected.goal().equals(PROGRAMS_UP.name());
     }
 
@@ -60,9 +60,9 @@ final class HangWatch {
 
     /// When `programs-up` is due, unless that has passed. A rerun with other random numbers may
     /// already be beyond it.
-    private Optional<SimTime> deadline() {
+    private Optional<SimTime> programsUpDeadline() {
         return scenario.expect().eventually().stream()
-                .filter(it -> !isPastDeadline && isProgramsUp(it))
+                .filter(it -> !isPastDeadline && isProgramsUpGoal(it))
                 .flatMap(it -> it.within().limit().stream())
                 .min(Comparator.naturalOrder())
                 .map(within -> endOfChaos().plus(within))
@@ -72,35 +72,37 @@ final class HangWatch {
     /// Wraps a function that advances the simulation, so that it stops at the deadline on the way.
     Function<SimTime, Outcome> withDeadlineStop(Function<SimTime, Outcome> runUntil) {
         return end -> {
-            var due = deadline().filter(end::isAfter);
+            var due = programsUpDeadline().filter(end::isAfter);
             if (due.isPresent()) {
                 isPastDeadline = true;
                 var outcome = runUntil.apply(due.get());
-                if (!isComplete(outcome)) {
+                if (!ranToEnd(outcome)) {
                     return outcome;
                 }
                 if (!PROGRAMS_UP.holds(simulation.trace())) {
-                    stacksAtDeadline = dump(due.get());
+                    stacksAtDeadline = takeDump(due.get());
                 }
             }
             return runUntil.apply(end);
         };
     }
 
-    private static boolean isComplete(Outcome outcome) {
+    private static boolean ranToEnd(Outcome outcome) {
         return outcome.ending() == Ending.END_TIME || outcome.ending() == Ending.EXHAUSTED;
     }
 
     /// The dumps of the finished run. After an early end, a thread may still be running, so no
     /// further dump is taken.
-    HangDumps finish(Outcome outcome) {
+    HangDumps collectDumps(Outcome outcome) {
         if (!scenario.system().isBlackBox()) {
             return HangDumps.NONE;
         }
         return new HangDumps(
                 stacksAtDeadlock,
                 stacksAtDeadline.filter(_ -> !isDeadlineDeferred()),
-                isComplete(outcome) && mayHang() ? dump(outcome.clock()) : Optional.empty());
+                ranToEnd(outcome) && showsSignsOfHang()
+                        ? takeDump(outcome.clock())
+                        : Optional.empty());
     }
 
     /// A fault that outlasts the chaos phase defers the deadline.
@@ -115,18 +117,18 @@ final class HangWatch {
 
     /// The verdict is computed later, in another JVM, so this anticipates the checks that a hang
     /// fails.
-    private boolean mayHang() {
+    private boolean showsSignsOfHang() {
         var trace = simulation.trace();
         var expect = scenario.expect();
         return trace.has(ThreadStuck.class)
                 || trace.has(ProgramHung.class)
                 || expect.eventually().stream()
-                        .anyMatch(it -> !isProgramsUp(it) || !PROGRAMS_UP.holds(trace))
+                        .anyMatch(it -> !isProgramsUpGoal(it) || !PROGRAMS_UP.holds(trace))
                 || expect.judge(trace, phases()).stream()
                         .anyMatch(finding -> !finding.held() && finding.witness().isEmpty());
     }
 
-    private Optional<HostStacks> dump(SimTime time) {
-        return Optional.of(ThreadDump.of(time, world).grouped());
+    private Optional<HostStacks> takeDump(SimTime time) {
+        return Optional.of(ThreadDump.of(time, world).groupIdenticalStacks());
     }
 }

@@ -44,15 +44,15 @@ import java.util.concurrent.atomic.AtomicReference;
 /// events. A worker JVM uses it too, to run programs.
 public final class InProcessRunner implements SimulationRunner {
 
-    private final Map<String, SetupResult> setups;
+    private final Map<String, SetupResult> setupResultsByHost;
 
     public InProcessRunner() {
         this(Map.of());
     }
 
-    /// @param setups the results of cached steps, by host
-    InProcessRunner(Map<String, SetupResult> setups) {
-        this.setups = setups;
+    /// @param setupResultsByHost the results of cached steps, by host
+    InProcessRunner(Map<String, SetupResult> setupResultsByHost) {
+        this.setupResultsByHost = setupResultsByHost;
     }
 
     @Override
@@ -65,13 +65,17 @@ public final class InProcessRunner implements SimulationRunner {
             Scenario scenario, Run.Options options, InspectionPoints stops, boolean tracesCalls) {
         var ready =
                 prepareSimulation(
-                        scenario, options.alteration(), options.replay(), options.agenda(), setups);
+                        scenario,
+                        options.alteration(),
+                        options.replay(),
+                        options.agenda(),
+                        setupResultsByHost);
         if (!(scenario.system() instanceof Programs programs)) {
             return run(scenario, options, ready, stops);
         }
-        CrashLoop.watch(scenario, programs, ready.simulation);
+        CrashLoop.stopOnCrashLoop(scenario, programs, ready.simulation);
         if (tracesCalls) {
-            NativeSpec.traceCalls(ready.world);
+            NativeSpec.traceSystemCalls(ready.world);
         }
         try (var memory = new ProgramMemory(ready.simulation)) {
             return memory.truncateIfOutOfMemory(run(scenario, options, ready, stops));
@@ -127,33 +131,37 @@ public final class InProcessRunner implements SimulationRunner {
                 output.flatMap(OutputLimit::exceededMessage),
                 ready.world.truth().partings(),
                 HostDisks.of(ready.world).losses(),
-                RequestLog.of(ready.world).requests(dependencies(scenario, ready.world)),
+                RequestLog.of(ready.world)
+                        .snapshot(collectDependencyTraffic(scenario, ready.world)),
                 scenario.system().isBlackBox()
-                        ? NameService.of(ready.world).unreached()
+                        ? NameService.of(ready.world).unreachedAddresses()
                         : List.of(),
-                hangs.finish(ended.outcome()),
-                scenario.system() instanceof Programs ? HostPolicies.usage(ready.world) : List.of(),
+                hangs.collectDumps(ended.outcome()),
+                scenario.system() instanceof Programs
+                        ? HostPolicies.cpuUsageByHost(ready.world)
+                        : List.of(),
                 scenario.system() instanceof Programs
                         ? MachineInputs.of(ready.world)
                         : Optional.empty());
     }
 
-    private static List<DependencyTraffic> dependencies(Scenario scenario, World world) {
+    private static List<DependencyTraffic> collectDependencyTraffic(
+            Scenario scenario, World world) {
         if (!(scenario.system() instanceof Programs programs)) {
             return List.of();
         }
         var groups = ReplicaGroups.of(programs);
-        var timeouts = scenario.clients().map(Clients::timeouts).orElse(Map.of());
-        return NameService.of(world).attempts().stream()
+        var timeouts = scenario.clients().map(Clients::attemptTimeouts).orElse(Map.of());
+        return NameService.of(world).attemptSeries().stream()
                 .map(it ->
                         new DependencyTraffic(
-                                programs.programOn(it.from()).orElse(it.from()),
-                                programs.programOn(it.to()).orElse(it.to()),
+                                programs.programOn(it.caller()).orElse(it.caller()),
+                                programs.programOn(it.callee()).orElse(it.callee()),
                                 groups.stream()
                                         .anyMatch(group ->
-                                                group.contains(it.from())
-                                                        && group.contains(it.to())),
-                                Optional.ofNullable(timeouts.get(it.from())),
+                                                group.contains(it.caller())
+                                                        && group.contains(it.callee())),
+                                Optional.ofNullable(timeouts.get(it.caller())),
                                 it))
                 .toList();
     }
@@ -200,11 +208,11 @@ public final class InProcessRunner implements SimulationRunner {
     }
 
     @Override
-    public boolean sharesHeap() {
+    public boolean runsShareHeap() {
         return true;
     }
 
-    /// Runs a simulation that is [#prepareSimulation] to its end.
+    /// Runs a simulation that is [prepared][#prepareSimulation] to its end.
     static void runToEnd(Scenario scenario, Simulation simulation) {
         AbortWatch.of(scenario).run(simulation);
     }
@@ -297,16 +305,16 @@ public final class InProcessRunner implements SimulationRunner {
         }
         if (scenario.observesSystemCalls()) {
             NameService.of(world).observeConnections();
-            HostDisks.of(world).observeCalls();
+            HostDisks.of(world).observeFileCalls();
         }
         if (scenario.clients().isPresent()) {
-            RequestLog.of(world).recordTransactions();
+            RequestLog.of(world).enableTransactionRecording();
         }
         world.coordinator().prevent(alteration.prevented());
         clients.scheduleFaultsWith(asRun -> {
             scheduleFaultsAndScript(asRun, world, alteration, rerolls);
             if (asRun.phases().end().isAfter(scenario.phases().end())) {
-                ProcessSpec.extendRun(world, asRun.phases().end().nanos());
+                ProcessSpec.scheduleFinalHangCheck(world, asRun.phases().end().nanos());
             }
         });
         world.start();

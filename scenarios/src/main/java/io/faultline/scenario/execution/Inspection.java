@@ -18,7 +18,7 @@ public final class Inspection {
 
     private final List<SimTime> dumpTimes;
     private final Optional<DebugServer> debugServer;
-    private final Optional<FileCopy> copy;
+    private final Optional<FileCopy> fileCopy;
     private List<ThreadDump> dumps = List.of();
 
     /// @param dumpTimes the times of the thread dumps
@@ -27,13 +27,15 @@ public final class Inspection {
     }
 
     /// Creates an inspection that only copies files.
-    public Inspection(FileCopy copy) {
-        this(List.of(), Optional.empty(), Optional.of(copy));
+    public Inspection(FileCopy fileCopy) {
+        this(List.of(), Optional.empty(), Optional.of(fileCopy));
     }
 
     private Inspection(
-            List<SimTime> dumpTimes, Optional<DebugServer> debugServer, Optional<FileCopy> copy) {
-        this.copy = copy;
+            List<SimTime> dumpTimes,
+            Optional<DebugServer> debugServer,
+            Optional<FileCopy> fileCopy) {
+        this.fileCopy = fileCopy;
         this.dumpTimes = List.copyOf(dumpTimes);
         this.debugServer = debugServer;
     }
@@ -50,23 +52,25 @@ public final class Inspection {
                         RunJob.of(scenario, options),
                         dumpTimes,
                         debugServer.map(DebugServer::stopTime),
-                        copy);
+                        fileCopy);
         var jvmOptions = new ArrayList<>(ForkedRunner.jvmOptions(System.getProperty("os.name")));
         debugServer.ifPresent(server -> jvmOptions.addAll(server.start()));
         try {
             var output =
-                    WorkerJvmPool.runOnce(
-                            JvmCommand.of(jvmOptions), job, running -> watch(running, options));
+                    WorkerJvmPool.runInDedicatedJvm(
+                            JvmCommand.of(jvmOptions),
+                            job,
+                            running -> notifyWatcher(running, options));
             dumps = output.dumps();
             return output.simulation();
         } catch (AbandonedJobException _) {
-            return SimulationOutput.abandoned();
+            return SimulationOutput.ofKilledWorker();
         }
     }
 
-    private void watch(SimulationHandle running, Run.Options options) {
+    private void notifyWatcher(SimulationHandle running, Run.Options options) {
         debugServer.ifPresentOrElse(
-                server -> server.watch(running, options.watcher()),
+                server -> server.notifyWatcher(running, options.watcher()),
                 () -> options.watcher().runs(running));
     }
 

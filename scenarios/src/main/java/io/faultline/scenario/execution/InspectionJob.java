@@ -25,7 +25,7 @@ record InspectionJob(
     static final class DebuggerStop {
         private DebuggerStop() {}
 
-        static void reach() {
+        static void triggerSuspension() {
             // The first call prepares the class.
         }
     }
@@ -46,9 +46,9 @@ record InspectionJob(
                             copy.filter(it -> it.at().equals(now))
                                     .ifPresent(it -> it.copyOrSchedule(world));
                             if (debugAt.equals(Optional.of(now))) {
-                                DebuggerStop.reach();
+                                DebuggerStop.triggerSuspension();
                             }
                         });
-        return new Output(job.simulate(watcher, stops), dumps);
+        return new Output(job.simulateWithoutCleanup(watcher, stops), dumps);
     }
 }

@@ -36,10 +36,10 @@ final class JdwpConnection {
         private static final byte REPLY_FLAG = (byte) 0x80;
 
         // The high byte is the command set, and the low byte is the command.
-        private static final short RESUME = 0x0109;
-        private static final short EXIT = 0x010A;
+        private static final short RESUME_COMMAND = 0x0109;
+        private static final short EXIT_COMMAND = 0x010A;
         private static final short SET_EVENT_REQUEST = 0x0F01;
-        private static final short EVENTS = 0x4064;
+        private static final short COMPOSITE_EVENT_COMMAND = 0x4064;
 
         private static final byte SINGLE_STEP = 1;
         private static final byte CLASS_PREPARE = 8;
@@ -53,15 +53,19 @@ final class JdwpConnection {
         /// The offset of the kind of the first event, after the suspend policy and the count.
         private static final int EVENT_KIND_OFFSET = HEADER_SIZE + 1 + Integer.BYTES;
 
-        static Packet resume(int id) {
-            return new Packet(header(0, id, (byte) 0, RESUME));
+        static Packet resumeCommand(int id) {
+            return new Packet(allocateWithHeader(0, id, (byte) 0, RESUME_COMMAND));
         }
 
         /// Requests that all threads are suspended when a class is prepared.
         static Packet suspendWhenPrepared(int id, Class<?> type) {
             var name = type.getName().getBytes(US_ASCII);
             return new Packet(
-                    header(3 + 2 * Integer.BYTES + name.length, id, (byte) 0, SET_EVENT_REQUEST)
+                    allocateWithHeader(
+                                    3 + 2 * Integer.BYTES + name.length,
+                                    id,
+                                    (byte) 0,
+                                    SET_EVENT_REQUEST)
                             .put(CLASS_PREPARE)
                             .put(SUSPEND_ALL)
                             .putInt(1)
@@ -70,7 +74,7 @@ final class JdwpConnection {
                             .put(name));
         }
 
-        private static ByteBuffer header(int data, int id, byte flags, short code) {
+        private static ByteBuffer allocateWithHeader(int data, int id, byte flags, short code) {
             int length = HEADER_SIZE + data;
             return ByteBuffer.allocate(length).putInt(length).putInt(id).put(flags).putShort(code);
         }
@@ -82,7 +86,7 @@ final class JdwpConnection {
             int modifiers = MODIFIER_COUNT_OFFSET + Integer.BYTES;
             int data = bytes.capacity() - HEADER_SIZE + 1 + Integer.BYTES + pattern.length;
             return new Packet(
-                    header(data, bytes.getInt(ID_OFFSET), (byte) 0, SET_EVENT_REQUEST)
+                    allocateWithHeader(data, bytes.getInt(ID_OFFSET), (byte) 0, SET_EVENT_REQUEST)
                             .put(bytes.slice(HEADER_SIZE, 2))
                             .putInt(bytes.getInt(MODIFIER_COUNT_OFFSET) + 1)
                             .put(CLASS_EXCLUDE)
@@ -92,16 +96,17 @@ final class JdwpConnection {
         }
 
         /// An empty reply that reports success.
-        Packet reply() {
-            return new Packet(header(0, bytes.getInt(ID_OFFSET), REPLY_FLAG, (short) 0));
+        Packet successReply() {
+            return new Packet(
+                    allocateWithHeader(0, bytes.getInt(ID_OFFSET), REPLY_FLAG, (short) 0));
         }
 
         boolean isReply() {
             return (bytes.get(FLAGS_OFFSET) & REPLY_FLAG) != 0;
         }
 
-        boolean isExit() {
-            return isCommand(EXIT);
+        boolean isExitCommand() {
+            return isCommand(EXIT_COMMAND);
         }
 
         boolean isStepRequest() {
@@ -111,7 +116,8 @@ final class JdwpConnection {
         }
 
         boolean isClassPrepareEvent() {
-            return isCommand(EVENTS) && bytes.get(EVENT_KIND_OFFSET) == CLASS_PREPARE;
+            return isCommand(COMPOSITE_EVENT_COMMAND)
+                    && bytes.get(EVENT_KIND_OFFSET) == CLASS_PREPARE;
         }
 
         private boolean isCommand(short command) {

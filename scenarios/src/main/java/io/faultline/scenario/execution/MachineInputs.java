@@ -20,7 +20,7 @@ public record MachineInputs(String kernel, String processor, List<OpenedFile> fi
 
     /// Empty unless a native program has started.
     static Optional<MachineInputs> of(World world) {
-        var hosts = NativeSpec.files(world).values();
+        var hosts = NativeSpec.filesByHost(world).values();
         if (hosts.isEmpty()) {
             return Optional.empty();
         }

@@ -46,7 +46,7 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
 
     @Override
     public void accept(Trace.Entry entry) {
-        if (entry.index() % ENTRIES_PER_CHECK == 0 && isFull()) {
+        if (entry.index() % ENTRIES_PER_CHECK == 0 && isHeapNearlyFull()) {
             isOutOfMemory = true;
             simulation.stop();
         }
@@ -69,7 +69,7 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
     }
 
     /// Why memory ended a run, and the remedy.
-    public static String remedy(
+    public static String explainShortage(
             Outcome outcome, Scenario scenario, SimulationOutput.Shortage shortage) {
         long memory = shortage.heap();
         double done =
@@ -89,13 +89,13 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
     }
 
     /// Whether too little of the heap is left for a run to continue.
-    static boolean isFull() {
-        return OLD_GENERATION.filter(MemoryWatch::isFull).isPresent();
+    static boolean isHeapNearlyFull() {
+        return OLD_GENERATION.filter(MemoryWatch::isHeapNearlyFull).isPresent();
     }
 
     /// Synchronized so that one collection serves all runs that find the heap full.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // else garbage would end a run
-    private static synchronized boolean isFull(MemoryPoolMXBean old) {
+    private static synchronized boolean isHeapNearlyFull(MemoryPoolMXBean old) {
         if (occupancy(old) < FORCE_GC_OCCUPANCY) {
             return false;
         }

@@ -18,14 +18,14 @@ import java.util.TreeMap;
 /// keep the run going, since a check might be looking for them.
 public final class OutputLimit {
 
-    private static final Bytes DEFAULT = new Bytes(256_000_000);
+    private static final Bytes DEFAULT_LIMIT = new Bytes(256_000_000);
 
     /// About what a line's time, host and stream take in the merged log.
     private static final int LINE_OVERHEAD_BYTES = 40;
 
     private final Simulation simulation;
     private final Bytes limit;
-    private final Map<String, Output> outputs = new TreeMap<>();
+    private final Map<String, Output> outputByHost = new TreeMap<>();
     private long totalBytes;
     private SimTime lastOutputTime;
 
@@ -37,14 +37,14 @@ public final class OutputLimit {
     /// Watches a simulation from now on.
     OutputLimit(Simulation simulation, Limits limits) {
         this.simulation = simulation;
-        this.limit = limits.output().orElse(DEFAULT);
-        simulation.listen(this::count);
+        this.limit = limits.output().orElse(DEFAULT_LIMIT);
+        simulation.listen(this::countOutput);
     }
 
-    private void count(Trace.Entry entry) {
+    private void countOutput(Trace.Entry entry) {
         if (entry.what() instanceof TextLine text) {
             long bytes = text.line().length() + LINE_OVERHEAD_BYTES;
-            var output = outputs.computeIfAbsent(entry.actor(), _ -> new Output());
+            var output = outputByHost.computeIfAbsent(entry.actor(), _ -> new Output());
             output.lines++;
             output.bytes += bytes;
             totalBytes += bytes;
@@ -62,7 +62,8 @@ public final class OutputLimit {
         }
         var most =
                 Collections.max(
-                        outputs.entrySet(), Comparator.comparingLong(it -> it.getValue().bytes));
+                        outputByHost.entrySet(),
+                        Comparator.comparingLong(it -> it.getValue().bytes));
         return Optional.of(
                 "the output limit of %s was reached at %s, after %s printed %s; lower its log level or raise limits.output"
                         .formatted(

@@ -28,33 +28,33 @@ final class ProgramMemory implements AutoCloseable {
 
     /// The JVM clears soft references before it throws an `OutOfMemoryError`, and with this JVM's
     /// options at no other time. So this reference also reveals an error that a program catches.
-    private final SoftReference<byte[]> reserve = new SoftReference<>(new byte[MEGABYTE]);
+    private final SoftReference<byte[]> outOfMemoryCanary = new SoftReference<>(new byte[MEGABYTE]);
 
     /// The size of the trace when memory was last known to be available.
     private volatile int lastSafeTraceSize;
 
-    private volatile boolean isFull;
+    private volatile boolean isHeapFull;
     private volatile boolean isClosed;
 
     /// Watches a simulation from now on.
     public ProgramMemory(Simulation simulation) {
         this.simulation = simulation;
         // Builders make virtual threads in this JVM, which cannot run beside a program.
-        var watchdog = new Thread(this::watch, "memory");
+        var watchdog = new Thread(this::watchHeap, "memory");
         watchdog.setDaemon(true);
         watchdog.start();
     }
 
-    private void watch() {
+    private void watchHeap() {
         while (!isClosed) {
             int observed = simulation.trace().size();
-            if (reserve.get() == null) {
-                isFull = true;
+            if (outOfMemoryCanary.get() == null) {
+                isHeapFull = true;
             } else {
                 lastSafeTraceSize = observed;
-                isFull = MemoryWatch.isFull();
+                isHeapFull = MemoryWatch.isHeapNearlyFull();
             }
-            if (isFull) {
+            if (isHeapFull) {
                 simulation.interrupt();
                 return;
             }
@@ -65,9 +65,9 @@ final class ProgramMemory implements AutoCloseable {
     /// Returns the output, truncated to its trustworthy prefix if the run ran out of memory. In
     /// that case, this JVM must not be reused.
     public SimulationOutput truncateIfOutOfMemory(SimulationOutput remains) {
-        boolean isExhausted = reserve.get() == null;
+        boolean isExhausted = outOfMemoryCanary.get() == null;
         if (isExhausted
-                || isFull && remains.outcome().ending() == Outcome.Ending.INTERRUPTED
+                || isHeapFull && remains.outcome().ending() == Outcome.Ending.INTERRUPTED
                 || remains.memory().isPresent()) {
             int trusted = isExhausted ? lastSafeTraceSize : remains.trace().size();
             return truncate(remains, trusted, describeLeak(remains.outcome().clock()));
@@ -82,14 +82,14 @@ final class ProgramMemory implements AutoCloseable {
                                 .formatted(
                                         largest.host(),
                                         now,
-                                        megabytes(largest.bytes()),
-                                        megabytes(MAX_HEAP_BYTES)))
+                                        formatMegabytes(largest.bytes()),
+                                        formatMegabytes(MAX_HEAP_BYTES)))
                 .orElse(
                         "the programs are out of memory at %s, but none holds much of the %s heap; look for a large allocation or for large files that are never fsynced"
-                                .formatted(now, megabytes(MAX_HEAP_BYTES)));
+                                .formatted(now, formatMegabytes(MAX_HEAP_BYTES)));
     }
 
-    private static String megabytes(long bytes) {
+    private static String formatMegabytes(long bytes) {
         return Quantity.count(bytes / MEGABYTE) + " MB";
     }
 
@@ -103,7 +103,7 @@ final class ProgramMemory implements AutoCloseable {
         }
         Annotation.in(remains.trace(), Object.class).stream()
                 .filter(it -> it.entry().index() < size)
-                .forEach(it -> it.addTo(prefix.trace()));
+                .forEach(it -> it.attachTo(prefix.trace()));
         var last = end;
         return RecordCopier.in(
                 RecordCopier.in(remains, "trace", prefix.trace(), "failure", Optional.empty()),

@@ -16,13 +16,13 @@ final class ProgramNames {
     /// @param world has its roles, and has not started
     static void install(Programs programs, World world) {
         var names = NameService.of(world);
-        programs.aliases()
+        programs.hostsByAlias()
                 .forEach((alias, hosts) ->
-                        names.add(
+                        names.addAlias(
                                 alias,
                                 hosts.stream().map(NodeId::new).map(world::node).toList(),
                                 world::plays));
-        for (var host : programs.hosts()) {
+        for (var host : programs.expandName()) {
             programs.resolvedSettings(host)
                     .forward()
                     .orElse(Map.of())

@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 /// Translates a scenario's `programs` settings into the specifications of the simulated JVM or
 /// native processes of one run, one for each host.
 ///
-/// @param setups the results of cached steps, by host
+/// @param setupResultsByHost the results of cached steps, by host
 record ProgramProcesses(
         Programs programs,
         Phases phases,
         long seed,
         ProgramDirectories directories,
-        Map<String, SetupResult> setups) {
+        Map<String, SetupResult> setupResultsByHost) {
 
     /// Servers exit on some disk errors, and rely on their service manager to restart them.
     private static final Duration SERVER_RESTART_DELAY = Duration.ofSeconds(1);
@@ -56,29 +56,29 @@ record ProgramProcesses(
                         .orElse(Instant.EPOCH.plusNanos(Platform.DEFAULT_START_EPOCH_NANOS));
         var load =
                 programs.loadProfile(phases, seed)
-                        .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
+                        .map(it -> it.toPacingText(beginning.plus(phases.warmup()).toEpochMilli()));
         var policies =
                 new HostPolicies(
-                        programs.hosts().stream()
-                                .collect(Collectors.toMap(NodeId::new, this::policy)));
+                        programs.expandName().stream()
+                                .collect(Collectors.toMap(NodeId::new, this::hostPolicy)));
         return Stream.concat(
                         Stream.of(policies),
-                        programs.hosts().stream()
+                        programs.expandName().stream()
                                 .map(host ->
-                                        nativeSpec(host)
+                                        createNativeSpec(host)
                                                 .<Part>map(it -> it.named(host))
                                                 .orElseGet(() -> createProcess(host, load))))
                 .toList();
     }
 
-    private HostPolicies.Policy policy(String host) {
+    private HostPolicies.Policy hostPolicy(String host) {
         var settings = programs.resolvedSettings(host);
         return new HostPolicies.Policy(
                 settings.cpu().orElse(CpuSettings.ZERO_COST),
                 ImageProgram.healthCheck(settings),
                 settings.dependsOn().orElse(List.of()).stream()
                         .flatMap(it ->
-                                programs.hosts(it.program()).stream()
+                                programs.expandName(it.program()).stream()
                                         .map(other ->
                                                 new HostPolicies.Awaited(
                                                         new NodeId(other), it.awaitedCondition())))
@@ -92,18 +92,21 @@ record ProgramProcesses(
         if (settings.image().isPresent()) {
             return Optional.of(
                     new ImageProgram(settings)
-                            .launch(host, programs.startDate().map(StartDateSetting::instant)));
+                            .launchAfterFirstStart(
+                                    host, programs.startDate().map(StartDateSetting::instant)));
         }
         return settings.command().isPresent()
-                ? Optional.of(new CommandProgram(settings).launch())
+                ? Optional.of(new CommandProgram(settings).buildLaunch())
                 : ServiceProgram.nativeLaunch(
-                        host, programs.hosts(programs.programOn(host).orElseThrow()), settings);
+                        host,
+                        programs.expandName(programs.programOn(host).orElseThrow()),
+                        settings);
     }
 
     /// Creates the host's root directory, unless it runs a Java program.
-    Optional<NativeSpec> nativeSpec(String host) {
+    Optional<NativeSpec> createNativeSpec(String host) {
         var settings = programs.resolvedSettings(host);
-        boolean isCommand = settings.isCommand();
+        boolean isCommand = settings.isCommandOrImage();
         boolean isImage = settings.image().isPresent();
         var versions = new LinkedHashMap<String, NativeLaunch>();
         settings.versionNames().stream()
@@ -113,11 +116,11 @@ record ProgramProcesses(
                                 it,
                                 isImage
                                         ? new ImageProgram(settings.in(it))
-                                                .launch(
+                                                .launchAfterFirstStart(
                                                         host,
                                                         programs.startDate()
                                                                 .map(StartDateSetting::instant))
-                                        : new CommandProgram(settings.in(it)).launch()));
+                                        : new CommandProgram(settings.in(it)).buildLaunch()));
         return nativeLaunch(programs, host)
                 .map(launch ->
                         new NativeSpec(
@@ -130,32 +133,34 @@ record ProgramProcesses(
                                                         host, settings.files())
                                                 : directories.createRoot(host, settings.files()),
                                 startDelay(settings),
-                                restartAfter(host),
+                                restartDelay(host),
                                 programs.stepTime(),
                                 programs.fileSystem().orElse(FileSystemModel.LINUX),
                                 programs.startDate().map(StartDateSetting::instant),
                                 firstReplica(host),
                                 versions,
                                 programs.allowUnsupported().orElse(List.of()),
-                                Optional.ofNullable(setups.get(host))));
+                                Optional.ofNullable(setupResultsByHost.get(host))));
     }
 
     private NodeId firstReplica(String host) {
-        return new NodeId(replicas(host).getFirst());
+        return new NodeId(replicasOfSameProgram(host).getFirst());
     }
 
     private Duration startDelay(ProgramSettings settings) {
         return settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO);
     }
 
-    private Optional<Duration> restartAfter(String host) {
+    private Optional<Duration> restartDelay(String host) {
         return programs.resolvedSettings(host)
                 .restartAfter()
-                .or(() -> Optional.of(SERVER_RESTART_DELAY).filter(_ -> programs.restarts(host)));
+                .or(() ->
+                        Optional.of(SERVER_RESTART_DELAY)
+                                .filter(_ -> programs.restartsProgramOn(host)));
     }
 
-    private List<String> replicas(String host) {
-        return programs.hosts(programs.programOn(host).orElseThrow());
+    private List<String> replicasOfSameProgram(String host) {
+        return programs.expandName(programs.programOn(host).orElseThrow());
     }
 
     private Part createProcess(String host, Optional<String> load) {
@@ -174,10 +179,10 @@ record ProgramProcesses(
                         code.main(),
                         settings.arguments().stream().map(Literal::text).toList(),
                         properties,
-                        programs.launch(host, settings).environment(),
+                        programs.launchSpec(host, settings).environment(),
                         Optional.of(directories.createRoot(host, settings.files())),
                         startDelay(settings),
-                        restartAfter(host),
+                        restartDelay(host),
                         isSubstitute(code) ? 0 : programs.preemptEvery().orElse(0),
                         programs.stepTime(),
                         code.launch(),
@@ -209,12 +214,12 @@ record ProgramProcesses(
         var settings = programs.resolvedSettings(host);
 
         return settings.service().isPresent()
-                ? ServiceProgram.settingsForHost(host, replicas(host), settings)
+                ? ServiceProgram.settingsForHost(host, replicasOfSameProgram(host), settings)
                 : settings;
     }
 
     private Executable executable(String host, ProgramSettings settings) {
-        return programs.launch(host, settings)
+        return programs.launchSpec(host, settings)
                 .executable(programs.sharedClassPath().entriesFor(settings));
     }
 

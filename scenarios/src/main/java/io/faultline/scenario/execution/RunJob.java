@@ -48,7 +48,8 @@ record RunJob(
     private static final long SAVE_TIMEOUT_MILLIS = 30_000;
 
     static RunJob of(Scenario scenario, Run.Options options) {
-        var whole = scenario.withPrograms(it -> it.with(PreparedPrograms.of(it.code())));
+        var whole =
+                scenario.withPrograms(it -> it.withPreparedCode(PreparedPrograms.of(it.code())));
         var text = ScenarioWriter.write(whole);
         return new RunJob(
                 text,
@@ -57,7 +58,7 @@ record RunJob(
                 options.replay(),
                 options.agenda(),
                 false,
-                StepsJob.prepare(whole, text).map(Path::toString));
+                StepsJob.findOrBuildCacheEntry(whole, text).map(Path::toString));
     }
 
     @Override
@@ -76,7 +77,7 @@ record RunJob(
     }
 
     /// The same run up to and including a time.
-    WorkerJob<SimulationOutput> until(SimTime last) {
+    WorkerJob<SimulationOutput> endingAfter(SimTime last) {
         return new Prefix(this, last);
     }
 
@@ -90,18 +91,20 @@ record RunJob(
     private SimulationOutput run(Consumer<SimulationHandle> watcher, InspectionPoints stops) {
         var remains =
                 LoaderPool.run(
-                                () -> simulate(it -> watcher.accept(new Saving(it)), stops),
-                                SimulationOutput::hasStopped)
+                                () ->
+                                        simulateWithoutCleanup(
+                                                it -> watcher.accept(new Saving(it)), stops),
+                                SimulationOutput::haveAllThreadsStopped)
                         .orElseThrow(TaintedJvmException::new);
-        if (remains.hasStopped()) {
+        if (remains.haveAllThreadsStopped()) {
             TransformedClasses.saveAll();
         } else if (remains.memory().isEmpty()) {
-            awaitSave();
+            saveInstrumentedClasses();
         }
         return remains;
     }
 
-    private static void awaitSave() {
+    private static void saveInstrumentedClasses() {
         try {
             TransformedClasses.saveAllInBackground().join(SAVE_TIMEOUT_MILLIS);
         } catch (InterruptedException _) {
@@ -126,17 +129,20 @@ record RunJob(
     }
 
     /// Runs the simulation, and leaves its programs in memory.
-    SimulationOutput simulate(Consumer<SimulationHandle> watcher, InspectionPoints stops) {
-        return simulate(parse(scenario, places), watcher, stops);
+    SimulationOutput simulateWithoutCleanup(
+            Consumer<SimulationHandle> watcher, InspectionPoints stops) {
+        return simulateWithoutCleanup(parseScenario(scenario, places), watcher, stops);
     }
 
     /// @param read the job's scenario
-    SimulationOutput simulate(
+    SimulationOutput simulateWithoutCleanup(
             Scenario read, Consumer<SimulationHandle> watcher, InspectionPoints stops) {
         var entry = steps.map(Path::of);
         var cached = entry.map(CachedSteps::in);
         var output =
-                new InProcessRunner(cached.map(it -> it.results(entry.get())).orElse(Map.of()))
+                new InProcessRunner(
+                                cached.map(it -> it.setupResultsByHost(entry.get()))
+                                        .orElse(Map.of()))
                         .run(
                                 read,
                                 new Run.Options(replay, "")
@@ -154,7 +160,7 @@ record RunJob(
     }
 
     /// Reads a scenario in a worker, whose thread gets the class loader for its extensions.
-    static Scenario parse(String text, List<String> places) {
+    static Scenario parseScenario(String text, List<String> places) {
         Thread.currentThread()
                 .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
         return new ScenarioParser(Judge.VOCABULARY)

@@ -15,7 +15,7 @@ record SeriesJob() implements WorkerJob<Boolean> {
 
     @Override
     public Boolean run(Consumer<SimulationHandle> watcher) {
-        LoaderPool.expectSeries();
+        LoaderPool.expectRepeatedRuns();
         return true;
     }
 }

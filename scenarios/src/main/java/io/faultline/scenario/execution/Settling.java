@@ -32,8 +32,8 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
     /// @param runUntil advances the simulation to a time
     Outcome run(Outcome verified, Function<SimTime, Outcome> runUntil) {
         var clients = scenario.clients().orElseThrow();
-        if (!isComplete(verified)
-                || !checksLists() && !checksCopies()
+        if (!ranToEnd(verified)
+                || !checksDelivery() && !checksConvergence()
                 || clients.maxSettleTime(true).isZero()) {
             return verified;
         }
@@ -45,9 +45,9 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
         var deadline = verified.clock().plus(clients.maxSettleTime(isDeferred));
         var period = scenario.phases().verify().dividedBy(READS_PER_VERIFY_PHASE);
         var outcome = verified;
-        while (isComplete(outcome)
+        while (ranToEnd(outcome)
                 && outcome.clock().isBefore(deadline)
-                && mayBeLate(history, clients)) {
+                && mayHaveLateWrites(history, clients)) {
             outcome =
                     runUntil.apply(
                             Collections.min(
@@ -65,7 +65,7 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
         return outcome;
     }
 
-    private static boolean isComplete(Outcome outcome) {
+    private static boolean ranToEnd(Outcome outcome) {
         return outcome.ending() == Outcome.Ending.END_TIME;
     }
 
@@ -73,27 +73,29 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
         return ClientHistory.of(
                 simulation.trace(),
                 Judge.servers(scenario),
-                RequestLog.of(world).requests(List.of()));
+                RequestLog.of(world).snapshot(List.of()));
     }
 
-    private boolean checksLists() {
-        return isExpected(HistoryCheck.AT_LEAST_ONCE) || isExpected(HistoryCheck.EXACTLY_ONCE);
+    private boolean checksDelivery() {
+        return isCheckEnabled(HistoryCheck.AT_LEAST_ONCE)
+                || isCheckEnabled(HistoryCheck.EXACTLY_ONCE);
     }
 
-    private boolean checksCopies() {
-        return isExpected(HistoryCheck.CONVERGENCE);
+    private boolean checksConvergence() {
+        return isCheckEnabled(HistoryCheck.CONVERGENCE);
     }
 
-    private boolean isExpected(HistoryCheck check) {
+    private boolean isCheckEnabled(HistoryCheck check) {
         return scenario.expect().always().contains(Kind.name(check));
     }
 
-    private boolean mayBeLate(ClientHistory history, Clients clients) {
+    private boolean mayHaveLateWrites(ClientHistory history, Clients clients) {
         var reads = FinalReads.in(history, clients);
         if (reads.stream().anyMatch(FinalReads::hasLostStoredWrite)) {
             return false;
         }
-        return checksLists() && reads.stream().anyMatch(it -> !it.missingWrites().isEmpty())
-                || checksCopies() && !HistoryCheck.CONVERGENCE.check(history).anomalies().isEmpty();
+        return checksDelivery() && reads.stream().anyMatch(it -> !it.missingWrites().isEmpty())
+                || checksConvergence()
+                        && !HistoryCheck.CONVERGENCE.check(history).anomalies().isEmpty();
     }
 }

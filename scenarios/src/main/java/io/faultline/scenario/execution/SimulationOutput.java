@@ -63,7 +63,7 @@ public record SimulationOutput(
     public record Shortage(long heap, Optional<String> cause) {}
 
     /// The empty output of an interrupted run whose worker had to be killed.
-    static SimulationOutput abandoned() {
+    static SimulationOutput ofKilledWorker() {
         var nothing = new Simulation(0);
         return new SimulationOutput(
                 nothing.trace(),
@@ -86,7 +86,7 @@ public record SimulationOutput(
     }
 
     /// Whether no thread of a program can still be running, so that the JVM can be used again.
-    boolean hasStopped() {
+    boolean haveAllThreadsStopped() {
         return failure.isEmpty() && refusal.isEmpty() && memory.isEmpty();
     }
 

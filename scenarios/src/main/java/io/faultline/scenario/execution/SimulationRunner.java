@@ -54,5 +54,5 @@ public sealed interface SimulationRunner permits InProcessRunner, ForkedRunner {
     Optional<Duration> defaultTimeout(Optional<Duration> budget);
 
     /// Whether concurrent runs share one heap, so that one of them can exhaust another's memory.
-    boolean sharesHeap();
+    boolean runsShareHeap();
 }

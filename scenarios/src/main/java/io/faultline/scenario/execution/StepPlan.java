@@ -41,12 +41,12 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
         if (withSteps.size() != 1) {
             return Optional.empty(); // The steps of several programs can race.
         }
-        var hosts = programs.hosts(withSteps.getFirst());
+        var hosts = programs.expandName(withSteps.getFirst());
         var settings = programs.resolvedSettings(withSteps.getFirst());
         var servers =
                 programs.programs().keySet().stream()
                         .filter(it -> isPlainPostgres(programs, it))
-                        .flatMap(it -> programs.hosts(it).stream())
+                        .flatMap(it -> programs.expandName(it).stream())
                         .toList();
         var limit = limit(scenario, hosts);
         return settings.command().isPresent()
@@ -61,10 +61,10 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
     private static boolean isPlainPostgres(Programs programs, String name) {
         var settings = programs.resolvedSettings(name);
         return settings.service().equals(Optional.of(ServiceKind.POSTGRES))
-                && programs.hosts(name).size() == 1
+                && programs.expandName(name).size() == 1
                 && settings.starts().isEmpty()
                 && settings.dependsOn().isEmpty()
-                && ServerChoice.real(settings).isPresent();
+                && ServerChoice.realServerOf(settings).isPresent();
     }
 
     /// The warm-up lasts until the clients are ready, so until their service has started.
@@ -74,17 +74,17 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
                 .filter(all ->
                         all.clients().values().stream()
                                 .flatMap(it -> it.hosts().stream())
-                                .flatMap(it -> names(scenario, it.name()))
+                                .flatMap(it -> resolveHosts(scenario, it.name()))
                                 .anyMatch(hosts::contains))
                 .map(it -> it.longestWarmup(warmup))
                 .orElse(warmup);
     }
 
-    private static Stream<String> names(Scenario scenario, String target) {
+    private static Stream<String> resolveHosts(Scenario scenario, String target) {
         var programs = (Programs) scenario.system();
         return programs.programs().containsKey(target)
-                ? programs.hosts(target).stream()
-                : programs.hostsBehind(target).stream();
+                ? programs.expandName(target).stream()
+                : programs.resolveHosts(target).stream();
     }
 
     List<String> hosts() {
@@ -103,7 +103,8 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
                                 programs.allowUnsupported(),
                                 RealMachine.current()));
         Stream.of(Supervisor.class, NativeSpec.class, StepPlan.class, Simulation.class)
-                .forEach(it -> parts.add(BundledClasses.location(it).flatMap(FileStamp::of)));
+                .forEach(it ->
+                        parts.add(BundledClasses.jarOrDirectoryOf(it).flatMap(FileStamp::of)));
         for (var name : hosts()) {
             var settings = programs.resolvedSettings(name);
             var launch = ProgramProcesses.nativeLaunch(programs, name).orElseThrow();
@@ -124,7 +125,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
                                             new TreeMap<>(it.environment()),
                                             it.installations())));
             settings.files().flatMap(ProgramFiles::folder).map(Path::of).stream()
-                    .flatMap(it -> Directories.files(it).stream().sorted())
+                    .flatMap(it -> Directories.listFilesRecursively(it).stream().sorted())
                     .forEach(it -> parts.addAll(List.of(it, FileStamp.of(it))));
         }
         return parts.toString();

@@ -46,7 +46,7 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
     ///
     /// @param text the scenario as a worker reads it
     /// @return empty if each run must repeat the steps
-    static Optional<Path> prepare(Scenario scenario, String text) {
+    static Optional<Path> findOrBuildCacheEntry(Scenario scenario, String text) {
         var plan = StepPlan.of(scenario);
         if (plan.isEmpty()) {
             return Optional.empty();
@@ -56,7 +56,8 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                     CacheEntry.of(CACHE_KIND, plan.get().cacheKey())
                             .get(
                                     directory -> {
-                                        CacheEntry.keepNewest(CACHE_KIND, MAX_CACHE_ENTRIES);
+                                        CacheEntry.deleteAllButNewest(
+                                                CACHE_KIND, MAX_CACHE_ENTRIES);
                                         // It can hold the secrets of a project.
                                         Files.setPosixFilePermissions(
                                                 directory,
@@ -65,15 +66,15 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                                                 "faultline: running the steps before "
                                                         + plan.get().host()
                                                         + " (first use) ...");
-                                        WorkerJvmPool.runOnce(
-                                                JvmCommand.UNPATCHED,
+                                        WorkerJvmPool.runInDedicatedJvm(
+                                                JvmCommand.WITHOUT_JDK_PATCH,
                                                 new StepsJob(
                                                         text,
                                                         OwnCode.places(),
                                                         directory.toString()),
                                                 _ -> {});
                                     },
-                                    directory -> CachedSteps.in(directory).isCurrent());
+                                    directory -> CachedSteps.in(directory).isUpToDate());
             return Optional.of(entry);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -82,7 +83,7 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
 
     @Override
     public Boolean run(Consumer<SimulationHandle> watcher) {
-        var read = RunJob.parse(scenario, places);
+        var read = RunJob.parseScenario(scenario, places);
         var plan = StepPlan.of(read).orElseThrow();
         var processes =
                 new ProgramProcesses(
@@ -93,22 +94,22 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                         Map.of());
         var specs =
                 plan.hosts().stream()
-                        .map(it -> forSetup(processes.nativeSpec(it).orElseThrow(), plan))
+                        .map(it -> toSetupSpec(processes.createNativeSpec(it).orElseThrow(), plan))
                         .toList();
         try (var setup = new SetupSimulation(specs)) {
-            boolean isUsable = succeeds(setup, plan) && setup.isSelfContained();
+            boolean isUsable = runStepsAndStopServers(setup, plan) && setup.isSelfContained();
             var stamps = new HashMap<String, String>(); // never in output
             var hosts = new HashMap<String, CachedSteps.Host>(); // never in output
-            for (var host : NativeSpec.files(setup.world()).entrySet()) {
+            for (var host : NativeSpec.filesByHost(setup.world()).entrySet()) {
                 var name = host.getKey().name();
                 host.getValue()
                         .installedFiles()
                         .resolvedPaths()
-                        .forEach(it -> stamps.put(it, CachedSteps.stamp(it)));
+                        .forEach(it -> stamps.put(it, CachedSteps.readFileStamp(it)));
                 if (isUsable) {
                     hosts.put(
                             name,
-                            save(
+                            saveHostSnapshot(
                                     name,
                                     host.getValue(),
                                     name.equals(plan.host())
@@ -127,7 +128,7 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
 
     /// The last step takes the place of the program. The clocks begin early, so that no timestamp
     /// of the steps lies in the future of a run.
-    private static NativeSpec forSetup(NativeSpec spec, StepPlan plan) {
+    private static NativeSpec toSetupSpec(NativeSpec spec, StepPlan plan) {
         var steps = spec.launch().before();
         var launch =
                 steps.isEmpty()
@@ -151,18 +152,18 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                 Optional.of(start.minus(plan.limit())));
     }
 
-    private static boolean succeeds(SetupSimulation setup, StepPlan plan) {
+    private static boolean runStepsAndStopServers(SetupSimulation setup, StepPlan plan) {
         try {
-            return setup.awaitSuccess(new NodeId(plan.host()), plan.limit())
-                    && plan.servers().stream().map(NodeId::new).allMatch(setup::stop);
+            return setup.awaitSuccessfulExit(new NodeId(plan.host()), plan.limit())
+                    && plan.servers().stream().map(NodeId::new).allMatch(setup::stopServer);
         } catch (UnsupportedInSimulation _) {
             return false; // The run reports it.
         }
     }
 
-    private CachedSteps.Host save(String host, HostFiles files, Stream<Trace.Entry> trace)
-            throws IOException {
-        var directory = CachedSteps.snapshot(Path.of(entry), host);
+    private CachedSteps.Host saveHostSnapshot(
+            String host, HostFiles files, Stream<Trace.Entry> trace) throws IOException {
+        var directory = CachedSteps.snapshotDirectory(Path.of(entry), host);
         Files.createDirectories(directory.getParent());
         var output = new ArrayList<CachedSteps.Line>();
         var refused = new ArrayList<String>();
@@ -174,6 +175,6 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                         refused.add(feature);
                     }
                 });
-        return new CachedSteps.Host(files.save(directory).uncopied(), output, refused);
+        return new CachedSteps.Host(files.saveSnapshot(directory).uncopied(), output, refused);
     }
 }

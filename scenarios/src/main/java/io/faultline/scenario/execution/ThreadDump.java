@@ -28,25 +28,26 @@ public record ThreadDump(SimTime at, List<Host> hosts) {
         for (Guest guest : world.guests()) {
             var name = guest.host().id().name();
             var threads = stacks.stream().filter(it -> it.host().equals(name)).toList();
-            hosts.put(name, new Host(name, state(guest.host()), threads));
+            hosts.put(name, new Host(name, describeState(guest.host()), threads));
         }
         return new ThreadDump(at, List.copyOf(hosts.values()));
     }
 
     /// The dump for a witness, in which identical stacks are grouped.
-    HostStacks grouped() {
-        return HostStacks.grouped(at, hosts.stream().map(ThreadDump::stacks).toList());
+    HostStacks groupIdenticalStacks() {
+        return HostStacks.withGroupedStacks(
+                at, hosts.stream().map(ThreadDump::toHostStacks).toList());
     }
 
-    private static HostStacks.Host stacks(Host host) {
+    private static HostStacks.Host toHostStacks(Host host) {
         var stacks =
                 host.threads().stream()
-                        .map(it -> HostStacks.Stack.of(it.name(), it.state(), it.stack()))
+                        .map(it -> HostStacks.Stack.of(it.name(), it.state(), it.frames()))
                         .toList();
         return new HostStacks.Host(host.name(), host.state(), stacks, 0);
     }
 
-    private static String state(Node host) {
+    private static String describeState(Node host) {
         if (!host.isUp()) {
             return "down";
         }

@@ -53,7 +53,7 @@ public final class WorkerImage {
     /// start.
     private static final String READY_MARKER_FILE = "ready";
 
-    private static final List<String> FILES =
+    private static final List<String> STAMPED_FILES =
             List.of(
                     "bin/java",
                     "lib/server/libjvm.so",
@@ -88,7 +88,8 @@ public final class WorkerImage {
                                                 Simulation.class,
                                                 Result.class,
                                                 CacheEntry.class)
-                                        .flatMap(it -> BundledClasses.location(it).stream()))
+                                        .flatMap(
+                                                it -> BundledClasses.jarOrDirectoryOf(it).stream()))
                         .map(it -> it.toAbsolutePath() + " " + FileStamp.of(it))
                         .toList();
         return Optional.of(
@@ -97,9 +98,9 @@ public final class WorkerImage {
     }
 
     /// How a worker starts from the image; empty unless that is ready and undamaged.
-    Optional<JvmCommand> command() {
+    Optional<JvmCommand> workerCommand() {
         try {
-            return Files.readString(directory.resolve(READY_MARKER_FILE)).equals(stamps())
+            return Files.readString(directory.resolve(READY_MARKER_FILE)).equals(readFileStamps())
                     ? Optional.of(
                             commandWithCache(Files.readAllLines(directory.resolve(OPTIONS_FILE))))
                     : Optional.empty();
@@ -108,8 +109,11 @@ public final class WorkerImage {
         }
     }
 
-    private String stamps() {
-        return FILES.stream().map(it -> FileStamp.of(directory.resolve(it))).toList().toString();
+    private String readFileStamps() {
+        return STAMPED_FILES.stream()
+                .map(it -> FileStamp.of(directory.resolve(it)))
+                .toList()
+                .toString();
     }
 
     private JvmCommand commandWithoutCache(List<String> options) {
@@ -129,9 +133,9 @@ public final class WorkerImage {
     /// Reserves the image for a [#build], if this JVM has run native programs without it.
     ///
     /// @return false if it is not needed, or if another process builds it or has failed to
-    public boolean reserve() {
+    public boolean tryReserveForBuild() {
         if (!ForkedRunner.hasRunNativePrograms()
-                || command().isPresent()
+                || workerCommand().isPresent()
                 || !LinkedJdk.isJlinkAvailable()) {
             return false;
         }
@@ -142,7 +146,7 @@ public final class WorkerImage {
                                     .toInstant()
                                     .plus(BUILD_RETRY_DELAY)
                                     .isBefore(Instant.now())) {
-                CacheEntry.delete(directory);
+                CacheEntry.deleteRecursively(directory);
             }
             Files.createDirectory(directory);
             return true;
@@ -169,20 +173,22 @@ public final class WorkerImage {
     /// @param training its run decides which classes are archived
     /// @throws IOException if the image does not work
     public void build(Scenario training) throws IOException {
-        CacheEntry.keepNewest(CACHE_KIND, 2);
+        CacheEntry.deleteAllButNewest(CACHE_KIND, 2);
         var jdk = PatchedJdk.key();
         var patch = ForkedRunner.patchDirectory(jdk);
-        WorkerJvmPool.runOnce(
-                JvmCommand.UNPATCHED, new LinkJob(patch.toString(), directory.toString()), _ -> {});
-        var options = new ArrayList<>(LinkedJdk.options(patch, directory));
-        options.add(TransformedClassFiles.option(jdk));
+        WorkerJvmPool.runInDedicatedJvm(
+                JvmCommand.WITHOUT_JDK_PATCH,
+                new LinkJob(patch.toString(), directory.toString()),
+                _ -> {});
+        var options = new ArrayList<>(LinkedJdk.jvmOptions(patch, directory));
+        options.add(TransformedClassFiles.cacheJvmOption(jdk));
         Files.write(directory.resolve(OPTIONS_FILE), options);
 
         var job = RunJob.of(training.drawn(), new Run.Options("", ""));
-        var expected = fingerprint(JvmCommand.of(ForkedRunner.jvmOptions("Linux")), job);
+        var expected = runAndFingerprint(JvmCommand.of(ForkedRunner.jvmOptions("Linux")), job);
         var recording = directory.resolve("training");
         var configuration = "-XX:AOTConfiguration=" + recording;
-        WorkerJvmPool.runToExit(
+        WorkerJvmPool.runAndAwaitJvmExit(
                 commandWithoutCache(options)
                         .withOptions(List.of("-XX:AOTMode=record", configuration)),
                 job);
@@ -191,15 +197,15 @@ public final class WorkerImage {
                         .withOptions(List.of("-XX:AOTMode=create", configuration)));
         Files.delete(recording);
         if (!expected.equals(
-                fingerprint(
+                runAndFingerprint(
                         commandWithCache(options).withOptions(List.of("-XX:AOTMode=on")), job))) {
             throw new IOException("a run in the linked JDK differs from one in the patched JDK");
         }
-        Files.writeString(directory.resolve(READY_MARKER_FILE), stamps());
+        Files.writeString(directory.resolve(READY_MARKER_FILE), readFileStamps());
     }
 
-    private static String fingerprint(JvmCommand command, RunJob job) {
-        return WorkerJvmPool.runOnce(command, job, _ -> {}).fingerprint();
+    private static String runAndFingerprint(JvmCommand command, RunJob job) {
+        return WorkerJvmPool.runInDedicatedJvm(command, job, _ -> {}).fingerprint();
     }
 
     private static void dumpAotCache(JvmCommand command) throws IOException {

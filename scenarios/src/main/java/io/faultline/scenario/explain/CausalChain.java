@@ -153,14 +153,14 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                 effect,
                                 from.link(),
                                 from.explanation(),
-                                Kills.sentence(effect, trace)));
+                                Kills.describeKill(effect, trace)));
             } else if (from.link() != Link.CAUSE) {
                 // The link belongs to the step that is kept.
                 steps.set(
                         steps.size() - 1,
                         new Step(steps.getLast().entry(), from.link(), from.explanation()));
             }
-            entry = from.entry();
+            entry = from.causeEntry();
             ground = from.permanentCondition();
         }
         return new CausalChain(steps.reversed(), ground);
@@ -234,7 +234,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
 
     private static Reason noted(Trace.Entry effect, Trace trace) {
         var cause = cause(effect, trace);
-        return cause.entry().isEmpty() && isAboutFailures(effect)
+        return cause.causeEntry().isEmpty() && isAboutFailures(effect)
                 ? Reason.recordedInTrace(failure(effect, trace))
                 : cause;
     }
@@ -271,7 +271,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         return takeover.isEmpty()
                         || takeover.equals(suspicion.flatMap(it -> takeover(partition, it, trace)))
                 ? Reason.recordedInTrace(suspicion)
-                : Reason.of(takeover.get(), Link.SILENCE, Reason.NOTHING_HEARD);
+                : Reason.of(takeover.get(), Link.SILENCE, Reason.SILENT_SHARD_TEXT);
     }
 
     /// The fault that keeps a partition out at an entry, if it is not the one that took it out.
@@ -280,7 +280,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         var course = new Course(trace);
         var whereabouts = course.placements();
         course.readUntil(at.index());
-        return whereabouts.takeover(partition);
+        return whereabouts.blameTransferEntry(partition);
     }
 
     private static Optional<Trace.Entry> suspicion(
@@ -324,7 +324,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             Optional<SilenceAnalysis> silence) {
         var cause = cause(effect, trace);
         boolean known =
-                cause.entry()
+                cause.causeEntry()
                         .filter(entry ->
                                 entry.what() instanceof RoundBroken
                                         || entry.what() instanceof RoundWentOn
@@ -352,7 +352,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                                 && up.partition().equals(partition));
         if (truth.isPresent() && truth.get().what() instanceof PartitionDown) {
             var out = takeover(partition, effect, trace).orElse(truth.get());
-            return Reason.of(out, Link.SILENCE, Reason.NOTHING_HEARD);
+            return Reason.of(out, Link.SILENCE, Reason.SILENT_SHARD_TEXT);
         }
         var reason =
                 silence.map(known -> known.explainSilence(partition, effect))

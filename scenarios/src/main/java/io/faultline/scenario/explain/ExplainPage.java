@@ -41,11 +41,11 @@ public record ExplainPage(ExplainReport report) {
         var explanation = report.explanation();
         var name = explanation.run().scenario();
         var style =
-                Html.resource("report.css")
+                Html.readResource("report.css")
                         + (explanation.scenario().system().isBlackBox()
-                                ? Html.resource("program.css")
+                                ? Html.readResource("program.css")
                                 : "");
-        return Html.page(
+        return Html.renderPage(
                 "why: " + name + " – Faultline", style, List.of(), Optional.empty(), this::fill);
     }
 
@@ -66,8 +66,8 @@ public record ExplainPage(ExplainReport report) {
                 .ifPresent(consequences -> {
                     section("Causes and effects", html);
                     tree(consequences, html);
-                    consequences.earlyDivergences().forEach(it -> html.element("p", it));
-                    consequences.logsOfCauses().forEach(log -> log.write(html));
+                    consequences.earlyDivergences().forEach(it -> html.appendElement("p", it));
+                    consequences.logsOfCauses().forEach(log -> log.writeCard(html));
                     numbers(consequences, html);
                 });
         explanation
@@ -77,15 +77,16 @@ public record ExplainPage(ExplainReport report) {
                     figure(noReturn, html);
                 });
         section("Reproduce the run", html);
-        html.raw("<div class=\"card\"><p>This command reproduces the run, event for event:</p>");
+        html.appendRaw(
+                "<div class=\"card\"><p>This command reproduces the run, event for event:</p>");
         html.write("<div class=\"command\"><code>%s</code></div></div>\n", report.replay());
     }
 
     private static void banner(Explanation explanation, Html html) {
         var run = explanation.run();
-        html.raw("<header class=\"banner violated\">\n");
-        html.raw("<div class=\"mark\" aria-hidden=\"true\">?</div><div>");
-        html.raw("<p class=\"kicker\">Faultline · explanation</p>\n");
+        html.appendRaw("<header class=\"banner violated\">\n");
+        html.appendRaw("<div class=\"mark\" aria-hidden=\"true\">?</div><div>");
+        html.appendRaw("<p class=\"kicker\">Faultline · explanation</p>\n");
         html.write(
                 "<h1><span class=\"word\">Why</span> %s%s</h1>\n<p>%s</p>",
                 explanation.subject().name(),
@@ -109,7 +110,7 @@ public record ExplainPage(ExplainReport report) {
                 "<figure class=\"card\">\n<p class=\"look\"><b>What to look for.</b> %s</p>\n",
                 LOOK_FOR_CAUSES.formatted(
                         report.explanation().isOfPartitions() ? LOOK_FOR_DAMAGE : ""));
-        html.raw("<div class=\"scroll\">" + new ConsequencesDrawing(consequences).svg());
+        html.appendRaw("<div class=\"scroll\">" + new ConsequencesDrawing(consequences).svg());
         html.write(
                 "</div>\n"
                         + "<details><summary>As text</summary><div"
@@ -118,12 +119,13 @@ public record ExplainPage(ExplainReport report) {
     }
 
     private void numbers(Consequences consequences, Html html) {
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         boolean isOfPartitions = report.explanation().isOfPartitions();
         if (isOfPartitions) {
-            ExplainReport.damage(consequences).forEach(sentence -> html.element("p", sentence));
+            ExplainReport.damage(consequences)
+                    .forEach(sentence -> html.appendElement("p", sentence));
         }
-        html.raw("<dl class=\"counts\">");
+        html.appendRaw("<dl class=\"counts\">");
         var numbers = new LinkedHashMap<String, Object>();
         if (isOfPartitions) {
             numbers.put("collateral damage", consequences.pieces());
@@ -141,8 +143,8 @@ public record ExplainPage(ExplainReport report) {
         numbers.put("pairs of causes tried", pairs.tried() + " of " + pairs.all());
         numbers.forEach(
                 (name, value) -> html.write("<div><dt>%s</dt><dd>%s</dd></div>", name, value));
-        html.raw("</dl>\n");
-        var table = html.table("numbers", consequences.alignments()).textColumns("Without");
+        html.appendRaw("</dl>\n");
+        var table = html.startTable("numbers", consequences.alignments()).textColumns("Without");
         table.numberColumns("Identical until", "Same observations", "Same use of random numbers");
         table.writeRows(of -> {
             var alignment = of.alignment();
@@ -157,7 +159,7 @@ public record ExplainPage(ExplainReport report) {
             html.numberCell(
                     "Same use of random numbers", alignment.alike() + " of " + alignment.streams());
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static String twoDigits(double number) {
@@ -170,26 +172,27 @@ public record ExplainPage(ExplainReport report) {
 
     private void figure(NoReturn noReturn, Html html) {
         var drawing = drawing(noReturn);
-        html.raw("<figure class=\"card\" id=\"likelihood\">\n<figcaption>");
-        html.raw("<h3>Fraction of reruns with the same outcome</h3><p class=\"look\">");
-        html.raw(drawing.isEmpty() ? "" : "<b>What to look for.</b> ");
+        html.appendRaw("<figure class=\"card\" id=\"likelihood\">\n<figcaption>");
+        html.appendRaw("<h3>Fraction of reruns with the same outcome</h3><p class=\"look\">");
+        html.appendRaw(drawing.isEmpty() ? "" : "<b>What to look for.</b> ");
         html.write("%s</p></figcaption>\n", drawing.lookFor());
         if (!drawing.isEmpty()) {
-            html.raw("<div class=\"scroll\">" + drawing.svg() + "</div>\n<ul class=\"legend\">");
+            html.appendRaw(
+                    "<div class=\"scroll\">" + drawing.svg() + "</div>\n<ul class=\"legend\">");
             for (var entry : drawing.legend()) {
-                html.raw("<li>" + entry.sign());
+                html.appendRaw("<li>" + entry.sign());
                 html.write("<span>%s</span></li>", entry.meaning());
             }
-            html.raw("</ul>\n<p class=\"source\"><a download=\"likelihood.csv\"");
-            html.raw(" href=\"data:text/csv;charset=utf-8;base64,");
-            html.raw(
+            html.appendRaw("</ul>\n<p class=\"source\"><a download=\"likelihood.csv\"");
+            html.appendRaw(" href=\"data:text/csv;charset=utf-8;base64,");
+            html.appendRaw(
                     Base64.getEncoder()
                             .encodeToString(drawing.csv().getBytes(StandardCharsets.UTF_8)));
-            html.raw("\">Download the data (CSV)</a></p>\n");
+            html.appendRaw("\">Download the data (CSV)</a></p>\n");
         }
-        html.raw("</figure>\n<div class=\"card\">");
-        report.decided(noReturn).forEach(sentence -> html.element("p", sentence));
-        html.raw("</div>\n");
+        html.appendRaw("</figure>\n<div class=\"card\">");
+        report.decided(noReturn).forEach(sentence -> html.appendElement("p", sentence));
+        html.appendRaw("</div>\n");
     }
 
     private static Drawing drawing(NoReturn noReturn) {

@@ -39,7 +39,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         text.add(run.scenario() + ", seed " + run.seed() + ": " + subject.name());
         text.add(Quantity.inMilliseconds(subject.finding()));
         var witness = witness();
-        witness.ifPresent(evidence -> text.addAll(EvidenceText.lines(evidence, lines)));
+        witness.ifPresent(evidence -> text.addAll(EvidenceText.terminalLines(evidence, lines)));
         if (witness.isEmpty() || hasCompleteChain()) {
             text.add("");
             text.add("Causal chain");
@@ -54,7 +54,9 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                     text.add("");
                     text.addAll(rounded(numbers(consequences)));
                     text.addAll(consequences.earlyDivergences());
-                    consequences.logsOfCauses().forEach(log -> text.addAll(log.text(lines)));
+                    consequences
+                            .logsOfCauses()
+                            .forEach(log -> text.addAll(log.terminalLines(lines)));
                 });
         explanation
                 .noReturn()

@@ -39,27 +39,27 @@ final class FaultOccurrences {
     /// One injection of a fault.
     static final class Blow {
         private final FaultInjected fault;
-        private final Trace.Entry begin;
+        private final Trace.Entry injectionEntry;
         private final Optional<Set<ImpactCategory>> declaredImpacts;
         private final Set<ImpactCategory> observedImpacts = EnumSet.noneOf(ImpactCategory.class);
         private final Set<PartitionId> cutOffShards = new HashSet<>(); // looked up, never iterated
         private int effectIndex = Integer.MAX_VALUE;
-        private Optional<Trace.Entry> end = Optional.empty();
+        private Optional<Trace.Entry> endEntry = Optional.empty();
 
-        private Blow(FaultInjected fault, Trace.Entry begin) {
+        private Blow(FaultInjected fault, Trace.Entry injectionEntry) {
             this.fault = fault;
-            this.begin = begin;
+            this.injectionEntry = injectionEntry;
             this.declaredImpacts = ImpactCategory.of(fault);
         }
 
         /// The entry in which the fault was injected.
-        Trace.Entry begin() {
-            return begin;
+        Trace.Entry injectionEntry() {
+            return injectionEntry;
         }
 
         /// The entry in which the fault ended, if it did.
-        Optional<Trace.Entry> end() {
-            return end;
+        Optional<Trace.Entry> endEntry() {
+            return endEntry;
         }
 
         /// Whether the fault has an impact, as declared by its kind or else as observed.
@@ -74,7 +74,7 @@ final class FaultOccurrences {
 
         /// Whether the fault took effect before entry `until`, and lasted beyond entry `since`.
         boolean isActiveBetween(int since, int until) {
-            return effectIndex < until && end.map(entry -> entry.index() > since).orElse(true);
+            return effectIndex < until && endEntry.map(entry -> entry.index() > since).orElse(true);
         }
 
         /// Whether the fault targets any of the shards. A fault without targets may affect all.
@@ -84,8 +84,8 @@ final class FaultOccurrences {
 
         /// Ends the fault when the last shard that it cut off is back, even without a heal event.
         private void onShardBack(PartitionId partition, Trace.Entry entry) {
-            if (cutOffShards.remove(partition) && cutOffShards.isEmpty() && end.isEmpty()) {
-                end = Optional.of(entry);
+            if (cutOffShards.remove(partition) && cutOffShards.isEmpty() && endEntry.isEmpty()) {
+                endEntry = Optional.of(entry);
             }
         }
     }
@@ -106,7 +106,7 @@ final class FaultOccurrences {
         course.on(FaultTookEffect.class)
                 .then((at, it) -> open.get(InjectionId.of(it)).effectIndex = at.index());
         course.on(FaultHealed.class)
-                .then((at, it) -> open.get(InjectionId.of(it)).end = Optional.of(at));
+                .then((at, it) -> open.get(InjectionId.of(it)).endEntry = Optional.of(at));
         course.on(MessageDropped.class)
                 .then((at, it) -> {
                     if (it.cause() != DropCause.RECEIVER_DOWN) {
@@ -126,7 +126,7 @@ final class FaultOccurrences {
                                     blow.observedImpacts.add(
                                             isCut ? ImpactCategory.LOSS : ImpactCategory.CRASH);
                                     if (isCut) {
-                                        blow.end = Optional.empty();
+                                        blow.endEntry = Optional.empty();
                                         blow.cutOffShards.add(it.partition());
                                     }
                                 }));
@@ -169,7 +169,7 @@ final class FaultOccurrences {
         };
     }
 
-    List<Blow> latestFirst() {
+    List<Blow> injectionsLatestFirst() {
         return Collections.unmodifiableList(injections);
     }
 }

@@ -19,7 +19,7 @@ final class ObservationText {
                 what instanceof FaultInjected it
                         ? new FaultInjected(
                                 it.fault(),
-                                FaultDirection.kind(it),
+                                FaultDirection.kindWithDirection(it),
                                 it.detail(),
                                 it.targets(),
                                 it.occurrence())

@@ -57,12 +57,12 @@ public record ProgramExplanation(
 
     /// @param replay the command that reproduces the run
     /// @param limit the maximum number of entries in each list
-    public String text(String replay, int limit) {
+    public String toText(String replay, int limit) {
         var first = evidence.getFirst();
         var text = new ArrayList<String>();
         text.add(scenario + ", seed " + seed + ": " + first.check());
         text.add(first.finding());
-        text.addAll(EvidenceText.lines(first, limit));
+        text.addAll(EvidenceText.terminalLines(first, limit));
         if (evidence.size() > 1) {
             text.addAll(List.of("", Quantity.count(evidence.size() - 1, "other failed check")));
             evidence.stream()
@@ -74,7 +74,7 @@ public record ProgramExplanation(
     }
 
     /// @param replay the command that reproduces the run
-    public String json(String replay) {
+    public String toJson(String replay) {
         return new JsonObject()
                 .with("schemaVersion", ExplainReport.SCHEMA_VERSION)
                 .with("scenario", scenario)
@@ -89,10 +89,10 @@ public record ProgramExplanation(
     }
 
     /// @param replay the command that reproduces the run
-    public String html(String replay) {
-        return Html.page(
+    public String toHtml(String replay) {
+        return Html.renderPage(
                 "why: " + scenario + " – Faultline",
-                Html.resource("report.css") + Html.resource("program.css"),
+                Html.readResource("report.css") + Html.readResource("program.css"),
                 List.of(),
                 Optional.empty(),
                 html -> {

@@ -90,17 +90,18 @@ final class SilenceAnalysis {
 
     /// An inferred cause.
     ///
-    /// @param entry the causing trace entry; empty if the cause is unknown or a permanent condition
+    /// @param causeEntry the causing trace entry; empty if the cause is unknown or a permanent
+    ///   condition
     /// @param explanation a clause to follow `since`; empty if the trace records the cause
     /// @param permanentCondition the permanent condition that is the cause, such as a lossy network
     record Reason(
-            Optional<Trace.Entry> entry,
+            Optional<Trace.Entry> causeEntry,
             Link link,
             String explanation,
             Optional<String> permanentCondition) {
 
-        static final String NOTHING_HEARD = "it is silent";
-        static final String NOTHING_HEARD_THOUGH_UP = NOTHING_HEARD + ", although it is up";
+        static final String SILENT_SHARD_TEXT = "it is silent";
+        static final String NOTHING_HEARD_THOUGH_UP = SILENT_SHARD_TEXT + ", although it is up";
 
         static Reason of(Trace.Entry entry, Link link, String why) {
             return new Reason(Optional.of(entry), link, why, Optional.empty());
@@ -112,7 +113,7 @@ final class SilenceAnalysis {
         }
 
         boolean isKnown() {
-            return entry.isPresent() || permanentCondition.isPresent();
+            return causeEntry.isPresent() || permanentCondition.isPresent();
         }
 
         /// A permanent condition as the cause.
@@ -147,7 +148,7 @@ final class SilenceAnalysis {
             return messageName + (awaitedKind == MessageKind.HEARTBEAT ? " are " : " is ") + fate;
         }
 
-        String listener() {
+        String listenerName() {
             return listenerNode.equals(Topology.COORDINATOR)
                     ? "the coordinator"
                     : "node " + listenerNode;
@@ -157,14 +158,14 @@ final class SilenceAnalysis {
             return kind == awaitedKind && from.equals(senderNode) && to.equals(listenerNode);
         }
 
-        boolean isAsked(MessageKind kind, NodeId from, NodeId to) {
+        boolean isRequestMessage(MessageKind kind, NodeId from, NodeId to) {
             return requestKind.filter(kind::equals).isPresent()
                     && from.equals(listenerNode)
                     && to.equals(senderNode);
         }
 
-        boolean includes(MessageKind kind, NodeId from, NodeId to) {
-            return isAwaitedMessage(kind, from, to) || isAsked(kind, from, to);
+        boolean isRequestOrAwaitedMessage(MessageKind kind, NodeId from, NodeId to) {
+            return isAwaitedMessage(kind, from, to) || isRequestMessage(kind, from, to);
         }
     }
 
@@ -186,7 +187,7 @@ final class SilenceAnalysis {
 
     /// Explains the silence of a shard that led to a trace entry.
     Reason explainSilence(PartitionId partition, Trace.Entry effect) {
-        var wait = waitFor(partition, effect);
+        var wait = timedOutWait(partition, effect);
         int since = lastHeardIndex(wait, effect);
         var silent = wait.timedOutAt().since(trace.get(since).time());
         if (wait.awaitedKind() == MessageKind.HEARTBEAT
@@ -194,19 +195,19 @@ final class SilenceAnalysis {
                         <= 0) {
             return explainClockError(wait, since, effect);
         }
-        var outage = outage(partition, since, effect);
+        var outage = latestOutage(partition, since, effect);
         if (outage.isPresent()
                 && outage.get()
                                 .durationAfter(trace.get(since).time())
                                 .multipliedBy(2)
                                 .compareTo(silent)
                         >= 0) {
-            return outage.get().reason(Link.SILENCE, "it");
+            return outage.get().toReason(Link.SILENCE, "it");
         }
-        var later = nextToArrive(wait, since);
+        var later = messagePendingAtTimeout(wait, since);
         var deafness = listenerOutage(wait, since, effect);
         if (deafness.isPresent() && later.isPresent()) {
-            return deafness.get().reason(Link.DELAY, wait.listener());
+            return deafness.get().toReason(Link.DELAY, wait.listenerName());
         }
         var lost = lost(wait, since, effect);
         if (!lost.isEmpty()) {
@@ -215,14 +216,14 @@ final class SilenceAnalysis {
         if (later.isPresent() && isSlowInTransit(wait, since, later.get())) {
             return explainLateMessage(wait, later.get(), since, effect);
         }
-        return outage.map(those -> those.reason(Link.SILENCE, "it"))
+        return outage.map(those -> those.toReason(Link.SILENCE, "it"))
                 .or(() -> explainMissingMessage(wait, since, effect))
                 .orElseGet(() -> Reason.unknown(Reason.NOTHING_HEARD_THOUGH_UP));
     }
 
     // The wait that timed out.
 
-    private Wait waitFor(PartitionId partition, Trace.Entry effect) {
+    private Wait timedOutWait(PartitionId partition, Trace.Entry effect) {
         var mouth = nodeByShard.get(partition);
         return switch (effect.what()) {
             case RoundBroken _, RoundWentOn _ ->
@@ -235,7 +236,7 @@ final class SilenceAnalysis {
                             "its barrier arrival",
                             effect.time());
             case Reported _ -> {
-                var complaint = complaint(effect, MessageKind.SYNC_FAILED);
+                var complaint = causingComplaint(effect, MessageKind.SYNC_FAILED);
                 yield new Wait(
                         partition,
                         mouth,
@@ -248,7 +249,7 @@ final class SilenceAnalysis {
             case StatusChanged _ when nodeByHandler.containsKey(effect.actor()) ->
                     heartbeatWait(partition, nodeByHandler.get(effect.actor()), effect.time());
             default -> {
-                var complaint = complaint(effect, MessageKind.TESTIMONY);
+                var complaint = causingComplaint(effect, MessageKind.TESTIMONY);
                 yield heartbeatWait(
                         partition,
                         complaint.map(MessageDelivered::from).orElse(Topology.COORDINATOR),
@@ -269,7 +270,7 @@ final class SilenceAnalysis {
     }
 
     /// The message with another shard's complaint, if that message caused the entry.
-    private Optional<MessageDelivered> complaint(Trace.Entry effect, MessageKind kind) {
+    private Optional<MessageDelivered> causingComplaint(Trace.Entry effect, MessageKind kind) {
         return effect.cause() != Trace.NO_CAUSE
                         && trace.get(effect.cause()).what() instanceof MessageDelivered delivered
                         && delivered.message() == kind
@@ -287,14 +288,14 @@ final class SilenceAnalysis {
     private int lastHeardIndex(Wait wait, Trace.Entry effect) {
         for (int i = effect.index() - 1; i > 0; i--) {
             if (trace.get(i).time().isBefore(wait.timedOutAt())
-                    && isHeard(trace.get(i).what(), wait)) {
+                    && resetsSilence(trace.get(i).what(), wait)) {
                 return i;
             }
         }
         return 0;
     }
 
-    private static boolean isHeard(Object what, Wait wait) {
+    private static boolean resetsSilence(Object what, Wait wait) {
         return switch (what) {
             case MessageDelivered told ->
                     wait.isAwaitedMessage(told.message(), told.from(), told.to());
@@ -327,7 +328,7 @@ final class SilenceAnalysis {
             return to.time().since(from.time().isAfter(since) ? from.time() : since);
         }
 
-        Reason reason(Link link, String who) {
+        Reason toReason(Link link, String who) {
             var how =
                     switch (from.what()) {
                         case NodePaused _ -> " was paused until ";
@@ -342,8 +343,8 @@ final class SilenceAnalysis {
     }
 
     /// The shard's latest outage that ended after the shard was last heard.
-    private Optional<Outage> outage(PartitionId partition, int since, Trace.Entry effect) {
-        return outage(
+    private Optional<Outage> latestOutage(PartitionId partition, int since, Trace.Entry effect) {
+        return latestOutage(
                 since,
                 effect,
                 what -> what instanceof PartitionUp(var up) && up.equals(partition),
@@ -352,7 +353,7 @@ final class SilenceAnalysis {
 
     /// The listener's latest outage that ended after the shard was last heard.
     private Optional<Outage> listenerOutage(Wait wait, int since, Trace.Entry effect) {
-        return outage(
+        return latestOutage(
                 since,
                 effect,
                 what ->
@@ -367,7 +368,7 @@ final class SilenceAnalysis {
                                         && stopped.equals(wait.listenerNode()));
     }
 
-    private Optional<Outage> outage(
+    private Optional<Outage> latestOutage(
             int since, Trace.Entry effect, Predicate<Object> end, Predicate<Object> begin) {
         return lastMatchingEntry(effect.index(), end)
                 .filter(up -> up.index() >= since)
@@ -384,8 +385,9 @@ final class SilenceAnalysis {
             var entry = trace.get(i);
             if (entry.what() instanceof MessageDropped dropped
                     && dropped.cause() != DropCause.RECEIVER_DOWN
-                    && wait.includes(dropped.message(), dropped.from(), dropped.to())
-                    && isEarlyEnough(entry.time(), wait)) {
+                    && wait.isRequestOrAwaitedMessage(
+                            dropped.message(), dropped.from(), dropped.to())
+                    && wouldPreventTimeout(entry.time(), wait)) {
                 lost.add(entry);
             }
         }
@@ -393,7 +395,7 @@ final class SilenceAnalysis {
     }
 
     /// Whether a message sent at this time would have prevented the timeout, given no delay.
-    private boolean isEarlyEnough(SimTime sent, Wait wait) {
+    private boolean wouldPreventTimeout(SimTime sent, Wait wait) {
         return !sent.isAfter(wait.timedOutAt())
                 && (wait.awaitedKind() != MessageKind.HEARTBEAT
                         || terms.suspicionTimeout()
@@ -402,12 +404,12 @@ final class SilenceAnalysis {
     }
 
     /// The message that was in flight or queued at the timeout.
-    private Optional<Trace.Entry> nextToArrive(Wait wait, int since) {
+    private Optional<Trace.Entry> messagePendingAtTimeout(Wait wait, int since) {
         for (int i = since + 1; i < trace.size(); i++) {
             var entry = trace.get(i);
             if (!entry.time().isBefore(wait.timedOutAt())
                     && entry.what() instanceof MessageDelivered told
-                    && wait.includes(told.message(), told.from(), told.to())) {
+                    && wait.isRequestOrAwaitedMessage(told.message(), told.from(), told.to())) {
                 return Optional.of(entry)
                         .filter(late -> !sendTime(late).isAfter(wait.timedOutAt()));
             }
@@ -437,7 +439,7 @@ final class SilenceAnalysis {
 
     private static boolean isRequest(Object what, Wait wait) {
         return what instanceof MessageDelivered asked
-                && wait.isAsked(asked.message(), asked.from(), asked.to());
+                && wait.isRequestMessage(asked.message(), asked.from(), asked.to());
     }
 
     /// The time at which a message became due, or was requested.
@@ -474,7 +476,8 @@ final class SilenceAnalysis {
                                 .filter(strike -> strike.mayHaveImpact(ImpactCategory.LOSS))
                                 .findFirst()
                                 .filter(_ -> !isByNetwork))
-                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.messageName("lost")))
+                .map(strike ->
+                        Reason.of(strike.injectionEntry(), Link.SILENCE, wait.messageName("lost")))
                 .orElseGet(() ->
                         isByNetwork
                                 ? Reason.permanent(
@@ -490,8 +493,9 @@ final class SilenceAnalysis {
         return firstFaultWithImpact(on, ImpactCategory.DELAY, wait)
                 .or(() ->
                         firstFaultOfUnknownImpact(on, ImpactCategory.DELAY, wait)
-                                .filter(strike -> !wasSlowBefore(strike, took)))
-                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.messageName("late")))
+                                .filter(strike -> !wasAsSlowBeforeFault(strike, took)))
+                .map(strike ->
+                        Reason.of(strike.injectionEntry(), Link.SILENCE, wait.messageName("late")))
                 .orElseGet(() ->
                         Reason.permanent(
                                 wait.messageName("late"),
@@ -500,9 +504,9 @@ final class SilenceAnalysis {
     }
 
     /// Whether some message took about as long before a fault began.
-    private boolean wasSlowBefore(Blow strike, Duration took) {
+    private boolean wasAsSlowBeforeFault(Blow strike, Duration took) {
         return lastMatchingEntry(
-                        strike.begin().index(),
+                        strike.injectionEntry().index(),
                         what ->
                                 what instanceof MessageDelivered before
                                         && before.delay().multipliedBy(2).compareTo(took) >= 0)
@@ -514,7 +518,8 @@ final class SilenceAnalysis {
     /// backlog keeps the shard late until it is heard on time again.
     private Optional<Reason> explainMissingMessage(Wait wait, int since, Trace.Entry effect) {
         return firstFaultWithImpact(activeFaults(since, effect), ImpactCategory.DELAY, wait)
-                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.messageName("late")))
+                .map(strike ->
+                        Reason.of(strike.injectionEntry(), Link.SILENCE, wait.messageName("late")))
                 .or(() ->
                         activeFaults(lastOnTimeIndex(wait, since), effect).stream()
                                 .filter(strike -> strike.targetsAnyOf(List.of(wait.partition())))
@@ -524,7 +529,7 @@ final class SilenceAnalysis {
                                 .findFirst()
                                 .map(strike ->
                                         Reason.of(
-                                                strike.begin(),
+                                                strike.injectionEntry(),
                                                 Link.DELAY,
                                                 describeSlowness(strike))));
     }
@@ -542,7 +547,7 @@ final class SilenceAnalysis {
     private int lastOnTimeIndex(Wait wait, int since) {
         int later = since;
         for (int i = since - 1; i > 0 && wait.awaitedKind() == MessageKind.HEARTBEAT; i--) {
-            if (isHeard(trace.get(i).what(), wait)) {
+            if (resetsSilence(trace.get(i).what(), wait)) {
                 var apart = trace.get(later).time().since(trace.get(i).time());
                 if (isRoughlyOnePeriod(apart)) {
                     return later;
@@ -563,10 +568,10 @@ final class SilenceAnalysis {
     /// Explains a timeout although messages arrived as usual: the listener measured time wrongly.
     private Reason explainClockError(Wait wait, int since, Trace.Entry effect) {
         var though = ", although heartbeats from " + wait.partition() + " arrive";
-        var clock = "the clock of " + wait.listener();
-        for (var strike : injections.latestFirst()) {
+        var clock = "the clock of " + wait.listenerName();
+        for (var strike : injections.injectionsLatestFirst()) {
             var jump =
-                    Stream.concat(strike.end().stream(), Stream.of(strike.begin()))
+                    Stream.concat(strike.endEntry().stream(), Stream.of(strike.injectionEntry()))
                             .filter(entry -> entry.index() > since)
                             .filter(entry -> entry.index() < effect.index())
                             .findFirst();
@@ -575,20 +580,23 @@ final class SilenceAnalysis {
             }
         }
         var on = activeFaults(since, effect);
-        var wrong = wait.listener() + " measures the silence incorrectly" + though;
+        var wrong = wait.listenerName() + " measures the silence incorrectly" + though;
         return on.stream()
                 .filter(strike -> strike.hasImpact(ImpactCategory.CLOCK_RATE))
                 .findFirst()
-                .map(strike -> Reason.of(strike.begin(), Link.DELAY, clock + " runs fast" + though))
+                .map(strike ->
+                        Reason.of(
+                                strike.injectionEntry(), Link.DELAY, clock + " runs fast" + though))
                 .or(() ->
                         firstFaultOfUnknownImpact(on, ImpactCategory.CLOCK_STEP, wait)
-                                .map(strike -> Reason.of(strike.begin(), Link.DELAY, wrong)))
+                                .map(strike ->
+                                        Reason.of(strike.injectionEntry(), Link.DELAY, wrong)))
                 .orElse(Reason.unknown(wrong));
     }
 
     /// The faults in effect at some point between two entries, the latest first.
     private List<Blow> activeFaults(int since, Trace.Entry effect) {
-        return injections.latestFirst().stream()
+        return injections.injectionsLatestFirst().stream()
                 .filter(strike -> strike.isActiveBetween(since, effect.index()))
                 .toList();
     }

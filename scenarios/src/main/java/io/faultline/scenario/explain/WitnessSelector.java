@@ -35,21 +35,23 @@ final class WitnessSelector {
     /// The observation that took a metric beyond its threshold, or else the last damage.
     static OptionalInt selectWitness(Judgement judgement, Scenario scenario, Trace trace) {
         var frame = new Frame(scenario.phases().parts(), scenario.topology()::location);
-        return threshold(judgement, scenario)
+        return findThreshold(judgement, scenario)
                 .filter(WitnessSelector::isCumulative)
                 .flatMap(threshold -> firstEntryBeyondBound(threshold, frame, trace))
                 .map(entry -> OptionalInt.of(failureDeclaration(entry, trace).index()))
-                .orElseGet(() -> lastDamage(trace));
+                .orElseGet(() -> indexOfLastFailureOrOutage(trace));
     }
 
-    private static Optional<Threshold> threshold(Judgement judgement, Scenario scenario) {
+    private static Optional<Threshold> findThreshold(Judgement judgement, Scenario scenario) {
         return scenario.thresholds().entrySet().stream()
                 .filter(metric -> !Own.isMeant(metric.getKey()))
                 .flatMap(metric ->
                         metric.getValue().stream()
                                 .map(it -> Threshold.parse(metric.getKey(), it.threshold())))
                 .filter(threshold ->
-                        CheckKind.THRESHOLD.of(threshold.toString()).equals(judgement.check()))
+                        CheckKind.THRESHOLD
+                                .idWithKey(threshold.toString())
+                                .equals(judgement.check()))
                 .findFirst();
     }
 
@@ -76,7 +78,8 @@ final class WitnessSelector {
                 };
         IntPredicate isBeyond =
                 end -> {
-                    double value = measure(threshold.part(), statistic, frame, trace, end);
+                    double value =
+                            measureTracePrefix(threshold.part(), statistic, frame, trace, end);
                     return value >= threshold.bound()
                             && !threshold.comparison().holds(value, threshold.bound());
                 };
@@ -97,7 +100,7 @@ final class WitnessSelector {
     }
 
     /// Measures the entries before `end`.
-    private static double measure(
+    private static double measureTracePrefix(
             Part part, Statistic statistic, Frame frame, Trace trace, int end) {
         var course = new Course(trace);
         var measuring = new Measuring(course);
@@ -129,7 +132,7 @@ final class WitnessSelector {
 
     /// The last failure, escalation or outage without an end. An outage that passed counts only if
     /// the run has nothing else.
-    private static OptionalInt lastDamage(Trace trace) {
+    private static OptionalInt indexOfLastFailureOrOutage(Trace trace) {
         var down = new HashMap<PartitionId, Integer>();
         int lasting = -1;
         int passing = -1;

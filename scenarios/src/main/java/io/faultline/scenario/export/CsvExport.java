@@ -30,23 +30,24 @@ final class CsvExport {
         var head = new ArrayList<>(List.of("cell"));
         runs.cells().stream()
                 .findFirst()
-                .ifPresent(cell -> head.addAll(cell.values().sequencedKeySet()));
+                .ifPresent(cell -> head.addAll(cell.variedSettings().sequencedKeySet()));
         head.addAll(List.of("seed", "answer", "exit_code", "signature", "fingerprint"));
-        head.addAll(runs.names());
+        head.addAll(runs.numberNames());
         writeLine(csv, head);
         for (var cell : runs.cells()) {
             for (var row : cell.rows()) {
                 var line = new ArrayList<>(List.of(Integer.toString(cell.number())));
-                line.addAll(cell.plainValues());
-                line.addAll(cells(row));
-                runs.names().forEach(name -> line.add(formatNumber(runs.number(row, name))));
+                line.addAll(cell.unquotedValues());
+                line.addAll(toCells(row));
+                runs.numberNames()
+                        .forEach(name -> line.add(formatNumber(runs.measuredValue(row, name))));
                 writeLine(csv, line);
             }
         }
         csv.flush();
     }
 
-    private static List<String> cells(Row row) {
+    private static List<String> toCells(Row row) {
         return List.of(
                 Long.toString(row.seed()),
                 Kind.name(row.answer()),

@@ -34,19 +34,19 @@ final class PerfettoExport {
     private static final String GROUND_TRUTH_GROUP = "shards (ground truth)";
     private static final String LEADERSHIP_GROUP = "leadership";
     private static final String SYSTEM_GROUP = "system";
-    private static final Track OPERATIONS = new Track(SYSTEM_GROUP, "operations per second");
-    private static final Track ROUNDS = new Track(SYSTEM_GROUP, "barrier");
-    private static final Track QUORUM = new Track(SYSTEM_GROUP, "quorum (ground truth)");
+    private static final Track OPERATIONS_TRACK = new Track(SYSTEM_GROUP, "operations per second");
+    private static final Track BARRIER_TRACK = new Track(SYSTEM_GROUP, "barrier");
+    private static final Track QUORUM_TRACK = new Track(SYSTEM_GROUP, "quorum (ground truth)");
     private static final Map<String, Object> NO_DETAILS = Map.of();
 
-    private final TraceEventWriter tracks;
+    private final TraceEventWriter traceWriter;
     private final Map<String, Track> faultTracks = new HashMap<>();
     private final Map<String, Long> operationCounts = new LinkedHashMap<>();
     private long currentSecond;
     private long endNanos;
 
-    private PerfettoExport(TraceEventWriter tracks) {
-        this.tracks = tracks;
+    private PerfettoExport(TraceEventWriter traceWriter) {
+        this.traceWriter = traceWriter;
     }
 
     /// Writes the timeline of a run.
@@ -65,7 +65,7 @@ final class PerfettoExport {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 timeline.convertLine(log, number++, line);
             }
-            timeline.end();
+            timeline.finishTimeline();
         } catch (EOFException | ZipException e) {
             throw new DamagedResults(log, "it cannot be decompressed");
         }
@@ -107,8 +107,8 @@ final class PerfettoExport {
             for (var phase : fields.fields("phases").values().entrySet()) {
                 var span = (Fields) phase.getValue();
                 if (span.number("from") < Math.min(endNanos, span.number("to"))) {
-                    tracks.beginSlice(track, phase.getKey(), span.number("from"), NO_DETAILS);
-                    tracks.endSlice(track, Math.min(endNanos, span.number("to")));
+                    traceWriter.beginSlice(track, phase.getKey(), span.number("from"), NO_DETAILS);
+                    traceWriter.endSlice(track, Math.min(endNanos, span.number("to")));
                 }
             }
         } catch (IllegalArgumentException | ClassCastException e) {
@@ -121,63 +121,67 @@ final class PerfettoExport {
             var event = Fields.read(line);
             long now = event.number("t");
             endNanos = Math.max(endNanos, now);
-            flushOperations(now);
+            flushOperationCounts(now);
             writeEvent(event.text("kind"), event.fields("what"), event.text("actor"), now);
         } catch (IllegalArgumentException e) {
             throw new DamagedResults(log, "line " + number + " is not an event");
         }
     }
 
-    private void end() {
-        flushOperations(endNanos + NANOS_PER_SECOND);
-        tracks.endAll(endNanos);
+    private void finishTimeline() {
+        flushOperationCounts(endNanos + NANOS_PER_SECOND);
+        traceWriter.endOpenSlices(endNanos);
     }
 
     private void writeEvent(String kind, Fields what, String actor, long now) {
         switch (kind) {
             case "partition-placed" ->
-                    tracks.declare(new Track(GROUND_TRUTH_GROUP, what.text("partition")));
+                    traceWriter.declareTrack(new Track(GROUND_TRUTH_GROUP, what.text("partition")));
             case "fault-injected", "fault-took-effect", "fault-healed", "fault-skipped" ->
                     writeFaultEvent(kind, what, now);
             case "node-crashed", "node-stopped", "node-wiped", "node-paused" -> {
                 var node = what.text("node");
-                tracks.beginSlice(new Track(NODES_GROUP, node), kind.substring(5), now, NO_DETAILS);
+                traceWriter.beginSlice(
+                        new Track(NODES_GROUP, node), kind.substring(5), now, NO_DETAILS);
                 if (!kind.equals("node-paused")) {
-                    tracks.endSlice(new Track(LEADERSHIP_GROUP, node), now);
+                    traceWriter.endSlice(new Track(LEADERSHIP_GROUP, node), now);
                 }
             }
             case "node-restarted", "node-resumed" ->
-                    tracks.endSlice(new Track(NODES_GROUP, what.text("node")), now);
+                    traceWriter.endSlice(new Track(NODES_GROUP, what.text("node")), now);
             case "partition-down" ->
-                    tracks.beginSlice(
+                    traceWriter.beginSlice(
                             new Track(GROUND_TRUTH_GROUP, what.text("partition")),
                             what.text("cause"),
                             now,
                             NO_DETAILS);
             case "partition-up" ->
-                    tracks.endSlice(new Track(GROUND_TRUTH_GROUP, what.text("partition")), now);
+                    traceWriter.endSlice(
+                            new Track(GROUND_TRUTH_GROUP, what.text("partition")), now);
             case "leader-elected" ->
-                    tracks.beginSlice(
+                    traceWriter.beginSlice(
                             new Track(LEADERSHIP_GROUP, what.text("node")),
                             "leader, term " + what.number("term"),
                             now,
                             NO_DETAILS);
             case "leader-stepped-down" ->
-                    tracks.endSlice(new Track(LEADERSHIP_GROUP, what.text("node")), now);
+                    traceWriter.endSlice(new Track(LEADERSHIP_GROUP, what.text("node")), now);
             case "vote-asked", "election-failed" ->
-                    tracks.markInstant(
+                    traceWriter.markInstant(
                             new Track(LEADERSHIP_GROUP, what.text("node")),
                             kind,
                             now,
-                            details(what));
-            case "quorum-gone" -> tracks.beginSlice(QUORUM, "none", now, details(what));
-            case "quorum-back" -> tracks.endSlice(QUORUM, now);
+                            eventDetails(what));
+            case "quorum-gone" ->
+                    traceWriter.beginSlice(QUORUM_TRACK, "none", now, eventDetails(what));
+            case "quorum-back" -> traceWriter.endSlice(QUORUM_TRACK, now);
             case "round-opened" ->
-                    tracks.beginSlice(ROUNDS, "round " + what.number("round"), now, NO_DETAILS);
-            case "round-completed" -> tracks.endSlice(ROUNDS, now);
+                    traceWriter.beginSlice(
+                            BARRIER_TRACK, "round " + what.number("round"), now, NO_DETAILS);
+            case "round-completed" -> traceWriter.endSlice(BARRIER_TRACK, now);
             case "round-broken", "round-went-on" -> {
-                tracks.markInstant(ROUNDS, kind, now, details(what));
-                tracks.endSlice(ROUNDS, now);
+                traceWriter.markInstant(BARRIER_TRACK, kind, now, eventDetails(what));
+                traceWriter.endSlice(BARRIER_TRACK, now);
             }
             case "operation-completed", "operation-rejected", "operation-lost" ->
                     operationCounts.merge(kind.substring("operation-".length()), 1L, Long::sum);
@@ -193,28 +197,28 @@ final class PerfettoExport {
         switch (kind) {
             case "fault-injected" -> {
                 var track = new Track(FAULTS_GROUP, what.number("fault") + name);
-                for (int i = 2; tracks.hasOpenSlice(track); i++) {
+                for (int i = 2; traceWriter.hasOpenSlice(track); i++) {
                     track = new Track(FAULTS_GROUP, what.number("fault") + name + " (" + i + ")");
                 }
                 faultTracks.put(key, track);
-                tracks.beginSlice(track, what.text("kind"), now, details(what));
+                traceWriter.beginSlice(track, what.text("kind"), now, eventDetails(what));
             }
             case "fault-took-effect" -> {
                 if (faultTracks.containsKey(key)) {
-                    tracks.markInstant(faultTracks.get(key), "took effect", now, NO_DETAILS);
+                    traceWriter.markInstant(faultTracks.get(key), "took effect", now, NO_DETAILS);
                 }
             }
             case "fault-healed" -> {
                 if (faultTracks.containsKey(key)) {
-                    tracks.endSlice(faultTracks.remove(key), now);
+                    traceWriter.endSlice(faultTracks.remove(key), now);
                 }
             }
             default ->
-                    tracks.markInstant(
+                    traceWriter.markInstant(
                             new Track(FAULTS_GROUP, what.number("fault") + name),
                             "skipped",
                             now,
-                            details(what));
+                            eventDetails(what));
         }
     }
 
@@ -223,53 +227,55 @@ final class PerfettoExport {
         var recoveries = "recoveries by " + who;
         switch (kind) {
             case "status-changed" -> {
-                var track = new Track("shards (view of " + who + ")", partition(what));
+                var track = new Track("shards (view of " + who + ")", shardName(what));
                 if (what.text("to").equals("healthy")) {
-                    tracks.endSlice(track, now);
+                    traceWriter.endSlice(track, now);
                 } else {
-                    tracks.beginSlice(track, what.text("to"), now, details(what));
+                    traceWriter.beginSlice(track, what.text("to"), now, eventDetails(what));
                 }
             }
             case "queued" ->
-                    tracks.beginSlice(
-                            new Track(recoveries, partition(what)), kind, now, NO_DETAILS);
+                    traceWriter.beginSlice(
+                            new Track(recoveries, shardName(what)), kind, now, NO_DETAILS);
             case "lock-reserved" ->
-                    tracks.beginSlice(
-                            new Track(recoveries, partition(what)), "waiting", now, NO_DETAILS);
+                    traceWriter.beginSlice(
+                            new Track(recoveries, shardName(what)), "waiting", now, NO_DETAILS);
             case "retry-scheduled" ->
-                    tracks.beginSlice(
-                            new Track(recoveries, partition(what)), "backoff", now, NO_DETAILS);
+                    traceWriter.beginSlice(
+                            new Track(recoveries, shardName(what)), "backoff", now, NO_DETAILS);
             case "phase-entered" -> {
-                var track = new Track(recoveries, partition(what));
+                var track = new Track(recoveries, shardName(what));
                 var phase = what.text("phase");
                 if (phase.equals("complete") || phase.equals("failed")) {
-                    tracks.markInstant(track, phase, now, details(what));
-                    tracks.endSlice(track, now);
+                    traceWriter.markInstant(track, phase, now, eventDetails(what));
+                    traceWriter.endSlice(track, now);
                 } else {
-                    tracks.beginSlice(track, phase, now, details(what));
+                    traceWriter.beginSlice(track, phase, now, eventDetails(what));
                 }
             }
             case "lock-released", "lock-timed-out", "lock-withdrawn" ->
-                    tracks.endSlice(new Track(recoveries, partition(what)), now);
+                    traceWriter.endSlice(new Track(recoveries, shardName(what)), now);
             case "escalated" -> {
-                var track = new Track(recoveries, partition(what));
-                tracks.endSlice(track, now);
-                tracks.markInstant(track, kind, now, details(what));
+                var track = new Track(recoveries, shardName(what));
+                traceWriter.endSlice(track, now);
+                traceWriter.markInstant(track, kind, now, eventDetails(what));
             }
             case "paused" ->
-                    tracks.beginSlice(
+                    traceWriter.beginSlice(
                             new Track(SYSTEM_GROUP, "pauses by " + who), kind, now, NO_DETAILS);
-            case "resumed" -> tracks.endSlice(new Track(SYSTEM_GROUP, "pauses by " + who), now);
+            case "resumed" ->
+                    traceWriter.endSlice(new Track(SYSTEM_GROUP, "pauses by " + who), now);
             case "quorum-lost" ->
-                    tracks.beginSlice(
+                    traceWriter.beginSlice(
                             new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"),
                             "none",
                             now,
-                            details(what));
+                            eventDetails(what));
             case "quorum-restored" ->
-                    tracks.endSlice(new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"), now);
+                    traceWriter.endSlice(
+                            new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"), now);
             case "mandate-taken" ->
-                    tracks.beginSlice(
+                    traceWriter.beginSlice(
                             new Track(LEADERSHIP_GROUP, "leadership term"),
                             who + ", term " + what.number("term"),
                             now,
@@ -280,11 +286,11 @@ final class PerfettoExport {
         }
     }
 
-    private static String partition(Fields what) {
+    private static String shardName(Fields what) {
         return what.text("partition");
     }
 
-    private static Map<String, Object> details(Fields what) {
+    private static Map<String, Object> eventDetails(Fields what) {
         var details = new LinkedHashMap<String, Object>();
         what.values()
                 .forEach((name, value) -> {
@@ -298,13 +304,14 @@ final class PerfettoExport {
     }
 
     /// Writes the operation counts of each active second, and zeros when activity stops.
-    private void flushOperations(long now) {
+    private void flushOperationCounts(long now) {
         while (now / NANOS_PER_SECOND > currentSecond) {
             if (operationCounts.isEmpty()) {
                 currentSecond = now / NANOS_PER_SECOND;
                 return;
             }
-            tracks.writeCounters(OPERATIONS, currentSecond * NANOS_PER_SECOND, operationCounts);
+            traceWriter.writeCounters(
+                    OPERATIONS_TRACK, currentSecond * NANOS_PER_SECOND, operationCounts);
             if (operationCounts.values().stream().allMatch(count -> count == 0)) {
                 operationCounts.clear();
             } else {

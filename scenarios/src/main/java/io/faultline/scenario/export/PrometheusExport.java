@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /// (version 0.0.4) or in OpenMetrics 1.0. Latencies become summaries in seconds.
 final class PrometheusExport {
 
-    private static final String PREFIX = "fault_tolerance_";
+    private static final String METRIC_NAME_PREFIX = "fault_tolerance_";
     private static final int NANO_DIGITS = 9;
 
     /// Conventional names for some of the metrics.
@@ -75,19 +75,19 @@ final class PrometheusExport {
     ///
     /// @param results the directory of a run, a search or a sweep, or its JSON result file
     static void write(Path results, boolean isOpenMetrics, OutputStream out) throws IOException {
-        var file = file(results);
+        var file = findResultFile(results);
         var exposition = new PrometheusExport(isOpenMetrics);
         try {
-            exposition.read(Fields.read(Files.readString(file)));
+            exposition.collectMetrics(Fields.read(Files.readString(file)));
         } catch (IllegalArgumentException | ClassCastException | CharacterCodingException e) {
             throw new DamagedResults(file, "it contains no results");
         }
         var writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
-        exposition.print(writer);
+        exposition.writeFamilies(writer);
         writer.flush();
     }
 
-    private static Path file(Path results) {
+    private static Path findResultFile(Path results) {
         if (Files.isRegularFile(results)) {
             return results;
         }
@@ -104,14 +104,14 @@ final class PrometheusExport {
                                         : "no results found"));
     }
 
-    private void read(Fields results) {
+    private void collectMetrics(Fields results) {
         var labels = new LinkedHashMap<String, String>();
         labels.put("scenario", results.text("scenario"));
         if (results.values().containsKey("cells")) {
             results.list("cells").stream()
                     .map(Fields.class::cast)
                     .filter(cell -> !cell.values().containsKey("skipped"))
-                    .forEach(cell -> readCell(cell, labels));
+                    .forEach(cell -> collectCellMetrics(cell, labels));
         } else if (results.values().containsKey("groups")) {
             var runs = results.fields("runs");
             addRunCounts(
@@ -129,7 +129,7 @@ final class PrometheusExport {
         }
     }
 
-    private void readCell(Fields cell, SequencedMap<String, String> common) {
+    private void collectCellMetrics(Fields cell, SequencedMap<String, String> common) {
         var labels = new LinkedHashMap<>(common);
         labels.put("cell", Long.toString(cell.number("cell")));
         cell.fields("values")
@@ -152,13 +152,13 @@ final class PrometheusExport {
 
     private void addRunCounts(
             SequencedMap<String, String> labels, long clean, long failed, long open) {
-        var family = family("runs", Type.GAUGE, "runs, by outcome", "runs");
-        add(family, "", labels, "ended", "clean", Long.toString(clean));
-        add(family, "", labels, "ended", "failed", Long.toString(failed));
-        add(family, "", labels, "ended", "inconclusive", Long.toString(open));
+        var family = findOrCreateFamily("runs", Type.GAUGE, "runs, by outcome", "runs");
+        addSample(family, "", labels, "ended", "clean", Long.toString(clean));
+        addSample(family, "", labels, "ended", "failed", Long.toString(failed));
+        addSample(family, "", labels, "ended", "inconclusive", Long.toString(open));
     }
 
-    private static void add(
+    private static void addSample(
             Family family,
             String suffix,
             SequencedMap<String, String> labels,
@@ -174,13 +174,13 @@ final class PrometheusExport {
         metrics.values()
                 .forEach((name, found) -> {
                     var labels = new LinkedHashMap<>(common);
-                    labels.putAll(tags(name));
+                    labels.putAll(parseTags(name));
                     addMeasurement(name.replaceFirst("\\{.*", ""), (Fields) found, labels);
                 });
     }
 
     /// The tags of a part of a metric, such as `recovery.latency{phase:rebalancing}`.
-    private static Map<String, String> tags(String name) {
+    private static Map<String, String> parseTags(String name) {
         if (!name.contains("{")) {
             return Map.of();
         }
@@ -206,7 +206,7 @@ final class PrometheusExport {
             boolean counts = known.filter(it -> it.family() == Metric.Family.COUNT).isPresent();
             boolean isOfNothing = Long.valueOf(0).equals(found.values().get("of"));
             if (!isOfNothing) {
-                family(name, counts ? Type.COUNTER : Type.GAUGE, help, metric)
+                findOrCreateFamily(name, counts ? Type.COUNTER : Type.GAUGE, help, metric)
                         .samples()
                         .add(
                                 new Sample(
@@ -216,35 +216,35 @@ final class PrometheusExport {
             }
             return;
         }
-        var family = family(name + "_seconds", Type.SUMMARY, help, metric);
+        var family = findOrCreateFamily(name + "_seconds", Type.SUMMARY, help, metric);
         long count = found.number("n");
         if (count > 0) {
             QUANTILES.forEach((statistic, quantile) ->
-                    add(
+                    addSample(
                             family,
                             "",
                             labels,
                             "quantile",
                             quantile,
-                            seconds(BigDecimal.valueOf(found.number(statistic)))));
+                            formatSeconds(BigDecimal.valueOf(found.number(statistic)))));
         }
         var sum =
                 count == 0
                         ? BigDecimal.ZERO
                         : BigDecimal.valueOf(found.number("mean"))
                                 .multiply(BigDecimal.valueOf(count));
-        family.samples().add(new Sample("_sum", labels, seconds(sum)));
+        family.samples().add(new Sample("_sum", labels, formatSeconds(sum)));
         family.samples().add(new Sample("_count", labels, Long.toString(count)));
     }
 
-    private static String seconds(BigDecimal nanos) {
+    private static String formatSeconds(BigDecimal nanos) {
         var seconds = nanos.movePointLeft(NANO_DIGITS);
         return seconds.signum() == 0 ? "0" : seconds.stripTrailingZeros().toPlainString();
     }
 
     /// Appends underscores if the sanitized names of custom metrics collide.
-    private Family family(String name, Type type, String help, String metric) {
-        var unique = PREFIX + name;
+    private Family findOrCreateFamily(String name, Type type, String help, String metric) {
+        var unique = METRIC_NAME_PREFIX + name;
         while (families.containsKey(unique) && !families.get(unique).metric().equals(metric)) {
             unique += "_";
         }
@@ -256,19 +256,25 @@ final class PrometheusExport {
         return text.replaceAll("[^a-zA-Z0-9]", "_");
     }
 
-    private void print(Writer out) throws IOException {
+    private void writeFamilies(Writer out) throws IOException {
         for (var entry : families.entrySet()) {
             var family = entry.getValue();
             var name = entry.getKey();
             // Only the older format has the suffix of counters in the name of the family.
             var title = family.type() == Type.COUNTER && !isOpenMetrics ? name + "_total" : name;
-            out.write("# HELP " + title + " " + escaped(family.help(), isOpenMetrics) + "\n");
+            out.write("# HELP " + title + " " + escape(family.help(), isOpenMetrics) + "\n");
             out.write("# TYPE " + title + " " + Kind.name(family.type()) + "\n");
             if (isOpenMetrics && family.type() == Type.SUMMARY) {
                 out.write("# UNIT " + title + " seconds\n");
             }
             for (var sample : family.samples()) {
-                out.write(name + sample.suffix() + labels(sample) + " " + sample.value() + "\n");
+                out.write(
+                        name
+                                + sample.suffix()
+                                + formatLabels(sample)
+                                + " "
+                                + sample.value()
+                                + "\n");
             }
         }
         if (isOpenMetrics) {
@@ -276,13 +282,13 @@ final class PrometheusExport {
         }
     }
 
-    private static String labels(Sample sample) {
+    private static String formatLabels(Sample sample) {
         return sample.labels().entrySet().stream()
-                .map(label -> label.getKey() + "=\"" + escaped(label.getValue(), true) + "\"")
+                .map(label -> label.getKey() + "=\"" + escape(label.getValue(), true) + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
     }
 
-    private static String escaped(String text, boolean quotes) {
+    private static String escape(String text, boolean quotes) {
         var escaped = text.replace("\\", "\\\\").replace("\n", "\\n");
         return quotes ? escaped.replace("\"", "\\\"") : escaped;
     }

@@ -22,17 +22,17 @@ final class TraceEventWriter implements AutoCloseable {
 
     private final JsonGenerator json;
     private final Map<String, Integer> processIdByGroup = new LinkedHashMap<>();
-    private final Map<Track, State> tracks = new LinkedHashMap<>();
+    private final Map<Track, State> stateByTrack = new LinkedHashMap<>();
 
     /// One row of the timeline.
     record Track(String group, String name) {}
 
-    /// @param process the id of the track's group
-    /// @param thread the track's id, unique across groups
+    /// @param processId the id of the track's group
+    /// @param threadId the track's id, unique across groups
     /// @param openSlice the slice in progress, if any
-    private record State(int process, int thread, Optional<Slice> openSlice) {
+    private record State(int processId, int threadId, Optional<Slice> openSlice) {
         State withOpenSlice(Optional<Slice> other) {
-            return new State(process, thread, other);
+            return new State(processId, threadId, other);
         }
     }
 
@@ -47,32 +47,34 @@ final class TraceEventWriter implements AutoCloseable {
     }
 
     /// Adds a track at this position, even if it stays empty.
-    void declare(Track track) {
-        state(track);
+    void declareTrack(Track track) {
+        findOrCreateState(track);
     }
 
     /// Ends the track's open slice, and begins a new one.
     void beginSlice(Track track, String slice, long nanos, Map<String, Object> details) {
         endSlice(track, nanos);
-        tracks.put(
-                track, state(track).withOpenSlice(Optional.of(new Slice(slice, nanos, details))));
+        stateByTrack.put(
+                track,
+                findOrCreateState(track)
+                        .withOpenSlice(Optional.of(new Slice(slice, nanos, details))));
     }
 
     /// Ends and writes the track's open slice, if there is one.
     void endSlice(Track track, long nanos) {
         if (hasOpenSlice(track)) {
-            var state = tracks.get(track);
+            var state = stateByTrack.get(track);
             var slice = state.openSlice().orElseThrow();
             beginEvent("X", track, slice.name(), slice.startNanos());
-            json.writeNumberProperty("dur", micros(nanos - slice.startNanos()));
+            json.writeNumberProperty("dur", toMicros(nanos - slice.startNanos()));
             writeDetails(slice.details());
             json.writeEndObject();
-            tracks.put(track, state.withOpenSlice(Optional.empty()));
+            stateByTrack.put(track, state.withOpenSlice(Optional.empty()));
         }
     }
 
     boolean hasOpenSlice(Track track) {
-        return tracks.containsKey(track) && tracks.get(track).openSlice().isPresent();
+        return stateByTrack.containsKey(track) && stateByTrack.get(track).openSlice().isPresent();
     }
 
     /// Marks an instant.
@@ -91,18 +93,18 @@ final class TraceEventWriter implements AutoCloseable {
     }
 
     private void beginEvent(String phase, Track track, String name, long nanos) {
-        var state = state(track);
+        var state = findOrCreateState(track);
         json.writeStartObject();
         json.writeStringProperty("ph", phase);
         json.writeStringProperty("name", name);
         json.writeStringProperty("cat", track.group());
-        json.writeNumberProperty("pid", state.process());
-        json.writeNumberProperty("tid", state.thread());
-        json.writeNumberProperty("ts", micros(nanos));
+        json.writeNumberProperty("pid", state.processId());
+        json.writeNumberProperty("tid", state.threadId());
+        json.writeNumberProperty("ts", toMicros(nanos));
     }
 
     /// The unit of the format is a microsecond.
-    private static BigDecimal micros(long nanos) {
+    private static BigDecimal toMicros(long nanos) {
         return BigDecimal.valueOf(nanos, NANO_DIGITS);
     }
 
@@ -120,8 +122,8 @@ final class TraceEventWriter implements AutoCloseable {
         }
     }
 
-    private State state(Track track) {
-        var known = tracks.get(track);
+    private State findOrCreateState(Track track) {
+        var known = stateByTrack.get(track);
         if (known != null) {
             return known;
         }
@@ -129,10 +131,10 @@ final class TraceEventWriter implements AutoCloseable {
         if (processIdByGroup.putIfAbsent(track.group(), process) == null) {
             writeNameMetadata("process", process, process, track.group(), process);
         }
-        int thread = FIRST_THREAD_ID + tracks.size();
+        int thread = FIRST_THREAD_ID + stateByTrack.size();
         writeNameMetadata("thread", process, thread, track.name(), thread);
         var state = new State(process, thread, Optional.empty());
-        tracks.put(track, state);
+        stateByTrack.put(track, state);
         return state;
     }
 
@@ -156,8 +158,8 @@ final class TraceEventWriter implements AutoCloseable {
     }
 
     /// Ends all open slices at the end of the run.
-    void endAll(long nanos) {
-        new ArrayList<>(tracks.keySet()).forEach(track -> endSlice(track, nanos));
+    void endOpenSlices(long nanos) {
+        new ArrayList<>(stateByTrack.keySet()).forEach(track -> endSlice(track, nanos));
     }
 
     @Override

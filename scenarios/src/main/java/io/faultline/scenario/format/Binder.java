@@ -133,7 +133,7 @@ public final class Binder {
             return pattern((Class<?>) argument(type), node, path, label);
         } else if (Scalars.isScalar(raw)) {
             var value =
-                    raw == Distribution.class && EmpiricalDistributionReader.isFile(node)
+                    raw == Distribution.class && EmpiricalDistributionReader.refersToFile(node)
                             ? measured.read((Scalar) node)
                             : scalars.value(raw, node, label);
             return value.isPresent() ? value.get() : FAILED;
@@ -153,7 +153,8 @@ public final class Binder {
         return switch (nodes) {
             case Sequence(var place, var items) ->
                     new Sequence(place, items.stream().flatMap(this::members).toList());
-            case Scalar name when isInvalidGroup(name) || !groups.hosts(name.text()).isEmpty() ->
+            case Scalar name
+                    when isInvalidGroup(name) || !groups.expandName(name.text()).isEmpty() ->
                     new Sequence(name.place(), members(name).toList());
             default -> nodes;
         };
@@ -168,8 +169,8 @@ public final class Binder {
             return Stream.of(new Scalar(name.place(), name.text(), Yaml.Type.REFUSED));
         }
         return item instanceof Scalar(var place, var name, var type)
-                        && !groups.hosts(name).isEmpty()
-                ? groups.hosts(name).stream().map(host -> new Scalar(place, host, type))
+                        && !groups.expandName(name).isEmpty()
+                ? groups.expandName(name).stream().map(host -> new Scalar(place, host, type))
                 : Stream.of(item);
     }
 

@@ -26,7 +26,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
 
     static final int MAX_ROWS = 200_000;
 
-    private static final char[] SEPARATORS = {',', ';', '\t', '|'};
+    private static final char[] CANDIDATE_SEPARATORS = {',', ';', '\t', '|'};
 
     /// Spreadsheet error values, which begin with `#` but are not comments.
     private static final Pattern SPREADSHEET_ERROR =
@@ -41,7 +41,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     /// @return empty if there is no header
     /// @throws IllegalArgumentException if the file has too many rows, or an unclosed quote
     static Optional<Csv> read(String file, String text, Predicate<List<Scalar>> isHeader) {
-        for (char separator : SEPARATORS) {
+        for (char separator : CANDIDATE_SEPARATORS) {
             List<List<Scalar>> top;
             try {
                 top = rows(file, text, separator, HEADER_SEARCH_ROWS);
@@ -68,9 +68,9 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         var lines = text.split("\r\n|\n|\r", -1);
         var rows = new ArrayList<List<Scalar>>();
         try {
-            for (var record : reader(text, separator)) {
+            for (var record : newReader(text, separator)) {
                 if (isDataRow(record)) {
-                    rows.add(cells(file, record, separator, lines));
+                    rows.add(toPositionedCells(file, record, separator, lines));
                 }
                 if (rows.size() == most) {
                     break;
@@ -83,13 +83,14 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     }
 
     /// Passes the line number and the cells of each row to a callback.
-    static void forEach(String text, char separator, BiConsumer<Long, List<String>> row) {
+    static void forEachRow(String text, char separator, BiConsumer<Long, List<String>> row) {
         try {
-            for (var record : reader(text, separator)) {
+            for (var record : newReader(text, separator)) {
                 if (isDataRow(record)) {
                     var cells =
                             record.getFields().stream()
-                                    .map(field -> CsvFormulaEscaping.unescape(stripped(field)))
+                                    .map(field ->
+                                            CsvFormulaEscaping.unescape(stripWhitespace(field)))
                                     .toList();
                     row.accept(record.getStartingLineNumber(), cells);
                 }
@@ -99,7 +100,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         }
     }
 
-    private static CsvReader<CsvRecord> reader(String text, char separator) {
+    private static CsvReader<CsvRecord> newReader(String text, char separator) {
         boolean hasErrors = SPREADSHEET_ERROR.matcher(text).find();
         return CsvReader.builder()
                 .fieldSeparator(separator)
@@ -112,19 +113,19 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
 
     /// Whether a row has a value, and is no comment.
     private static boolean isDataRow(CsvRecord record) {
-        var first = stripped(record.getField(0));
+        var first = stripWhitespace(record.getField(0));
         return (!first.startsWith("#") || SPREADSHEET_ERROR.matcher(first).find())
-                && record.getFields().stream().anyMatch(field -> !stripped(field).isEmpty());
+                && record.getFields().stream().anyMatch(field -> !stripWhitespace(field).isEmpty());
     }
 
-    private static List<Scalar> cells(
+    private static List<Scalar> toPositionedCells(
             String file, CsvRecord record, char separator, String[] lines) {
         int number = (int) record.getStartingLineNumber();
         var line = lines[number - 1];
         var cells = new ArrayList<Scalar>(record.getFieldCount());
         int from = 0;
         for (int i = 0; i < record.getFieldCount(); i++) {
-            var text = stripped(record.getField(i));
+            var text = stripWhitespace(record.getField(i));
             int at = Math.max(from, line.indexOf(text, from));
             int next = line.indexOf(separator, at + text.length());
             from = next < 0 ? line.length() : next + 1;
@@ -135,7 +136,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     }
 
     /// Strips whitespace, including no-break spaces.
-    private static String stripped(String text) {
+    private static String stripWhitespace(String text) {
         int from = 0;
         int to = text.length();
         while (from < to && isBlank(text.charAt(from))) {

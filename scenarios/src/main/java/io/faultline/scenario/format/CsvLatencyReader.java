@@ -16,14 +16,17 @@ import java.util.stream.IntStream;
 /// Reads latency samples from one column of a CSV file, detecting the separator, header and number
 /// format. The unit comes from the value itself, a unit column, the column name or the scenario.
 ///
-/// @param unit the unit that the scenario specifies
+/// @param scenarioUnit the unit that the scenario specifies
 /// @param requestedColumn the name of the column; if empty, [SamplesColumn] finds it
 record CsvLatencyReader(
-        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> requestedColumn) {
+        DataFiles dataFiles,
+        Input input,
+        Optional<TimeUnit> scenarioUnit,
+        Optional<String> requestedColumn) {
 
     /// The last separator occurs in no file. It reads a single column, whose numbers may have
     /// decimal commas.
-    private static final char[] SEPARATORS = {',', ';', '\t', '|', '\u0001'};
+    private static final char[] CANDIDATE_SEPARATORS = {',', ';', '\t', '|', '\u0001'};
 
     /// The number of rows from which the number format is inferred.
     private static final int FORMAT_SAMPLE_ROWS = 10_000;
@@ -39,7 +42,7 @@ record CsvLatencyReader(
     ///
     /// @param header the row of column names; empty if there is none
     /// @param first the index of the row below the header
-    private record Form(char separator, List<Scalar> header, int first, int columns) {}
+    private record Form(char separator, List<Scalar> header, int first, int columnCount) {}
 
     /// A row that is labelled as a total or mean. It is skipped if no ordinary row follows.
     private record Total(long line, String label, BigDecimal nanos) {}
@@ -47,7 +50,7 @@ record CsvLatencyReader(
     /// Returns the count of each latency, in nanoseconds.
     ///
     /// @throws IllegalArgumentException if the file has invalid values or none
-    SortedMap<BigDecimal, Long> read() {
+    SortedMap<BigDecimal, Long> readLatencyCounts() {
         var form = detectLayout();
         var rows =
                 Csv.rows(input.name(), input.text(), form.separator(), FORMAT_SAMPLE_ROWS).stream()
@@ -55,7 +58,9 @@ record CsvLatencyReader(
                         .map(row -> row.stream().map(Scalar::text).toList())
                         .toList();
         var names = form.header().stream().map(Scalar::text).toList();
-        int column = new SamplesColumn(names, rows, form.columns(), unit).find(requestedColumn);
+        int column =
+                new SamplesColumn(names, rows, form.columnCount(), scenarioUnit)
+                        .findLatencyColumn(requestedColumn);
         var below =
                 rows.isEmpty() || column >= rows.getFirst().size()
                         ? ""
@@ -67,27 +72,29 @@ record CsvLatencyReader(
         var telling =
                 rows.stream()
                         .filter(row -> column < row.size())
-                        .map(row -> TimeParser.number(row.get(column)))
+                        .map(row -> TimeParser.extractNumber(row.get(column)))
                         .flatMap(Optional::stream)
                         .toList();
-        var decimals = DecimalSeparator.of(telling, form.columns() == 1 ? ',' : form.separator());
-        if (unit.isPresent()
-                && counted.filter(unit.get()::equals).isEmpty()
+        var decimals =
+                DecimalSeparator.inferFrom(
+                        telling, form.columnCount() == 1 ? ',' : form.separator());
+        if (scenarioUnit.isPresent()
+                && counted.filter(scenarioUnit.get()::equals).isEmpty()
                 && counted.isPresent()) {
             throw new IllegalArgumentException(
                     "the column '%s' is in %s, but the scenario says %s; remove one of them"
                             .formatted(
                                     names.get(column),
                                     counted.get().symbol(),
-                                    unit.get().symbol()));
+                                    scenarioUnit.get().symbol()));
         }
-        var said = unit.or(() -> counted);
-        int units = findUnitColumn(column, rows, form.columns());
+        var said = scenarioUnit.or(() -> counted);
+        int units = findUnitColumn(column, rows, form.columnCount());
         var counts = new TreeMap<BigDecimal, Long>();
         var totals = new ArrayList<Total>();
         var wrong = new ArrayList<String>();
         int[] row = {0};
-        Csv.forEach(
+        Csv.forEachRow(
                 input.text(),
                 form.separator(),
                 (line, cells) -> {
@@ -104,17 +111,19 @@ record CsvLatencyReader(
                                     .filter(cell -> SUMMARY_ROW_LABEL.matcher(cell).matches())
                                     .findFirst();
                     try {
-                        if (width(cells) > form.columns()) {
+                        if (countCellsToLastNonEmpty(cells) > form.columnCount()) {
                             throw new IllegalArgumentException(
                                     "this line has %s values, but others have %s; put a value with a"
-                                                    .formatted(width(cells), form.columns())
+                                                    .formatted(
+                                                            countCellsToLastNonEmpty(cells),
+                                                            form.columnCount())
                                             + " comma in quotes");
                         }
                         var own =
                                 units < 0 || units >= cells.size()
                                         ? Optional.<TimeUnit>empty()
                                         : TimeUnit.named(cells.get(units));
-                        var nanos = nanos(text, decimals, own.or(() -> said));
+                        var nanos = parseNanos(text, decimals, own.or(() -> said));
                         if (label.isPresent()) {
                             totals.add(new Total(line, label.get(), nanos));
                         } else {
@@ -127,7 +136,8 @@ record CsvLatencyReader(
                     }
                 });
         for (var total : totals) {
-            inputs.noteListener()
+            dataFiles
+                    .noteListener()
                     .accept(
                             "%s: skipped line %s, a summary row labelled '%s'"
                                     .formatted(input.name(), total.line(), total.label()));
@@ -160,9 +170,9 @@ record CsvLatencyReader(
                 .orElse(-1);
     }
 
-    private static BigDecimal nanos(
+    private static BigDecimal parseNanos(
             String text, DecimalSeparator decimals, Optional<TimeUnit> said) {
-        boolean isNumber = DecimalSeparator.NUMBER.matcher(text).matches();
+        boolean isNumber = DecimalSeparator.NUMBER_PATTERN.matcher(text).matches();
         if (isNumber && said.isEmpty()) {
             throw new IllegalArgumentException(
                     "'%s' has no unit; name the column latency_ms, or write empirical(FILE,ms)"
@@ -175,7 +185,7 @@ record CsvLatencyReader(
     private Form detectLayout() {
         Form best = null;
         boolean hasValues = false;
-        for (char separator : SEPARATORS) {
+        for (char separator : CANDIDATE_SEPARATORS) {
             List<List<Scalar>> top;
             try {
                 top = Csv.rows(input.name(), input.text(), separator, HEADER_SEARCH_ROWS);
@@ -184,7 +194,7 @@ record CsvLatencyReader(
             }
             int value = 0;
             while (value < top.size()
-                    && top.get(value).stream().noneMatch(CsvLatencyReader::isValue)) {
+                    && top.get(value).stream().noneMatch(CsvLatencyReader::isNumberOrLatency)) {
                 value++;
             }
             if (value == top.size()) {
@@ -196,16 +206,16 @@ record CsvLatencyReader(
             int widest =
                     top.stream()
                             .skip(header + 1)
-                            .mapToInt(CsvLatencyReader::columns)
+                            .mapToInt(CsvLatencyReader::countColumns)
                             .max()
                             .orElse(0);
-            int columns = above.isEmpty() ? widest : columns(above);
+            int columns = above.isEmpty() ? widest : countColumns(above);
             boolean isEven = widest <= columns;
             boolean isWhole =
                     columns > 1
                             || above.isEmpty()
                             || !above.getFirst().text().matches(".*[,;\t|].*");
-            if (isEven && isWhole && (best == null || columns > best.columns())) {
+            if (isEven && isWhole && (best == null || columns > best.columnCount())) {
                 best = new Form(separator, above, header + 1, columns);
             }
         }
@@ -224,16 +234,16 @@ record CsvLatencyReader(
     /// @param value the index of the first row with a value
     private int findHeaderRow(List<List<Scalar>> top, int value) {
         for (int i = 0; i < value && requestedColumn.isPresent(); i++) {
-            if (SamplesColumn.position(
+            if (SamplesColumn.indexOfColumn(
                             top.get(i).stream().map(Scalar::text).toList(), requestedColumn.get())
                     >= 0) {
                 return i;
             }
         }
-        int width = columns(top.get(value));
+        int width = countColumns(top.get(value));
         for (int i = value - 1; i >= 0; i--) {
             var row = top.get(i);
-            if (columns(row) >= width
+            if (countColumns(row) >= width
                     && row.stream()
                             .skip(1)
                             .limit(width - 1L)
@@ -252,8 +262,8 @@ record CsvLatencyReader(
         return value == 0 ? -1 : 0;
     }
 
-    private static boolean isValue(Scalar cell) {
-        return TimeParser.number(cell.text()).isPresent();
+    private static boolean isNumberOrLatency(Scalar cell) {
+        return TimeParser.extractNumber(cell.text()).isPresent();
     }
 
     /// Whether a cell can be a column name, unlike a missing-value marker. A name with digits must
@@ -266,12 +276,12 @@ record CsvLatencyReader(
                 && (!text.matches(".*\\p{Nd}.*") || TimeUnit.in(text).isPresent());
     }
 
-    private static int columns(List<Scalar> row) {
-        return width(row.stream().map(Scalar::text).toList());
+    private static int countColumns(List<Scalar> row) {
+        return countCellsToLastNonEmpty(row.stream().map(Scalar::text).toList());
     }
 
     /// How many cells a row has, without empty ones at its end.
-    private static int width(List<String> row) {
+    private static int countCellsToLastNonEmpty(List<String> row) {
         int width = row.size();
         while (width > 1 && row.get(width - 1).isEmpty()) {
             width--;

@@ -48,7 +48,7 @@ public record DataFiles(
     /// Returns the text of a file, or reports a problem and returns empty.
     ///
     /// @param named where the scenario names the file
-    public Optional<String> text(Place named, String file) {
+    public Optional<String> readText(Place named, String file) {
         return read(named, file, Optional.empty()).map(Input::text);
     }
 
@@ -73,7 +73,7 @@ public record DataFiles(
             return Optional.empty();
         }
         try {
-            var bytes = UnicodeText.read(path);
+            var bytes = UnicodeText.readWithinLimit(path);
             if (bytes.isEmpty()) {
                 problems.add(named, path + " is too large; a file must be at most 64 MB");
                 return Optional.empty();
@@ -83,7 +83,7 @@ public record DataFiles(
                 problems.add(named, path + " is not text; it is " + foreign.get());
                 return Optional.empty();
             }
-            return Optional.of(decoded(path.toString(), bytes.get(), encoding));
+            return Optional.of(decode(path.toString(), bytes.get(), encoding));
         } catch (NoSuchFileException e) {
             problems.add(named, "no such file: " + path);
         } catch (AccessDeniedException e) {
@@ -105,7 +105,7 @@ public record DataFiles(
         return Optional.empty();
     }
 
-    private static Input decoded(String name, byte[] bytes, Optional<String> encoding)
+    private static Input decode(String name, byte[] bytes, Optional<String> encoding)
             throws CharacterCodingException {
         if (encoding.isPresent()) {
             var text = UnicodeText.decode(bytes, Charset.forName(encoding.get()));

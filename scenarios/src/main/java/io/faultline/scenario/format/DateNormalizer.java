@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /// 2005`, to year-first form. Whether the day or the month comes first is inferred from all dates
 /// of the log.
 ///
-/// @param order the order that applies to ambiguous dates
-record DateNormalizer(Order order) {
+/// @param dayMonthOrder the order that applies to ambiguous dates
+record DateNormalizer(Order dayMonthOrder) {
 
     enum Order {
         DAY,
@@ -21,27 +21,29 @@ record DateNormalizer(Order order) {
         UNKNOWN
     }
 
-    private static final String TIME =
+    private static final String TIME_OF_DAY_REGEX =
             "(?:,?\\s+(?<hour>\\d{1,2})(?<minute>:\\d{2}.*?)(?:\\s*(?<half>[AaPp])\\.?[Mm]\\.?)?)?";
 
     private static final Pattern NUMERIC_DATE =
             Pattern.compile(
                     "(?<first>\\d{1,2})(?<mark>[-/.])(?<second>\\d{1,2})\\k<mark>(?<year>\\d{4})"
-                            + TIME);
+                            + TIME_OF_DAY_REGEX);
 
     private static final Pattern DAY_THEN_MONTH_NAME =
             Pattern.compile(
-                    "(?<day>\\d{1,2})[ -](?<month>[A-Za-z]{3,9})\\.?[ -](?<year>\\d{4})" + TIME);
+                    "(?<day>\\d{1,2})[ -](?<month>[A-Za-z]{3,9})\\.?[ -](?<year>\\d{4})"
+                            + TIME_OF_DAY_REGEX);
 
     private static final Pattern MONTH_NAME_THEN_DAY =
             Pattern.compile(
-                    "(?<month>[A-Za-z]{3,9})\\.? (?<day>\\d{1,2}),? (?<year>\\d{4})" + TIME);
+                    "(?<month>[A-Za-z]{3,9})\\.? (?<day>\\d{1,2}),? (?<year>\\d{4})"
+                            + TIME_OF_DAY_REGEX);
 
-    private static final int MONTHS = 12;
-    private static final int NOON = 12;
+    private static final int MONTHS_PER_YEAR = 12;
+    private static final int NOON_HOUR = 12;
 
     /// Infers the order from the dates that have a number above 12.
-    static DateNormalizer of(Collection<String> texts) {
+    static DateNormalizer inferFrom(Collection<String> texts) {
         boolean isDay = texts.stream().anyMatch(text -> isTooLargeForMonth(text, "first"));
         boolean isMonth = texts.stream().anyMatch(text -> isTooLargeForMonth(text, "second"));
         return new DateNormalizer(
@@ -51,7 +53,7 @@ record DateNormalizer(Order order) {
     /// Whether a part of a date cannot be a month.
     private static boolean isTooLargeForMonth(String text, String part) {
         var date = NUMERIC_DATE.matcher(text);
-        return date.matches() && Integer.parseInt(date.group(part)) > MONTHS;
+        return date.matches() && Integer.parseInt(date.group(part)) > MONTHS_PER_YEAR;
     }
 
     /// Converts a date to year-first form, as in `2005-06-21 10:54`. Other text is unchanged.
@@ -61,8 +63,8 @@ record DateNormalizer(Order order) {
         var numbers = NUMERIC_DATE.matcher(text);
         if (numbers.matches()) {
             // Dates with dots have the day first.
-            boolean isDay = order == Order.DAY || numbers.group("mark").equals(".");
-            if (!isDay && order == Order.UNKNOWN) {
+            boolean isDay = dayMonthOrder == Order.DAY || numbers.group("mark").equals(".");
+            if (!isDay && dayMonthOrder == Order.UNKNOWN) {
                 throw new IllegalArgumentException(
                         "'%s' is ambiguous: the day or the month may come first; save the column as dates such as 2005-06-21 10:54"
                                 .formatted(text));
@@ -74,9 +76,11 @@ record DateNormalizer(Order order) {
         }
         return Stream.of(DAY_THEN_MONTH_NAME, MONTH_NAME_THEN_DAY)
                 .map(form -> form.matcher(text))
-                .filter(date -> date.matches() && month(date.group("month")) > 0)
+                .filter(date -> date.matches() && parseMonthName(date.group("month")) > 0)
                 .findFirst()
-                .map(date -> toYearFirst(date, "" + month(date.group("month")), date.group("day")))
+                .map(date ->
+                        toYearFirst(
+                                date, "" + parseMonthName(date.group("month")), date.group("day")))
                 .orElse(text);
     }
 
@@ -88,13 +92,13 @@ record DateNormalizer(Order order) {
         int hour = Integer.parseInt(date.group("hour"));
         var half = date.group("half");
         if (half != null) {
-            hour = hour % NOON + (half.equalsIgnoreCase("p") ? NOON : 0);
+            hour = hour % NOON_HOUR + (half.equalsIgnoreCase("p") ? NOON_HOUR : 0);
         }
         return written + " " + hour + date.group("minute");
     }
 
     /// The number of a month by its full or abbreviated English name; 0 if there is none.
-    private static int month(String name) {
+    private static int parseMonthName(String name) {
         return Stream.of(Month.values())
                 .filter(month -> month.name().startsWith(name.toUpperCase(Locale.ROOT)))
                 .mapToInt(Month::getValue)

@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 /// Parses the numbers of an imported data file that may use a decimal point or a decimal comma. The
 /// decimal separator is inferred from all numbers of the file, and ambiguous numbers are rejected.
 ///
-/// @param mark the decimal separator, `,` or `.`; 0 if unknown
+/// @param decimalMark the decimal separator, `,` or `.`; 0 if unknown
 /// @param isCertain whether some number in the file proves the separator
-record DecimalSeparator(char mark, boolean isCertain) {
+record DecimalSeparator(char decimalMark, boolean isCertain) {
 
-    static final Pattern NUMBER =
+    static final Pattern NUMBER_PATTERN =
             Pattern.compile(
                     "[-+]?(\\d{1,3}([\\s\\u00A0\\u202F'.,]\\d{3})+([.,]\\d*)?|\\d*[.,]?\\d+|\\d+[.,])"
                         + "([eE][-+]?\\d{1,3})?");
@@ -23,11 +23,11 @@ record DecimalSeparator(char mark, boolean isCertain) {
     /// Infers the decimal separator from the numbers of a file.
     ///
     /// @param separator the CSV separator; a comma-separated file defaults to a decimal point
-    static DecimalSeparator of(Collection<String> numbers, char separator) {
+    static DecimalSeparator inferFrom(Collection<String> numbers, char separator) {
         boolean comma = false;
         boolean point = false;
         for (var number : numbers) {
-            char mark = mark(number);
+            char mark = decimalMark(number);
             comma |= mark == ',';
             point |= mark == '.';
         }
@@ -39,7 +39,7 @@ record DecimalSeparator(char mark, boolean isCertain) {
     }
 
     /// The decimal separator of one number; 0 if it is uncertain, as in `1.234`.
-    private static char mark(String text) {
+    private static char decimalMark(String text) {
         int comma = text.lastIndexOf(',');
         int point = text.lastIndexOf('.');
         int last = Math.max(comma, point);
@@ -59,24 +59,24 @@ record DecimalSeparator(char mark, boolean isCertain) {
     /// Parses a number.
     ///
     /// @throws IllegalArgumentException if the text is not a number, or is ambiguous
-    BigDecimal read(String text) {
-        if (!NUMBER.matcher(text).matches() || text.length() > MAX_NUMBER_LENGTH) {
+    BigDecimal parseNumber(String text) {
+        if (!NUMBER_PATTERN.matcher(text).matches() || text.length() > MAX_NUMBER_LENGTH) {
             throw new IllegalArgumentException("'" + text + "' is not a number");
         }
         var compact = text.toLowerCase(Locale.ROOT).replaceAll("[\\s\\u00A0\\u202F']", "");
         int exponent = compact.indexOf('e');
         var digits = exponent < 0 ? compact : compact.substring(0, exponent);
         boolean hasMark = digits.indexOf(',') >= 0 || digits.indexOf('.') >= 0;
-        if (hasMark && mark == 0) {
+        if (hasMark && decimalMark == 0) {
             throw ambiguousNumberError(text);
         }
-        char group = mark == ',' ? '.' : ',';
+        char group = decimalMark == ',' ? '.' : ',';
         int grouped = digits.lastIndexOf(group);
         if (grouped >= 0) {
-            int fraction = digits.indexOf(mark);
+            int fraction = digits.indexOf(decimalMark);
             var whole = fraction < 0 ? digits : digits.substring(0, fraction);
             boolean isGrouped = grouped < whole.length() && GROUPED_NUMBER.matcher(whole).matches();
-            if (!isGrouped || !isCertain && mark(digits) == 0) {
+            if (!isGrouped || !isCertain && decimalMark(digits) == 0) {
                 throw ambiguousNumberError(text);
             }
             digits = digits.replace(String.valueOf(group), "");

@@ -26,16 +26,16 @@ import java.util.stream.IntStream;
 /// as `empirical(rtt.csv)`.
 ///
 /// The file may be an HdrHistogram log, the output of `ping`, or CSV with one value per row.
-public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
+public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems) {
 
     /// The most distinct values that are kept. Values are rounded to fewer digits until they fit.
     static final int MAX_DISTINCT_VALUES = 20_000;
 
     private static final Pattern EMPIRICAL_CALL =
             Pattern.compile("\\s*empirical\\s*\\((.*)\\)\\s*");
-    private static final Pattern FILE =
+    private static final Pattern FILE_NAME_PATTERN =
             Pattern.compile("file\\s*=.*|.*\\.\\p{Alpha}\\w*|.*[/\\\\].*");
-    private static final List<String> OPTIONS =
+    private static final List<String> OPTION_NAMES =
             List.of("file", "unit", "column", "tag", "encoding");
 
     /// A reply line of `ping` in any language: it has `ttl=`, or the English `time`. Duplicate
@@ -49,13 +49,13 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     private static final int FORMAT_DETECTION_CHARS = 20_000;
 
     /// Whether a value is a distribution in a file.
-    static boolean isFile(Yaml node) {
+    static boolean refersToFile(Yaml node) {
         return node instanceof Scalar scalar
                 && EMPIRICAL_CALL.matcher(scalar.text()).matches()
-                && FILE.matcher(arguments(scalar.text()).getFirst()).matches();
+                && FILE_NAME_PATTERN.matcher(splitArguments(scalar.text()).getFirst()).matches();
     }
 
-    private static List<String> arguments(String text) {
+    private static List<String> splitArguments(String text) {
         var call = EMPIRICAL_CALL.matcher(text);
         return call.matches()
                 ? Arrays.stream(call.group(1).split(",", -1)).map(String::strip).toList()
@@ -64,17 +64,18 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
 
     /// Reads a distribution, or reports a problem and returns empty.
     Optional<Object> read(Scalar named) {
-        var options = options(named);
+        var options = parseOptions(named);
         if (options.isEmpty()) {
             return Optional.empty();
         }
         var file = options.get("file");
-        var input = inputs.read(named.place(), file, Optional.ofNullable(options.get("encoding")));
+        var input =
+                dataFiles.read(named.place(), file, Optional.ofNullable(options.get("encoding")));
         if (input.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(distribution(readLatencyCounts(input.get(), options)));
+            return Optional.of(toDistribution(readLatencyCounts(input.get(), options)));
         } catch (IllegalArgumentException e) {
             problems.add(named.place(), input.get().name() + ": " + e.getMessage());
             return Optional.empty();
@@ -86,9 +87,10 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     /// @param rows only lines that contain this text are read; empty for all lines
     /// @param options the unit, column, tag and encoding, where specified
     /// @throws IllegalArgumentException if the file has no valid times
-    public Optional<double[]> times(
+    public Optional<double[]> readSortedNanos(
             Place named, String file, Optional<String> rows, Map<String, String> options) {
-        return inputs.read(named, file, Optional.ofNullable(options.get("encoding")))
+        return dataFiles
+                .read(named, file, Optional.ofNullable(options.get("encoding")))
                 .map(input -> rows.map(text -> keepLinesContaining(text, input)).orElse(input))
                 .map(input -> {
                     try {
@@ -119,15 +121,15 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     }
 
     /// Parses the arguments of `empirical(…)`, or reports a problem and returns an empty map.
-    private Map<String, String> options(Scalar named) {
+    private Map<String, String> parseOptions(Scalar named) {
         var options = new LinkedHashMap<String, String>();
-        for (var argument : arguments(named.text())) {
+        for (var argument : splitArguments(named.text())) {
             int equals = argument.indexOf('=');
             var name =
                     equals >= 0
                             ? argument.substring(0, equals).strip()
                             : options.isEmpty() ? "file" : "unit";
-            if (!OPTIONS.contains(name) || options.containsKey(name)) {
+            if (!OPTION_NAMES.contains(name) || options.containsKey(name)) {
                 problems.add(
                         named.place(),
                         "empirical takes a file and its unit, column, tag or encoding, as in"
@@ -141,21 +143,21 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
 
     private SortedMap<BigDecimal, Long> readLatencyCounts(
             Input input, Map<String, String> options) {
-        var unit = unit(options);
+        var unit = parseUnitOption(options);
         var beginning =
                 input.text().substring(0, Math.min(FORMAT_DETECTION_CHARS, input.text().length()));
         if (IntervalLog.isIntervalLog(input, beginning)) {
-            return new IntervalLog(inputs, input, unit, Optional.ofNullable(options.get("tag")))
-                    .read();
+            return new IntervalLog(dataFiles, input, unit, Optional.ofNullable(options.get("tag")))
+                    .readLatencyCounts();
         }
         return PING_REPLY.matcher(beginning).find()
                 ? readPingOutput(input)
                 : new CsvLatencyReader(
-                                inputs, input, unit, Optional.ofNullable(options.get("column")))
-                        .read();
+                                dataFiles, input, unit, Optional.ofNullable(options.get("column")))
+                        .readLatencyCounts();
     }
 
-    private static Optional<TimeUnit> unit(Map<String, String> options) {
+    private static Optional<TimeUnit> parseUnitOption(Map<String, String> options) {
         var unit = Optional.ofNullable(options.get("unit"));
         var known = unit.flatMap(TimeUnit::in).or(() -> unit.flatMap(TimeUnit::ofDurationWord));
         if (unit.isPresent() && known.isEmpty()) {
@@ -175,7 +177,8 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
                 .forEach(millis ->
                         counts.merge(
                                 millis.movePointRight(6).divide(BigDecimal.TWO), 1L, Long::sum));
-        inputs.noteListener()
+        dataFiles
+                .noteListener()
                 .accept(
                         "%s: ping measures round trips, so each time is halved (%s)"
                                 .formatted(
@@ -189,17 +192,18 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     }
 
     /// The distribution of values, to the nanosecond.
-    private static Distribution distribution(SortedMap<BigDecimal, Long> counts) {
-        var kept = rounded(counts, 18);
+    private static Distribution toDistribution(SortedMap<BigDecimal, Long> counts) {
+        var kept = roundToSignificantDigits(counts, 18);
         for (int digits = 6; kept.size() > MAX_DISTINCT_VALUES; digits--) {
-            kept = rounded(counts, digits);
+            kept = roundToSignificantDigits(counts, digits);
         }
         return kept.values().stream().allMatch(count -> count == 1)
                 ? new Empirical(List.copyOf(kept.keySet()))
                 : Histogram.of(kept);
     }
 
-    private static SortedMap<Double, Long> rounded(SortedMap<BigDecimal, Long> counts, int digits) {
+    private static SortedMap<Double, Long> roundToSignificantDigits(
+            SortedMap<BigDecimal, Long> counts, int digits) {
         var context = new MathContext(digits, RoundingMode.HALF_UP);
         var rounded = new TreeMap<Double, Long>();
         counts.forEach((nanos, count) ->

@@ -20,20 +20,21 @@ final class ExtensibleEnumSyntax {
 
     private ExtensibleEnumSyntax() {}
 
-    static final Syntax<MessageType> MESSAGES =
+    static final Syntax<MessageType> MESSAGE_TYPE =
             new Syntax<>(
                     MessageType.class,
                     "a message kind",
-                    pattern(MessageKind.class, "own\\.\\S+"),
+                    builtInOrCustomRegex(MessageKind.class, "own\\.\\S+"),
                     "heartbeat",
                     ExtensibleEnumSyntax::parseMessageType,
                     type -> type instanceof MessageKind kind ? Kind.name(kind) : type.toString());
 
-    static final Syntax<NodeRole> ROLE =
+    static final Syntax<NodeRole> NODE_ROLE =
             new Syntax<>(
                     NodeRole.class,
                     "a role",
-                    pattern(Role.class, "[a-z][a-z0-9-]*|([A-Za-z_][A-Za-z0-9_]*\\.)+[A-Z].*"),
+                    builtInOrCustomRegex(
+                            Role.class, "[a-z][a-z0-9-]*|([A-Za-z_][A-Za-z0-9_]*\\.)+[A-Z].*"),
                     "coordinator",
                     ExtensibleEnumSyntax::parseRole,
                     role ->
@@ -43,7 +44,7 @@ final class ExtensibleEnumSyntax {
                                 case OwnRole own -> Own.text((Record) own);
                             });
 
-    private static String pattern(Class<?> constants, String own) {
+    private static String builtInOrCustomRegex(Class<?> constants, String own) {
         return String.join("|", Scalars.constants(constants)) + "|" + own;
     }
 
@@ -62,15 +63,17 @@ final class ExtensibleEnumSyntax {
     private static NodeRole parseRole(String text) {
         return Own.isMeant(text)
                 ? Own.named(OwnRole.class, text)
-                : isKnown(text) ? (Role) Scalars.constant(Role.class, text) : new NamedRole(text);
+                : isBuiltInRole(text)
+                        ? (Role) Scalars.constant(Role.class, text)
+                        : new NamedRole(text);
     }
 
-    private static boolean isKnown(String role) {
+    private static boolean isBuiltInRole(String role) {
         return Scalars.constants(Role.class).contains(role.toLowerCase(Locale.ROOT));
     }
 
     /// The names of the enum constants that implement a sealed type.
-    static List<String> constants(Class<?> family) {
+    static List<String> constantNames(Class<?> family) {
         return family.isSealed()
                 ? Arrays.stream(family.getPermittedSubclasses())
                         .filter(Class::isEnum)

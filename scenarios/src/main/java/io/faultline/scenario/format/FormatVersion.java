@@ -32,7 +32,7 @@ public record FormatVersion(String name, String newestName, List<FormerDefault> 
 
     /// Whether files of this version may give a setting.
     boolean supportsSetting(Component component) {
-        return formerDefaults(component).filter(FormerDefault::isNew).isEmpty();
+        return formerDefaults(component).filter(FormerDefault::isAbsentInOlderVersion).isEmpty();
     }
 
     /// A setting's default in this version, in file syntax; empty if it has none.

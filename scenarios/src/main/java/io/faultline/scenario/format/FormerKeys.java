@@ -14,8 +14,8 @@ import java.util.Optional;
 ///
 /// Paths are followed through nested records, but not into lists, maps or sealed families.
 ///
-/// @param root the record at which paths begin
-public record FormerKeys(Class<? extends Record> root) {
+/// @param rootType the record at which paths begin
+public record FormerKeys(Class<? extends Record> rootType) {
 
     /// The path with the setting's current key. Any other path is returned unchanged.
     public String currentPath(String path) {
@@ -25,22 +25,24 @@ public record FormerKeys(Class<? extends Record> root) {
     /// All paths that mean the same setting, the current one first.
     public List<String> equivalentPaths(String path) {
         var parent = path.substring(0, path.lastIndexOf('.') + 1);
-        return component(root, path)
+        return findComponent(rootType, path)
                 .filter(it -> !it.formerly().isEmpty())
                 .map(it -> List.of(parent + it.name(), parent + it.formerly()))
                 .orElse(List.of(path));
     }
 
-    private static Optional<Component> component(Class<?> type, String path) {
+    private static Optional<Component> findComponent(Class<?> type, String path) {
         if (!type.isRecord()) {
             return Optional.empty();
         }
         var keys = path.split("\\.", 2);
         var first = Component.of(type).stream().filter(it -> it.hasKey(keys[0])).findFirst();
-        return keys.length == 1 ? first : first.flatMap(it -> component(content(it), keys[1]));
+        return keys.length == 1
+                ? first
+                : first.flatMap(it -> findComponent(typeWithoutOptional(it), keys[1]));
     }
 
-    private static Class<?> content(Component component) {
+    private static Class<?> typeWithoutOptional(Component component) {
         var raw = Component.raw(component.type());
         return raw == Optional.class ? Component.raw(Component.argument(component.type())) : raw;
     }

@@ -29,13 +29,13 @@ import java.util.regex.Pattern;
 /// @param unit the unit of the values, if the scenario specifies it
 /// @param requestedTag the tag of the intervals to merge; empty for the untagged ones
 record IntervalLog(
-        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> requestedTag) {
+        DataFiles dataFiles, Input input, Optional<TimeUnit> unit, Optional<String> requestedTag) {
 
     /// An interval ends with its histogram, and every encoding begins with these letters.
-    private static final Pattern INTERVAL =
+    private static final Pattern INTERVAL_LINE_PATTERN =
             Pattern.compile("(?:^|.*[\\s,;\"])(D?HIST[A-Za-z0-9+/]*=*)[\\s,;\"]*");
 
-    private static final Pattern TAG = Pattern.compile("[\\s\"]*Tag=([^,]*),.*");
+    private static final Pattern TAG_PATTERN = Pattern.compile("[\\s\"]*Tag=([^,]*),.*");
 
     /// Lines to ignore: blank lines, comments and the column header.
     private static final Pattern IGNORED_LINE =
@@ -57,7 +57,7 @@ record IntervalLog(
     /// Returns the count of each latency, in nanoseconds.
     ///
     /// @throws IllegalArgumentException if the log has no usable values, or no valid unit
-    SortedMap<BigDecimal, Long> read() {
+    SortedMap<BigDecimal, Long> readLatencyCounts() {
         var counted = valueUnit();
         var counts = new TreeMap<BigDecimal, Long>();
         var tags = new TreeSet<String>();
@@ -72,7 +72,7 @@ record IntervalLog(
                 broken.add(i + 1);
                 continue;
             }
-            var tag = TAG.matcher(lines[i]);
+            var tag = TAG_PATTERN.matcher(lines[i]);
             var found = tag.matches() ? tag.group(1) : "";
             tags.add(found);
             if (HistogramLogs.tag(found).equals(HistogramLogs.tag(requestedTag.orElse("")))) {
@@ -80,10 +80,11 @@ record IntervalLog(
             }
         }
         if (counts.isEmpty()) {
-            throw new IllegalArgumentException(whyEmpty(tags, broken));
+            throw new IllegalArgumentException(explainNoSamples(tags, broken));
         }
         if (!broken.isEmpty()) {
-            inputs.noteListener()
+            dataFiles
+                    .noteListener()
                     .accept(
                             "%s: skipped line %s%s: not a complete interval"
                                     .formatted(
@@ -99,7 +100,7 @@ record IntervalLog(
         return more == 0 ? "" : " and " + Quantity.count(more, "more line");
     }
 
-    private String whyEmpty(TreeSet<String> tags, ArrayList<Integer> broken) {
+    private String explainNoSamples(TreeSet<String> tags, ArrayList<Integer> broken) {
         if (!tags.stream().allMatch(String::isEmpty)) {
             return "has no values %s; its tags are %s; choose one with tag="
                     .formatted(
@@ -129,7 +130,7 @@ record IntervalLog(
 
     /// Decodes a line; empty if it is not a complete interval.
     private static Optional<EncodableHistogram> decodeInterval(String line) {
-        var interval = INTERVAL.matcher(line);
+        var interval = INTERVAL_LINE_PATTERN.matcher(line);
         if (!interval.matches()) {
             return Optional.empty();
         }
@@ -149,7 +150,7 @@ record IntervalLog(
                     whole.recordedValues()
                             .forEach(it ->
                                     counts.merge(
-                                            nanos(
+                                            toNanos(
                                                     whole.medianEquivalentValue(
                                                             it.getValueIteratedTo()),
                                                     unit),
@@ -160,7 +161,7 @@ record IntervalLog(
                             .recordedValues()
                             .forEach(it ->
                                     counts.merge(
-                                            nanos(
+                                            toNanos(
                                                     fractions.medianEquivalentValue(
                                                             it.getValueIteratedTo()),
                                                     unit),
@@ -170,7 +171,7 @@ record IntervalLog(
         }
     }
 
-    private static BigDecimal nanos(double value, TimeUnit unit) {
-        return Numbers.exactly(value).multiply(BigDecimal.valueOf(unit.nanos()));
+    private static BigDecimal toNanos(double value, TimeUnit unit) {
+        return Numbers.exactly(value).multiply(BigDecimal.valueOf(unit.nanosPerUnit()));
     }
 }

@@ -31,7 +31,7 @@ record InvisibleCharacters(String file, String[] lines) {
     }
 
     /// Removes these characters from both ends of a text.
-    static String stripped(String text) {
+    static String stripInvisible(String text) {
         return LEADING_OR_TRAILING.matcher(text).replaceAll("");
     }
 
@@ -67,7 +67,7 @@ record InvisibleCharacters(String file, String[] lines) {
         return Optional.of(new Place(file, line, at + 1, lines[line - 1], ""));
     }
 
-    static String message(Place place) {
+    static String describeCharacterAt(Place place) {
         char blank = place.source().charAt(place.column() - 1);
         boolean isSeen = Character.isSpaceChar(blank);
         return "found U+%04X, %s"

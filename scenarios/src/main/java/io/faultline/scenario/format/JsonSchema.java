@@ -82,7 +82,7 @@ public final class JsonSchema {
         var syntax = Syntaxes.of(type);
         if (syntax != null) {
             var text = object("type", "string", "pattern", "^(" + syntax.pattern() + ")$");
-            var constants = ExtensibleEnumSyntax.constants(type);
+            var constants = ExtensibleEnumSyntax.constantNames(type);
             return defined(
                     syntax.name(),
                     type,

@@ -15,7 +15,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 
 /// A setting that holds a validated JSON document, such as a client's request body. A scenario may
-/// write it as YAML or as a JSON string; [#of] converts both to JSON text.
+/// write it as YAML or as a JSON string; [#convertToJson] converts both to JSON text.
 @Bare
 public record JsonText(@Setting("the document") String text) {
 
@@ -35,7 +35,7 @@ public record JsonText(@Setting("the document") String text) {
 
     /// The JSON of a value. A text that begins like an object, an array or a string is JSON
     /// already.
-    public static Yaml of(Yaml value) {
+    public static Yaml convertToJson(Yaml value) {
         if (value instanceof Scalar(_, var text, var type)
                 && (type == Yaml.Type.NULL
                         || type == Yaml.Type.REFUSED

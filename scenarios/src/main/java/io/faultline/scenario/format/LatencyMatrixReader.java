@@ -23,14 +23,14 @@ import java.util.Set;
 /// that the scenario does not have are ignored.
 public final class LatencyMatrixReader {
 
-    private final DataFiles inputs;
+    private final DataFiles dataFiles;
     private final Problems problems;
     private final List<String> regions;
     private final Map<String, String> regionsByNormalisedName = new HashMap<>(); // never iterated
 
     /// @param regions the scenario's regions
-    public LatencyMatrixReader(DataFiles inputs, Problems problems, List<String> regions) {
-        this.inputs = inputs;
+    public LatencyMatrixReader(DataFiles dataFiles, Problems problems, List<String> regions) {
+        this.dataFiles = dataFiles;
         this.problems = problems;
         this.regions = regions;
         regions.forEach(place -> regionsByNormalisedName.putIfAbsent(normaliseName(place), place));
@@ -47,7 +47,7 @@ public final class LatencyMatrixReader {
                     Optional<String> encoding) {}
 
     /// Whether a value names a file, as opposed to being an inline matrix.
-    public static boolean isFile(Yaml node) {
+    public static boolean refersToFile(Yaml node) {
         return node instanceof Scalar
                 || node instanceof Mapping mapping
                         && mapping.get("file").filter(Scalar.class::isInstance).isPresent();
@@ -58,11 +58,12 @@ public final class LatencyMatrixReader {
         return new Binder(problems)
                 .bind(MatrixFile.class, named, "roundTrips")
                 .flatMap(file ->
-                        inputs.read(named.place(), file.file(), file.encoding())
-                                .flatMap(input -> matrix(input, file, named.place())));
+                        dataFiles
+                                .read(named.place(), file.file(), file.encoding())
+                                .flatMap(input -> parseMatrix(input, file, named.place())));
     }
 
-    private Optional<Yaml> matrix(Input input, MatrixFile file, Place named) {
+    private Optional<Yaml> parseMatrix(Input input, MatrixFile file, Place named) {
         try {
             var csv = Csv.read(input.name(), input.text(), this::isHeader);
             if (csv.isEmpty()) {
@@ -72,7 +73,7 @@ public final class LatencyMatrixReader {
                                 .formatted(input.name(), Names.listed(regions)));
                 return Optional.empty();
             }
-            return Optional.of(rows(input, csv.get(), file, named));
+            return Optional.of(parseRows(input, csv.get(), file, named));
         } catch (IllegalArgumentException e) {
             problems.add(named, input.name() + ": " + e.getMessage());
             return Optional.empty();
@@ -85,20 +86,21 @@ public final class LatencyMatrixReader {
                 .anyMatch(cell -> regionsByNormalisedName.containsKey(normaliseName(cell.text())));
     }
 
-    private Mapping rows(Input input, Csv csv, MatrixFile file, Place named) {
+    private Mapping parseRows(Input input, Csv csv, MatrixFile file, Place named) {
         var others = new LinkedHashSet<String>();
         var seen = new LinkedHashSet<String>();
         var rows = new ArrayList<Entry>();
-        int names = columnOfNames(csv);
-        var unit = unit(csv.header().get(names).text(), file);
+        int names = rowNameColumn(csv);
+        var unit = resolveUnit(csv.header().get(names).text(), file);
         var numbers =
                 csv.rows().stream()
                         .flatMap(row -> row.stream().skip(names + 1L))
-                        .flatMap(cell -> TimeParser.number(cell.text()).stream())
+                        .flatMap(cell -> TimeParser.extractNumber(cell.text()).stream())
                         .toList();
         var times =
                 new TimeParser(
-                        DecimalSeparator.of(numbers, csv.separator()), unit.orElse(TimeUnit.MS));
+                        DecimalSeparator.inferFrom(numbers, csv.separator()),
+                        unit.orElse(TimeUnit.MS));
         var columns = new ArrayList<Optional<Scalar>>();
         for (var name : csv.header()) {
             boolean isCorner = columns.size() == names;
@@ -123,7 +125,7 @@ public final class LatencyMatrixReader {
                 if (to.isEmpty() || Tables.isMissing(cell.text())) {
                     continue;
                 }
-                if (TimeParser.number(cell.text()).isEmpty()
+                if (TimeParser.extractNumber(cell.text()).isEmpty()
                         && regionsByNormalisedName.containsKey(normaliseName(cell.text()))) {
                     throw new IllegalArgumentException(
                             "line %s names two regions, '%s' and '%s'; a matrix must have a row and a column"
@@ -133,7 +135,7 @@ public final class LatencyMatrixReader {
                                                     cell.text())
                                     + " for each region, not a row for each pair");
                 }
-                var time = time(cell, times, unit);
+                var time = parseRoundTrip(cell, times, unit);
                 if (time.filter(it -> it.text().equals("0ms")).isPresent()) {
                     unmeasured += from.get().text().equals(to.get().text()) ? 0 : 1;
                 } else {
@@ -152,7 +154,7 @@ public final class LatencyMatrixReader {
     }
 
     /// The column with the row names: the first, unless row numbers precede it.
-    private int columnOfNames(Csv csv) {
+    private int rowNameColumn(Csv csv) {
         for (int i = 0; i < csv.header().size(); i++) {
             int at = i;
             if (csv.rows().stream()
@@ -166,7 +168,7 @@ public final class LatencyMatrixReader {
         return 0;
     }
 
-    private static Optional<TimeUnit> unit(String corner, MatrixFile file) {
+    private static Optional<TimeUnit> resolveUnit(String corner, MatrixFile file) {
         var said = TimeUnit.in(corner);
         if (said.isPresent() && file.unit().isPresent() && !said.equals(file.unit())) {
             throw new IllegalArgumentException(
@@ -181,7 +183,8 @@ public final class LatencyMatrixReader {
     /// @param unmeasured the number of pairs with a round trip of 0
     private void reportCoverage(Input input, Set<String> seen, Set<String> others, int unmeasured) {
         if (!others.isEmpty()) {
-            inputs.noteListener()
+            dataFiles
+                    .noteListener()
                     .accept(
                             "%s: %s in the file %s not in this scenario"
                                     .formatted(
@@ -191,11 +194,13 @@ public final class LatencyMatrixReader {
         }
         var missing = regions.stream().filter(place -> !seen.contains(place)).toList();
         if (!missing.isEmpty()) {
-            inputs.noteListener()
+            dataFiles
+                    .noteListener()
                     .accept("%s: has no row for %s".formatted(input.name(), Names.listed(missing)));
         }
         if (unmeasured > 0) {
-            inputs.noteListener()
+            dataFiles
+                    .noteListener()
                     .accept(
                             "%s: %s with a round trip of 0 %s as not measured"
                                     .formatted(
@@ -225,8 +230,9 @@ public final class LatencyMatrixReader {
                 .toLowerCase(Locale.ROOT);
     }
 
-    private Optional<Scalar> time(Scalar cell, TimeParser times, Optional<TimeUnit> unit) {
-        if (unit.isEmpty() && DecimalSeparator.NUMBER.matcher(cell.text()).matches()) {
+    private Optional<Scalar> parseRoundTrip(
+            Scalar cell, TimeParser times, Optional<TimeUnit> unit) {
+        if (unit.isEmpty() && DecimalSeparator.NUMBER_PATTERN.matcher(cell.text()).matches()) {
             throw new IllegalArgumentException(
                     "'%s' has no unit; put the unit in the first cell, or write roundTrips: { file: FILE,"
                                     .formatted(cell.text())

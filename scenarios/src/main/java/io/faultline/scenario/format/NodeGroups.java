@@ -8,5 +8,5 @@ import java.util.List;
 public interface NodeGroups {
 
     /// The nodes that a name stands for; empty if the name is unknown.
-    List<String> hosts(String name);
+    List<String> expandName(String name);
 }

@@ -10,12 +10,15 @@ import java.util.stream.IntStream;
 /// Selects the latency column of a CSV file of measurements, from column names, units and values.
 /// It rejects timestamp columns, and asks the user to name the column if the choice is ambiguous.
 ///
-/// @param names the column names; empty if the file has no header
+/// @param columnNames the column names; empty if the file has no header
 /// @param rows the first data rows
-/// @param columns the number of columns
+/// @param columnCount the number of columns
 /// @param unit the unit that the scenario specifies
 record SamplesColumn(
-        List<String> names, List<List<String>> rows, int columns, Optional<TimeUnit> unit) {
+        List<String> columnNames,
+        List<List<String>> rows,
+        int columnCount,
+        Optional<TimeUnit> unit) {
 
     private static final Pattern TIMESTAMP_NAME =
             Pattern.compile(
@@ -33,34 +36,37 @@ record SamplesColumn(
 
     /// The position of a column; -1 if there is none. Letter case and blanks matter only if columns
     /// differ in nothing else.
-    static int position(List<String> names, String wanted) {
+    static int indexOfColumn(List<String> names, String wanted) {
         int exact = names.indexOf(wanted);
         return exact >= 0
                 ? exact
-                : names.stream().map(SamplesColumn::words).toList().indexOf(words(wanted));
+                : names.stream()
+                        .map(SamplesColumn::toLowerCaseWords)
+                        .toList()
+                        .indexOf(toLowerCaseWords(wanted));
     }
 
     /// Returns the index of the latency column.
     ///
     /// @param wanted the column name that the scenario specifies
     /// @throws IllegalArgumentException if the column is missing, ambiguous or holds timestamps
-    int find(Optional<String> wanted) {
+    int findLatencyColumn(Optional<String> wanted) {
         if (wanted.isPresent()) {
-            int at = position(names, wanted.get());
+            int at = indexOfColumn(columnNames, wanted.get());
             if (at < 0) {
                 throw new IllegalArgumentException(
                         "has no column '%s'%s"
-                                .formatted(wanted.get(), Names.known(wanted.get(), names)));
+                                .formatted(wanted.get(), Names.known(wanted.get(), columnNames)));
             }
             return requireLatencies(at);
         }
-        if (columns == 1) {
+        if (columnCount == 1) {
             if (hasTimestampName(0)) {
                 throw noLatenciesError(0);
             }
             return requireLatencies(0);
         }
-        var timed = matchingColumns(i -> TimeUnit.in(name(i)).isPresent());
+        var timed = matchingColumns(i -> TimeUnit.in(columnName(i)).isPresent());
         var found =
                 timed.isEmpty()
                         ? onlyElement(matchingColumns(i -> !hasUnitlessNumbers(i) && hasTimes(i)))
@@ -70,7 +76,7 @@ record SamplesColumn(
         return found.orElseThrow(() ->
                 new IllegalArgumentException(
                         "has %s columns; choose one, as in empirical(FILE,ms,column=%s)"
-                                .formatted(columns, suggestedColumn())));
+                                .formatted(columnCount, suggestedColumn())));
     }
 
     private static Optional<Integer> onlyElement(List<Integer> positions) {
@@ -78,21 +84,21 @@ record SamplesColumn(
     }
 
     private List<Integer> matchingColumns(IntPredicate which) {
-        return IntStream.range(0, columns).filter(which).boxed().toList();
+        return IntStream.range(0, columnCount).filter(which).boxed().toList();
     }
 
-    private String name(int column) {
-        return column < names.size() ? names.get(column) : "";
+    private String columnName(int column) {
+        return column < columnNames.size() ? columnNames.get(column) : "";
     }
 
-    private static String words(String name) {
+    private static String toLowerCaseWords(String name) {
         return name.replaceAll("([a-z])([A-Z])", "$1 $2")
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^\\p{L}\\p{N}]+", " ")
                 .strip();
     }
 
-    private List<String> values(int column) {
+    private List<String> presentValues(int column) {
         return rows.stream()
                 .filter(row -> column < row.size())
                 .map(row -> row.get(column))
@@ -102,12 +108,14 @@ record SamplesColumn(
 
     /// Whether a column has times at all.
     private boolean hasTimes(int column) {
-        return values(column).stream().anyMatch(text -> TimeParser.number(text).isPresent());
+        return presentValues(column).stream()
+                .anyMatch(text -> TimeParser.extractNumber(text).isPresent());
     }
 
     /// Whether a column has numbers without a unit.
     private boolean hasUnitlessNumbers(int column) {
-        return values(column).stream().anyMatch(DecimalSeparator.NUMBER.asMatchPredicate());
+        return presentValues(column).stream()
+                .anyMatch(DecimalSeparator.NUMBER_PATTERN.asMatchPredicate());
     }
 
     private int requireLatencies(int column) {
@@ -121,10 +129,10 @@ record SamplesColumn(
         return new IllegalArgumentException(
                 "%s contains timestamps, such as '%s', not latencies; choose"
                                 .formatted(
-                                        name(column).isEmpty()
+                                        columnName(column).isEmpty()
                                                 ? "its only column"
-                                                : "the column '" + name(column) + "'",
-                                        values(column).getFirst())
+                                                : "the column '" + columnName(column) + "'",
+                                        presentValues(column).getFirst())
                         + " another one, as in empirical(FILE,ms,column=NAME)");
     }
 
@@ -133,15 +141,17 @@ record SamplesColumn(
     }
 
     private boolean hasTimestampName(int column) {
-        var words = words(name(column));
+        var words = toLowerCaseWords(columnName(column));
         return TIMESTAMP_NAME.matcher(words).find() && !LATENCY_NAME.matcher(words).find();
     }
 
     /// Whether all values are Unix timestamps. Ten digits of nanoseconds are a latency instead.
     private boolean hasUnixTimestamps(int column) {
         boolean isFine =
-                unit.or(() -> TimeUnit.in(name(column))).filter(TimeUnit.NS::equals).isPresent();
-        var values = values(column);
+                unit.or(() -> TimeUnit.in(columnName(column)))
+                        .filter(TimeUnit.NS::equals)
+                        .isPresent();
+        var values = presentValues(column);
         return !values.isEmpty()
                 && values.stream()
                         .allMatch(text ->
@@ -152,27 +162,30 @@ record SamplesColumn(
     /// Whether a column with a unit is the clear choice: it is named like a latency, or no other
     /// column is.
     private boolean isUnambiguousChoice(int column) {
-        return LATENCY_NAME.matcher(words(name(column))).find()
+        return LATENCY_NAME.matcher(toLowerCaseWords(columnName(column))).find()
                 || matchingColumns(i ->
                                 i != column
                                         && hasTimes(i)
-                                        && LATENCY_NAME.matcher(words(name(i))).find())
+                                        && LATENCY_NAME
+                                                .matcher(toLowerCaseWords(columnName(i)))
+                                                .find())
                         .isEmpty();
     }
 
     /// The column to suggest in an error: one that is named like a latency, or else the last.
     private String suggestedColumn() {
         var possible =
-                matchingColumns(i -> !name(i).isEmpty() && hasTimes(i) && !isTimestampColumn(i))
+                matchingColumns(i ->
+                                !columnName(i).isEmpty() && hasTimes(i) && !isTimestampColumn(i))
                         .stream()
-                        .map(this::name)
+                        .map(this::columnName)
                         .toList();
         return possible.stream()
-                .filter(name -> LATENCY_NAME.matcher(words(name)).find())
+                .filter(name -> LATENCY_NAME.matcher(toLowerCaseWords(name)).find())
                 .findFirst()
                 .orElse(
                         !possible.isEmpty()
                                 ? possible.getLast()
-                                : names.isEmpty() ? "NAME" : names.getLast());
+                                : columnNames.isEmpty() ? "NAME" : columnNames.getLast());
     }
 }

@@ -21,7 +21,7 @@ final class SettingRange {
     private static final List<Object> DURATION_EXTREMES =
             List.of(Duration.ZERO, Duration.ofDays(10_000));
 
-    private static final Map<Class<?>, List<Object>> EXTREMES =
+    private static final Map<Class<?>, List<Object>> EXTREME_VALUES_BY_TYPE =
             Map.of(
                     int.class, INT_EXTREMES,
                     Integer.class, INT_EXTREMES,
@@ -35,8 +35,8 @@ final class SettingRange {
 
     /// The rules that extreme values of a component violate; empty if the record accepts them all,
     /// or if the component's type has no extremes.
-    static String of(Class<?> type, Component component) {
-        var extremes = EXTREMES.get(raw(unwrapOptional(component.type())));
+    static String describeRange(Class<?> type, Component component) {
+        var extremes = EXTREME_VALUES_BY_TYPE.get(raw(unwrapOptional(component.type())));
         var parts = Component.of(type);
         if (extremes == null) {
             return "";
@@ -94,7 +94,9 @@ final class SettingRange {
             for (var optionals : List.of(false, true)) {
                 try {
                     var values =
-                            parts.stream().map(part -> value(part, lists, optionals)).toArray();
+                            parts.stream()
+                                    .map(part -> defaultOrSampleValue(part, lists, optionals))
+                                    .toArray();
                     if (constructorError(type, values).isEmpty()) {
                         return Optional.of(values);
                     }
@@ -106,7 +108,7 @@ final class SettingRange {
         return Optional.empty();
     }
 
-    private static Object value(Component part, boolean lists, boolean optionals) {
+    private static Object defaultOrSampleValue(Component part, boolean lists, boolean optionals) {
         var raw = raw(part.type());
         boolean isNeeded = raw == Optional.class ? optionals : lists && !Scalars.isScalar(raw);
         return part.absent().filter(_ -> !isNeeded).orElseGet(() -> sampleValue(part.type()));

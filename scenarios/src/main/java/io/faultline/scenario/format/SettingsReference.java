@@ -35,7 +35,7 @@ public final class SettingsReference {
 
     /// Where a type is described.
     private record Place(String page, String title, String path) {
-        String link(String from) {
+        String linkFromPage(String from) {
             return (page.equals(from) ? "" : page + ".md") + "#" + ReferenceSection.anchor(title);
         }
     }
@@ -53,7 +53,7 @@ public final class SettingsReference {
     ///
     /// @param page the documentation page
     /// @param path the type's path in a file, such as `topology`; empty for the whole file
-    public SettingsReference with(String page, String path, Class<?> type) {
+    public SettingsReference withType(String page, String path, Class<?> type) {
         assignLocation(page, path, type, path.isEmpty() ? page : path);
         return this;
     }
@@ -62,7 +62,7 @@ public final class SettingsReference {
     public List<ReferenceSection> sectionsOf(String page) {
         return locationByType.entrySet().stream()
                 .filter(entry -> entry.getValue().page().equals(page))
-                .map(entry -> section(entry.getKey(), entry.getValue()))
+                .map(entry -> buildSection(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
@@ -117,7 +117,7 @@ public final class SettingsReference {
         });
     }
 
-    private ReferenceSection section(Class<?> type, Place place) {
+    private ReferenceSection buildSection(Class<?> type, Place place) {
         return type.isRecord()
                 ? new ReferenceSection(
                         place.title(),
@@ -125,7 +125,7 @@ public final class SettingsReference {
                         "",
                         COLUMNS,
                         Component.of(type).stream()
-                                .flatMap(part -> rows(type, part, place.page()))
+                                .flatMap(part -> settingRows(type, part, place.page()))
                                 .toList())
                 : new ReferenceSection(
                         place.title(),
@@ -140,21 +140,23 @@ public final class SettingsReference {
     private List<String> kindRow(String name, Class<?> kind, String page) {
         var place = locationByType.get(kind);
         return List.of(
-                place == null ? "`" + name + "`" : "[`" + name + "`](" + place.link(page) + ")",
-                definition(kind));
+                place == null
+                        ? "`" + name + "`"
+                        : "[`" + name + "`](" + place.linkFromPage(page) + ")",
+                definitionText(kind));
     }
 
-    private static String definition(Class<?> type) {
+    private static String definitionText(Class<?> type) {
         var definition = type.getAnnotation(Definition.class);
         return definition == null ? "" : definition.value();
     }
 
-    private Stream<List<String>> rows(Class<?> type, Component part, String page) {
+    private Stream<List<String>> settingRows(Class<?> type, Component part, String page) {
         if (part.isInline()) {
             return Stream.of(
                     List.of(
                             "`" + part.family().toUpperCase(Locale.ROOT) + "`",
-                            type(part.type(), page),
+                            describeType(part.type(), page),
                             "required",
                             "",
                             "one " + part.family() + ", with its name as the key"));
@@ -170,11 +172,12 @@ public final class SettingsReference {
         var meaning = saysWhatElse ? said.group(1) : part.description();
         return Stream.of(
                 List.of(
-                        "`" + name(type, part) + "`",
-                        type(part.type(), page) + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
+                        "`" + settingKey(type, part) + "`",
+                        describeType(part.type(), page)
+                                + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
                         byDefault,
-                        SettingRange.of(type, part),
-                        meaning + formerKeysNote(part) + choices(part.type())));
+                        SettingRange.describeRange(type, part),
+                        meaning + formerKeysNote(part) + describeEnumConstants(part.type())));
     }
 
     private static String formerKeysNote(Component part) {
@@ -187,7 +190,7 @@ public final class SettingsReference {
     }
 
     /// The key of a setting; in upper case if the user chooses the key.
-    private static String name(Class<?> type, Component part) {
+    private static String settingKey(Class<?> type, Component part) {
         boolean isKey =
                 type.isAnnotationPresent(Keyed.class) && part.equals(Component.of(type).getFirst());
         return part.hasOthers()
@@ -196,14 +199,14 @@ public final class SettingsReference {
     }
 
     /// The text of the Type column.
-    private String type(Type type, String page) {
+    private String describeType(Type type, String page) {
         var raw = raw(type);
         if (raw == Optional.class) {
-            return type(argument(type), page);
+            return describeType(argument(type), page);
         } else if (raw == List.class) {
-            return "list: " + type(argument(type), page);
+            return "list: " + describeType(argument(type), page);
         } else if (raw == Map.class) {
-            return "by name: " + type(argument(type), page);
+            return "by name: " + describeType(argument(type), page);
         } else if (raw == Pattern.class) {
             return "[an observation](events.md)";
         } else if (raw.isEnum()) {
@@ -211,21 +214,21 @@ public final class SettingsReference {
                     .map(name -> "`" + name + "`")
                     .collect(Collectors.joining(", "));
         } else if (Scalars.isScalar(raw)) {
-            return scalar(raw);
+            return scalarTypeName(raw);
         } else if (raw.isAnnotationPresent(Door.class)) {
             return "custom class";
         } else if (raw.isAnnotationPresent(Bare.class)) {
-            return type(Component.of(raw).getFirst().type(), page);
+            return describeType(Component.of(raw).getFirst().type(), page);
         }
         var place = locationByType.get(raw);
         return place == null
                 ? Names.kinds(raw).entrySet().stream()
                         .map(kind -> kindRow(kind.getKey(), kind.getValue(), page).getFirst())
                         .collect(Collectors.joining(", "))
-                : "[" + place.title() + "](" + place.link(page) + ")";
+                : "[" + place.title() + "](" + place.linkFromPage(page) + ")";
     }
 
-    private static String scalar(Class<?> type) {
+    private static String scalarTypeName(Class<?> type) {
         return type == Distribution.class
                 ? "distribution"
                 : Scalars.noun(type).replaceFirst("^an? ", "");
@@ -241,17 +244,17 @@ public final class SettingsReference {
                 Syntaxes.ALL.stream()
                         .map(syntax ->
                                 List.of(
-                                        scalar(syntax.type()),
+                                        scalarTypeName(syntax.type()),
                                         "`" + syntax.example() + "`",
                                         syntax.noun()))
                         .toList());
     }
 
     /// The definitions of an enum's constants, one per line.
-    private static String choices(Type type) {
+    private static String describeEnumConstants(Type type) {
         var raw = raw(type);
         if (raw == Optional.class || raw == List.class) {
-            return choices(argument(type));
+            return describeEnumConstants(argument(type));
         }
         return raw.isEnum() ? constantDefinitions(raw) : "";
     }
@@ -259,7 +262,7 @@ public final class SettingsReference {
     private static String constantDefinitions(Class<?> choices) {
         var lines = new ArrayList<String>();
         for (var constant : choices.getEnumConstants()) {
-            var meaning = definition((Enum<?>) constant);
+            var meaning = definitionText((Enum<?>) constant);
             if (!meaning.isEmpty()) {
                 lines.add("\n`" + Kind.name((Enum<?>) constant) + "`: " + meaning);
             }
@@ -268,7 +271,7 @@ public final class SettingsReference {
     }
 
     /// The definition of a constant; empty if it has none.
-    public static String definition(Enum<?> constant) {
+    public static String definitionText(Enum<?> constant) {
         try {
             var definition =
                     constant.getDeclaringClass()

@@ -23,8 +23,8 @@ final class Syntaxes {
                     Distributions.SYNTAX,
                     Ids.PARTITION,
                     Ids.NODE,
-                    ExtensibleEnumSyntax.MESSAGES,
-                    ExtensibleEnumSyntax.ROLE);
+                    ExtensibleEnumSyntax.MESSAGE_TYPE,
+                    ExtensibleEnumSyntax.NODE_ROLE);
 
     private static final Map<Class<?>, Syntax<?>> BY_TYPE =
             ALL.stream().collect(Collectors.toUnmodifiableMap(Syntax::type, Function.identity()));

@@ -463,7 +463,7 @@ record Tables(DataFiles inputs, Problems problems) {
                 this.rows = rows;
                 this.values = values;
                 this.decimals = decimals(csv);
-                this.dates = DateNormalizer.of(times().map(Scalar::text).toList());
+                this.dates = DateNormalizer.inferFrom(times().map(Scalar::text).toList());
                 this.times = new TimeParser(decimals, file.unit());
                 for (var column : columns) {
                     counted.put(column, timesOf(find(header, column.names())));
@@ -482,9 +482,9 @@ record Tables(DataFiles inputs, Problems problems) {
                 var numbers =
                         rows.stream()
                                 .flatMap(row -> positions.stream().map(at -> row.get(at).text()))
-                                .flatMap(text -> TimeParser.number(text).stream())
+                                .flatMap(text -> TimeParser.extractNumber(text).stream())
                                 .toList();
-                return DecimalSeparator.of(numbers, csv.separator());
+                return DecimalSeparator.inferFrom(numbers, csv.separator());
             }
 
             /// How the times of a column are read: its name may say what they count.
@@ -593,7 +593,7 @@ record Tables(DataFiles inputs, Problems problems) {
                     if (column.isTime()) {
                         try {
                             var time = dates.toYearFirst(cell.text());
-                            moments.put(column, counted.get(column).read(time));
+                            moments.put(column, counted.get(column).parseTime(time));
                         } catch (IllegalArgumentException e) {
                             wrong("time", cell.place(), e.getMessage());
                         }
@@ -620,7 +620,7 @@ record Tables(DataFiles inputs, Problems problems) {
             /// What times count from, in nanoseconds.
             private BigDecimal start(List<Moment> all, boolean isDated) {
                 if (file.start().isPresent()) {
-                    var given = times.read(file.start().get().text());
+                    var given = times.parseTime(file.start().get().text());
                     var both = Stream.concat(all.stream(), Stream.of(given)).toList();
                     if (TimeParser.areAbsolute(both) != isDated) {
                         throw new IllegalArgumentException(

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 record TextNode(
         NodeEvent first, Event lastEvent, List<TextNode> children, Optional<TextNode> aliasTarget) {
 
-    private static final Place NOWHERE = Place.whole("");
+    private static final Place UNKNOWN_PLACE = Place.whole("");
 
     /// The root of a valid document.
     static TextNode of(String text) {
@@ -69,7 +69,8 @@ record TextNode(
     /// The value of a key, or the item with an index such as `[0]`.
     Optional<TextNode> child(String step) {
         if (first instanceof MappingStartEvent) {
-            return keys().filter(i -> children.get(i).text().equals(step))
+            return keyIndices()
+                    .filter(i -> children.get(i).text().equals(step))
                     .mapToObj(i -> children.get(i + 1))
                     .findFirst();
         }
@@ -78,7 +79,7 @@ record TextNode(
                 : Optional.empty();
     }
 
-    private IntStream keys() {
+    private IntStream keyIndices() {
         return IntStream.range(0, children.size() / 2).map(i -> 2 * i);
     }
 
@@ -93,7 +94,7 @@ record TextNode(
         return first instanceof ScalarEvent;
     }
 
-    boolean isFlow() {
+    boolean isFlowStyle() {
         return first instanceof CollectionStartEvent collection && collection.isFlow();
     }
 
@@ -113,18 +114,20 @@ record TextNode(
             case AliasEvent _ -> aliasTarget.orElseThrow().value();
             case ScalarEvent scalar ->
                     new Yaml.Scalar(
-                            NOWHERE,
+                            UNKNOWN_PLACE,
                             text(),
                             scalar.getImplicit().canOmitTagInPlainScalar()
                                     ? YamlReader.typeOf(text())
                                     : Yaml.Type.TEXT);
             case MappingStartEvent _ ->
-                    new Yaml.Mapping(NOWHERE, keys().mapToObj(this::entry).toList());
-            default -> new Yaml.Sequence(NOWHERE, children.stream().map(TextNode::value).toList());
+                    new Yaml.Mapping(UNKNOWN_PLACE, keyIndices().mapToObj(this::entryAt).toList());
+            default ->
+                    new Yaml.Sequence(
+                            UNKNOWN_PLACE, children.stream().map(TextNode::value).toList());
         };
     }
 
-    private Yaml.Entry entry(int key) {
+    private Yaml.Entry entryAt(int key) {
         return new Yaml.Entry(
                 (Yaml.Scalar) children.get(key).value(), children.get(key + 1).value());
     }

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 /// Parses the times and durations in imported logs and measurements into nanoseconds: bare numbers,
 /// numbers with a unit, Unix timestamps and dates.
 ///
-/// @param decimals the file's number format
-/// @param unit the unit of bare numbers
-record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
+/// @param decimalSeparator the file's number format
+/// @param bareNumberUnit the unit of bare numbers
+record TimeParser(DecimalSeparator decimalSeparator, TimeUnit bareNumberUnit) {
 
     private static final String TIME_SYNTAX_MESSAGE =
             "a time must be a number of seconds, a duration such as 90s or 1m30s, or a date such as"
@@ -28,14 +28,14 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     private static final String DURATION_SYNTAX_MESSAGE =
             "it must be a number or a duration such as 12.5ms or 1m30s";
 
-    private static final Pattern DATE =
+    private static final Pattern DATE_PATTERN =
             Pattern.compile(
                     "(\\d{4})[-/](\\d{1,2})[-/](\\d{1,2})"
                         + "(?:(?:T|\\s+)(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9})\\d*)?)?"
                         + "\\s*(Z|UTC|GMT|[-+]\\d{2}(?::?\\d{2})?)?)?");
 
     /// A date and time without separators, as in `20050621105400`.
-    private static final Pattern COMPACT_DATE =
+    private static final Pattern COMPACT_DATE_PATTERN =
             Pattern.compile(
                     "((?:19|20)\\d{2})(\\d{2})(\\d{2})[T"
                             + " ]?(\\d{2})(\\d{2})(\\d{2})?(?:[.,](\\d{1,9})\\d*)?"
@@ -46,14 +46,15 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
             Pattern.compile("(19|20)\\d{2}(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])");
 
     /// A spreadsheet serial date (days since the end of 1899) from 1995 to 2050.
-    private static final Pattern SERIAL_DATE =
+    private static final Pattern SERIAL_DATE_PATTERN =
             Pattern.compile("(3[5-9]|4\\d|5[0-4])\\d{3}([.,]\\d+)?");
 
     private static final Pattern NUMBER_WITH_UNIT =
             Pattern.compile("([-+]?[\\d.,]+)\\s*(\\p{L}.*)");
 
     /// A number with a unit in which latencies are measured.
-    private static final Pattern LATENCY = Pattern.compile("([-+]?\\d[\\d.,]*)\\s*[nuµμm]?s");
+    private static final Pattern LATENCY_PATTERN =
+            Pattern.compile("([-+]?\\d[\\d.,]*)\\s*[nuµμm]?s");
 
     /// The least value, in nanoseconds, that counts as a Unix timestamp. As an offset from the
     /// start of a log, it would be over three years.
@@ -79,20 +80,20 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     /// Reads a time.
     ///
     /// @throws IllegalArgumentException with a message that says how times are written
-    Moment read(String text) {
-        var date = DATE.matcher(text);
+    Moment parseTime(String text) {
+        var date = DATE_PATTERN.matcher(text);
         if (date.matches()) {
             return date(text, date);
         }
-        var compact = COMPACT_DATE.matcher(text);
-        if (compact.matches() && !isPlausibleNumber(text, unit)) {
+        var compact = COMPACT_DATE_PATTERN.matcher(text);
+        if (compact.matches() && !isPlausibleNumber(text, bareNumberUnit)) {
             return date(text, compact);
         }
-        if (DecimalSeparator.NUMBER.matcher(text).matches()) {
+        if (DecimalSeparator.NUMBER_PATTERN.matcher(text).matches()) {
             return new Moment(
                     From.START_OR_EPOCH,
-                    requireNonNegative(text, decimals.read(text))
-                            .multiply(BigDecimal.valueOf(unit.nanos())));
+                    requireNonNegative(text, decimalSeparator.parseNumber(text))
+                            .multiply(BigDecimal.valueOf(bareNumberUnit.nanosPerUnit())));
         }
         return new Moment(From.START, parseWithUnit(text, TIME_SYNTAX_MESSAGE));
     }
@@ -107,7 +108,7 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     /// An error template, with `%s` for an example, if all numbers of a log look like dates. Single
     /// numbers may do so by coincidence, but hardly all.
     Optional<String> dateAmbiguityError(Collection<String> texts) {
-        if (unit != TimeUnit.S || texts.isEmpty()) {
+        if (bareNumberUnit != TimeUnit.S || texts.isEmpty()) {
             return Optional.empty();
         }
         if (texts.stream().allMatch(DATE_ONLY.asMatchPredicate())) {
@@ -115,7 +116,7 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
                     "'%s' may be a date or a number of seconds; write 2005-06-21 or 20050621s");
         }
         boolean areSerial =
-                texts.stream().allMatch(SERIAL_DATE.asMatchPredicate())
+                texts.stream().allMatch(SERIAL_DATE_PATTERN.asMatchPredicate())
                         && texts.stream().anyMatch(text -> text.matches("\\d+[.,]\\d{4,}"));
         return Optional.of(
                         "'%s' may be a spreadsheet date (in days) or a number of seconds; save the"
@@ -124,11 +125,11 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     }
 
     /// The numeric part of a bare number, or of a latency such as `12ms`.
-    static Optional<String> number(String text) {
-        if (DecimalSeparator.NUMBER.matcher(text).matches()) {
+    static Optional<String> extractNumber(String text) {
+        if (DecimalSeparator.NUMBER_PATTERN.matcher(text).matches()) {
             return Optional.of(text);
         }
-        var latency = LATENCY.matcher(text);
+        var latency = LATENCY_PATTERN.matcher(text);
         return latency.matches() ? Optional.of(latency.group(1)) : Optional.empty();
     }
 
@@ -136,9 +137,9 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     ///
     /// @throws IllegalArgumentException with a message that says how times are written
     BigDecimal parseDuration(String text) {
-        return DecimalSeparator.NUMBER.matcher(text).matches()
-                ? requireNonNegative(text, decimals.read(text))
-                        .multiply(BigDecimal.valueOf(unit.nanos()))
+        return DecimalSeparator.NUMBER_PATTERN.matcher(text).matches()
+                ? requireNonNegative(text, decimalSeparator.parseNumber(text))
+                        .multiply(BigDecimal.valueOf(bareNumberUnit.nanosPerUnit()))
                 : parseWithUnit(text, DURATION_SYNTAX_MESSAGE);
     }
 
@@ -147,7 +148,8 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
         if (!parts.matches() || parts.group(2).contains(" ")) {
             throw new IllegalArgumentException("cannot parse the time '" + text + "'; " + forms);
         }
-        boolean isFraction = parts.group(1).matches("[-+]?\\d+,\\d+") && decimals.mark() != '.';
+        boolean isFraction =
+                parts.group(1).matches("[-+]?\\d+,\\d+") && decimalSeparator.decimalMark() != '.';
         var number = isFraction ? parts.group(1).replace(',', '.') : parts.group(1);
         return Durations.nanos(number + parts.group(2));
     }
@@ -163,12 +165,12 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
         try {
             var local =
                     LocalDateTime.of(
-                            number(date, 1),
-                            number(date, 2),
-                            number(date, 3),
-                            number(date, 4),
-                            number(date, 5),
-                            number(date, 6));
+                            extractNumber(date, 1),
+                            extractNumber(date, 2),
+                            extractNumber(date, 3),
+                            extractNumber(date, 4),
+                            extractNumber(date, 5),
+                            extractNumber(date, 6));
             var zone = date.group(8);
             var offset =
                     zone == null || !zone.matches("[-+].*")
@@ -185,7 +187,7 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
         }
     }
 
-    private static int number(MatchResult date, int group) {
+    private static int extractNumber(MatchResult date, int group) {
         return date.group(group) == null ? 0 : Integer.parseInt(date.group(group));
     }
 

@@ -15,16 +15,16 @@ public enum TimeUnit {
     H(3_600_000_000_000L),
     D(86_400_000_000_000L);
 
-    private static final Pattern WORD = Pattern.compile("[a-zµμ]+");
+    private static final Pattern WORD_PATTERN = Pattern.compile("[a-zµμ]+");
 
-    private final long nanos;
+    private final long nanosPerUnit;
 
-    TimeUnit(long nanos) {
-        this.nanos = nanos;
+    TimeUnit(long nanosPerUnit) {
+        this.nanosPerUnit = nanosPerUnit;
     }
 
-    long nanos() {
-        return nanos;
+    long nanosPerUnit() {
+        return nanosPerUnit;
     }
 
     /// The suffix after a number, such as `ms`.
@@ -36,7 +36,8 @@ public enum TimeUnit {
     /// not recognized: they are no latencies, and their single letters are ambiguous.
     static Optional<TimeUnit> in(String name) {
         var words = name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
-        return WORD.matcher(words)
+        return WORD_PATTERN
+                .matcher(words)
                 .results()
                 .flatMap(word -> ofWord(word.group()).stream())
                 .reduce((_, last) -> last);

@@ -19,7 +19,7 @@ public final class UnicodeText {
     private static final int MAX_BYTES = 64_000_000;
 
     /// The bytes of a file; empty if it exceeds the size limit.
-    public static Optional<byte[]> read(Path file) throws IOException {
+    public static Optional<byte[]> readWithinLimit(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             return Optional.of(in.readNBytes(MAX_BYTES + 1))
                     .filter(bytes -> bytes.length <= MAX_BYTES);
@@ -30,7 +30,7 @@ public final class UnicodeText {
     ///
     /// @throws CharacterCodingException if it is in none of these encodings
     public static String decode(byte[] bytes) throws CharacterCodingException {
-        return decode(bytes, encoding(bytes));
+        return decode(bytes, detectEncoding(bytes));
     }
 
     static String decode(byte[] bytes, Charset encoding) throws CharacterCodingException {
@@ -38,7 +38,7 @@ public final class UnicodeText {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
-    private static Charset encoding(byte[] bytes) {
+    private static Charset detectEncoding(byte[] bytes) {
         int first = unsignedByteAt(bytes, 0);
         int second = unsignedByteAt(bytes, 1);
         int third = unsignedByteAt(bytes, 2);

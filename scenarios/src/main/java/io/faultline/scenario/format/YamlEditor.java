@@ -26,7 +26,7 @@ public final class YamlEditor {
     }
 
     /// Returns the text with a new value for an existing top-level setting.
-    public static String replace(String text, String key, String value) {
+    public static String replaceTopLevelValue(String text, String key, String value) {
         var insertion = expandAliasesOnPath(text, List.of(key));
         return insertion.textWithReplacement(insertion.root.child(key).orElseThrow(), value);
     }
@@ -34,14 +34,16 @@ public final class YamlEditor {
     /// Expands aliases until no node on the path is an alias or the target of one.
     private static YamlEditor expandAliasesOnPath(String text, List<String> path) {
         var insertion = new YamlEditor(text);
-        for (var alias = insertion.alias(path); alias.isPresent(); alias = insertion.alias(path)) {
+        for (var alias = insertion.findAffectedAlias(path);
+                alias.isPresent();
+                alias = insertion.findAffectedAlias(path)) {
             var value = YamlWriter.flow(alias.get().value());
             insertion = new YamlEditor(insertion.textWithReplacement(alias.get(), value));
         }
         return insertion;
     }
 
-    private Optional<TextNode> alias(List<String> path) {
+    private Optional<TextNode> findAffectedAlias(List<String> path) {
         var node = Optional.of(root);
         for (var step : path) {
             node = node.flatMap(parent -> parent.child(step));
@@ -73,16 +75,21 @@ public final class YamlEditor {
     private String put(TextNode parent, List<String> path, String value) {
         if (parent.isScalar()) {
             return textWithReplacement(
-                    parent, "{ kind: " + parent.text() + ", " + entry(path, value, false) + " }");
+                    parent,
+                    "{ kind: "
+                            + parent.text()
+                            + ", "
+                            + formatNestedEntry(path, value, false)
+                            + " }");
         }
         var children = parent.children();
         if (children.isEmpty()) {
-            return textWithReplacement(parent, "{ " + entry(path, value, false) + " }");
+            return textWithReplacement(parent, "{ " + formatNestedEntry(path, value, false) + " }");
         }
         var lastKey = children.get(children.size() - 2);
         int end = endOffset(children.getLast());
-        var entry = entry(path, value, lastKey.isDoubleQuoted());
-        if (parent.isFlow()) {
+        var entry = formatNestedEntry(path, value, lastKey.isDoubleQuoted());
+        if (parent.isFlowStyle()) {
             return textWithReplacement(end, end, ", " + entry);
         }
         var newLine = text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
@@ -93,10 +100,13 @@ public final class YamlEditor {
     }
 
     /// As in `recovery: { stops: all }`.
-    private static String entry(List<String> path, String value, boolean isJson) {
+    private static String formatNestedEntry(List<String> path, String value, boolean isJson) {
         var key = isJson ? '"' + path.getFirst() + '"' : path.getFirst();
         if (path.size() > 1) {
-            return key + ": { " + entry(path.subList(1, path.size()), value, isJson) + " }";
+            return key
+                    + ": { "
+                    + formatNestedEntry(path.subList(1, path.size()), value, isJson)
+                    + " }";
         }
         boolean isText = YamlReader.typeOf(value) == Yaml.Type.TEXT && !value.matches("[\\[{].*");
         return key + ": " + (isJson && isText ? '"' + value + '"' : value);

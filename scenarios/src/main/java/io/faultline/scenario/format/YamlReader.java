@@ -132,7 +132,7 @@ public final class YamlReader {
         } catch (MarkedYamlEngineException e) {
             var blank = new InvisibleCharacters(file, lines).first();
             if (blank.isPresent()) {
-                problems.add(blank.get(), InvisibleCharacters.message(blank.get()));
+                problems.add(blank.get(), InvisibleCharacters.describeCharacterAt(blank.get()));
                 return Optional.empty();
             }
             var mark = e.getProblemMark().or(e::getContextMark);
@@ -219,9 +219,9 @@ public final class YamlReader {
         var place = place(node);
         var blank = new InvisibleCharacters(file, lines).findAt(place, node.getValue());
         if (blank.isPresent()) {
-            throw new Refused(blank.get(), InvisibleCharacters.message(blank.get()));
+            throw new Refused(blank.get(), InvisibleCharacters.describeCharacterAt(blank.get()));
         }
-        var text = InvisibleCharacters.stripped(node.getValue());
+        var text = InvisibleCharacters.stripInvisible(node.getValue());
         return new Scalar(place, text, typeOf(text));
     }
 

@@ -22,18 +22,18 @@ final class Corpus {
     private static final double SCARCITY_THRESHOLD = 2.5;
 
     /// Random times hit a scarce trigger least, so aiming at it gains most.
-    private static final int SCARCE_WEIGHT = 3;
+    private static final int SCARCE_TRIGGER_WEIGHT = 3;
 
     private final List<Entry> entries = new ArrayList<>();
-    private final Map<Integer, Integer> runsWithFeature = new HashMap<>(); // never iterated
+    private final Map<Integer, Integer> runCountByFeature = new HashMap<>(); // never iterated
     private final Map<Trigger, Usage> triggers = new LinkedHashMap<>();
-    private final FiringOdds odds = new FiringOdds();
-    private int runs;
+    private final FiringOdds firingOdds = new FiringOdds();
+    private int runCount;
 
     private static final class Entry {
         private final GuidedPlan plan;
         private final Feedback feedback;
-        private int variations;
+        private int mutationCount;
 
         Entry(GuidedPlan plan, Feedback feedback) {
             this.plan = plan;
@@ -43,13 +43,13 @@ final class Corpus {
 
     private static final class Usage {
         private final SortedSet<String> hosts = new TreeSet<>();
-        private int runs;
+        private int runCount;
         private int occurrences;
         private int timesTargeted;
 
         /// Whether it usually occurs only once or twice in a run.
         boolean isScarce() {
-            return occurrences < SCARCITY_THRESHOLD * runs;
+            return occurrences < SCARCITY_THRESHOLD * runCount;
         }
     }
 
@@ -57,7 +57,7 @@ final class Corpus {
     record Branch(GuidedPlan plan, Feedback feedback, Moment moment) {
 
         /// Whether the fault at a position took effect in that run, as far as is known.
-        boolean tookEffect(int position) {
+        boolean faultTookEffect(int position) {
             return feedback.reach().map(it -> it.effective().contains(position)).orElse(true);
         }
     }
@@ -65,12 +65,12 @@ final class Corpus {
     /// Records the feedback of a run, and keeps its plan if it reached new coverage.
     ///
     /// @param plan empty if the run must not be varied
-    void add(Optional<GuidedPlan> plan, Feedback feedback) {
-        runs++;
-        feedback.reach().ifPresent(odds::add);
+    void recordRun(Optional<GuidedPlan> plan, Feedback feedback) {
+        runCount++;
+        feedback.reach().ifPresent(firingOdds::add);
         boolean isNew = false;
         for (int feature : feedback.features()) {
-            isNew |= runsWithFeature.merge(feature, 1, Integer::sum) == 1;
+            isNew |= runCountByFeature.merge(feature, 1, Integer::sum) == 1;
         }
         for (var moment : feedback.moments()) {
             var usage = triggers.computeIfAbsent(moment.trigger(), _ -> new Usage());
@@ -80,14 +80,14 @@ final class Corpus {
         feedback.moments().stream()
                 .map(Moment::trigger)
                 .distinct()
-                .forEach(trigger -> triggers.get(trigger).runs++);
+                .forEach(trigger -> triggers.get(trigger).runCount++);
         if (isNew && plan.isPresent() && !feedback.moments().isEmpty()) {
             entries.add(new Entry(plan.get(), feedback));
         }
     }
 
     /// The hosts on which a trigger has occurred.
-    List<String> hosts(Trigger trigger) {
+    List<String> hostsThatReached(Trigger trigger) {
         return List.copyOf(triggers.get(trigger).hosts);
     }
 
@@ -105,8 +105,8 @@ final class Corpus {
         return triggers.get(trigger).isScarce();
     }
 
-    FiringOdds odds() {
-        return odds;
+    FiringOdds firingOdds() {
+        return firingOdds;
     }
 
     List<Trigger> triggers() {
@@ -115,9 +115,12 @@ final class Corpus {
 
     /// Chooses a trigger for a new run.
     Optional<Trigger> chooseTrigger(List<Trigger> candidates, PlanRandom dice) {
-        return choose(
+        return chooseWeightedTrigger(
                 candidates,
-                (Usage usage) -> (usage.isScarce() ? SCARCE_WEIGHT : 1.0) * usage.runs / runs,
+                (Usage usage) ->
+                        (usage.isScarce() ? SCARCE_TRIGGER_WEIGHT : 1.0)
+                                * usage.runCount
+                                / runCount,
                 dice);
     }
 
@@ -128,16 +131,17 @@ final class Corpus {
         }
         Entry entry =
                 dice.chooseWeighted(
-                        entries, (Entry it) -> rarity(it.feedback) / (1 + it.variations));
-        entry.variations++;
+                        entries,
+                        (Entry it) -> coverageRarity(it.feedback) / (1 + it.mutationCount));
+        entry.mutationCount++;
         var usable =
                 entry.feedback.moments().stream()
                         .filter(moment ->
                                 isUsable.test(new Branch(entry.plan, entry.feedback, moment)))
                         .toList();
-        return choose(
+        return chooseWeightedTrigger(
                         usable.stream().map(Moment::trigger).distinct().toList(),
-                        it -> 1.0 / it.runs,
+                        it -> 1.0 / it.runCount,
                         dice)
                 .map(trigger -> usable.stream().filter(it -> it.trigger().equals(trigger)).toList())
                 .map(moments ->
@@ -145,7 +149,7 @@ final class Corpus {
     }
 
     /// A group is chosen first, so that verbose logs do not crowd out files and sockets.
-    private Optional<Trigger> choose(
+    private Optional<Trigger> chooseWeightedTrigger(
             List<Trigger> candidates, ToDoubleFunction<Usage> merit, PlanRandom dice) {
         if (candidates.isEmpty()) {
             return Optional.empty();
@@ -162,10 +166,10 @@ final class Corpus {
         return Optional.of(chosen);
     }
 
-    private double rarity(Feedback feedback) {
+    private double coverageRarity(Feedback feedback) {
         double sum = 0;
         for (int feature : feedback.features()) {
-            double seen = runsWithFeature.get(feature);
+            double seen = runCountByFeature.get(feature);
             sum += 1 / (seen * seen);
         }
         return sum;

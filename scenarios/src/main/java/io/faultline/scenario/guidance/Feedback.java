@@ -36,11 +36,11 @@ public record Feedback(
 
     /// These bound the size of a run's record. Each source has one quota for the warm-up and
     /// another for the rest, so that verbose start-up logs cannot hide a recovery.
-    private static final int FEATURES_PER_QUOTA = 2000;
+    private static final int MAX_FEATURES_PER_QUOTA = 2000;
 
-    private static final int TRIGGERS_PER_SOURCE = 24;
-    private static final int MOMENTS_PER_TRIGGER = 3;
-    private static final int TRIGGERS_PER_HOST = 500;
+    private static final int MAX_TRIGGERS_PER_SOURCE = 24;
+    private static final int MAX_MOMENTS_PER_TRIGGER = 3;
+    private static final int MAX_TRIGGERS_PER_HOST = 500;
 
     /// Lines that a host prints within this many nanoseconds are equivalent targets.
     private static final long BURST_WINDOW_NANOS = 200_000;
@@ -58,10 +58,12 @@ public record Feedback(
     /// @param phases the actual phases of the run
     public static Feedback of(Trace trace, Phases phases) {
         var kinds = new ArrayList<Class<?>>(List.of(ProgramStarted.class, FaultTookEffect.class));
-        Arrays.stream(Trigger.Source.values()).forEach(source -> kinds.add(source.kind()));
+        Arrays.stream(Trigger.Source.values())
+                .forEach(source -> kinds.add(source.observationType()));
         var reader = new Reader(phases);
         trace.only(kinds).forEach(reader::read);
-        return new Feedback(reader.features, reader.sample(), Optional.of(reader.reach()));
+        return new Feedback(
+                reader.features, reader.sampleMoments(), Optional.of(reader.buildTriggerReach()));
     }
 
     private static final class Reader {
@@ -73,11 +75,11 @@ public record Feedback(
 
         private final Map<Quota, Integer> usedQuotas = new HashMap<>(); // looked up, never iterated
 
-        private final SortedMap<String, Long> lastStarts = new TreeMap<>();
-        private final Map<String, SortedMap<Integer, Long>> lastTimes =
+        private final SortedMap<String, Long> lastStartMillisByHost = new TreeMap<>();
+        private final Map<String, SortedMap<Integer, Long>> lastTriggerMillisByHost =
                 new HashMap<>(); // never iterated
         private final SortedSet<Integer> effectiveFaults = new TreeSet<>();
-        private long lastFault = -1;
+        private long lastFaultMillis = -1;
 
         private record Quota(Trigger.Source source, boolean isWarmup) {}
 
@@ -96,19 +98,21 @@ public record Feedback(
         void read(Trace.Entry entry) {
             if (entry.what() instanceof ProgramStarted) {
                 processesByHost.remove(entry.actor());
-                lastStarts.merge(entry.actor(), millisIntoChaos(entry.time()), Math::max);
+                lastStartMillisByHost.merge(
+                        entry.actor(), millisIntoChaos(entry.time()), Math::max);
                 return;
             }
             if (entry.what() instanceof FaultTookEffect fault) {
                 effectiveFaults.add(fault.fault());
-                lastFault = Math.max(lastFault, millisIntoChaos(entry.time()));
+                lastFaultMillis = Math.max(lastFaultMillis, millisIntoChaos(entry.time()));
                 return;
             }
             var host =
                     entry.what() instanceof SystemCallObserved call
                             ? call.node().name()
                             : entry.actor();
-            Trigger.of(entry.what()).ifPresent(trigger -> add(trigger, host, entry.time()));
+            Trigger.of(entry.what())
+                    .ifPresent(trigger -> recordOccurrence(trigger, host, entry.time()));
         }
 
         /// Milliseconds from the start of chaos; negative outside it.
@@ -117,34 +121,34 @@ public record Feedback(
             return at.isNegative() || at.compareTo(phases.chaos()) >= 0 ? -1 : at.toMillis();
         }
 
-        TriggerReach reach() {
+        TriggerReach buildTriggerReach() {
             var hosts = new TreeMap<String, TriggerReach.Host>();
-            lastStarts.forEach((host, start) -> {
-                var last = lastTimes.getOrDefault(host, new TreeMap<>());
+            lastStartMillisByHost.forEach((host, start) -> {
+                var last = lastTriggerMillisByHost.getOrDefault(host, new TreeMap<>());
                 hosts.put(
                         host,
                         new TriggerReach.Host(
                                 start, List.copyOf(last.keySet()), List.copyOf(last.values())));
             });
-            return new TriggerReach(effectiveFaults, lastFault, hosts);
+            return new TriggerReach(effectiveFaults, lastFaultMillis, hosts);
         }
 
-        private void add(Trigger trigger, String host, SimTime time) {
-            var last = lastTimes.computeIfAbsent(host, _ -> new TreeMap<>());
+        private void recordOccurrence(Trigger trigger, String host, SimTime time) {
+            var last = lastTriggerMillisByHost.computeIfAbsent(host, _ -> new TreeMap<>());
             if (millisIntoChaos(time) >= 0
-                    && (last.size() < TRIGGERS_PER_HOST
-                            || last.containsKey(trigger.fingerprint()))) {
-                last.put(trigger.fingerprint(), millisIntoChaos(time));
+                    && (last.size() < MAX_TRIGGERS_PER_HOST
+                            || last.containsKey(trigger.stableHash()))) {
+                last.put(trigger.stableHash(), millisIntoChaos(time));
             }
             var life = processesByHost.computeIfAbsent(host, _ -> new Life());
             var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
             var quota = new Quota(trigger.source(), at.isNegative());
-            if (usedQuotas.getOrDefault(quota, 0) < FEATURES_PER_QUOTA
+            if (usedQuotas.getOrDefault(quota, 0) < MAX_FEATURES_PER_QUOTA
                     && life.reachedTriggers.add(trigger)) {
                 int before = features.size();
-                features.add(trigger.fingerprint());
-                features.add(1_000_003 * life.lastTriggerFingerprint ^ trigger.fingerprint());
-                life.lastTriggerFingerprint = trigger.fingerprint();
+                features.add(trigger.stableHash());
+                features.add(1_000_003 * life.lastTriggerFingerprint ^ trigger.stableHash());
+                life.lastTriggerFingerprint = trigger.stableHash();
                 usedQuotas.merge(quota, features.size() - before, Integer::sum);
             }
             if (trigger.source() == Trigger.Source.PRINTED) {
@@ -159,7 +163,7 @@ public record Feedback(
             }
         }
 
-        List<Moment> sample() {
+        List<Moment> sampleMoments() {
             var sample = new ArrayList<Moment>();
             for (var source : Trigger.Source.values()) {
                 var found =
@@ -167,8 +171,8 @@ public record Feedback(
                                 .filter(it -> it.getFirst().trigger().source() == source)
                                 .sorted(Comparator.comparingInt(List::size))
                                 .toList();
-                sampleEvenly(found, TRIGGERS_PER_SOURCE)
-                        .forEach(it -> sample.addAll(sampleEvenly(it, MOMENTS_PER_TRIGGER)));
+                sampleEvenly(found, MAX_TRIGGERS_PER_SOURCE)
+                        .forEach(it -> sample.addAll(sampleEvenly(it, MAX_MOMENTS_PER_TRIGGER)));
             }
             return sample;
         }

@@ -29,18 +29,19 @@ final class FiringOdds {
     ///
     /// @param lastTimeByTrigger the last occurrence of each trigger, by fingerprint; looked up,
     ///   never iterated
-    private record History(long lastStart, long lastFault, Map<Integer, Long> lastTimeByTrigger) {
+    private record History(
+            long lastStartMillis, long lastFaultMillis, Map<Integer, Long> lastTimeByTrigger) {
 
-        Outlook outlook(long from) {
-            if (lastStart >= from) {
+        Outlook outlookFrom(long from) {
+            if (lastStartMillis >= from) {
                 return Outlook.RESTART;
             }
-            return lastFault >= from ? Outlook.FAULT : Outlook.QUIET;
+            return lastFaultMillis >= from ? Outlook.FAULT : Outlook.QUIET;
         }
     }
 
     /// The empty key stands for any host. Looked up, never iterated.
-    private final Map<Optional<String>, List<History>> histories = new HashMap<>();
+    private final Map<Optional<String>, List<History>> historiesByHost = new HashMap<>();
 
     void add(TriggerReach reach) {
         var anywhere = new HashMap<Integer, Long>();
@@ -62,17 +63,17 @@ final class FiringOdds {
     }
 
     private void add(Optional<String> host, History history) {
-        histories.computeIfAbsent(host, _ -> new ArrayList<>()).add(history);
+        historiesByHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(history);
     }
 
     /// @param host empty for any
     /// @param from when the window opens, in milliseconds from the start of chaos
     double firingProbability(Trigger trigger, Optional<String> host, long from, Outlook outlook) {
-        int fingerprint = trigger.fingerprint();
+        int fingerprint = trigger.stableHash();
         int runs = 0;
         int hits = 0;
-        for (var history : histories.getOrDefault(host, List.of())) {
-            if (history.outlook(from) == outlook) {
+        for (var history : historiesByHost.getOrDefault(host, List.of())) {
+            if (history.outlookFrom(from) == outlook) {
                 runs++;
                 hits += history.lastTimeByTrigger().getOrDefault(fingerprint, -1L) >= from ? 1 : 0;
             }

@@ -53,7 +53,7 @@ public record GuidedPlan(
     }
 
     /// The same changes, as `--set` takes them.
-    public SequencedMap<String, String> settings() {
+    public SequencedMap<String, String> toSettingOverrides() {
         var settings = new LinkedHashMap<String, String>();
         settings.put("seed", Long.toString(seed));
         settings.put("swarm", "null");

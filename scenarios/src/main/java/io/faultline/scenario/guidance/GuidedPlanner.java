@@ -39,7 +39,7 @@ public final class GuidedPlanner {
 
     /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
     /// start within this time after its moment, and times no new ones there.
-    private static final Duration LOOKAHEAD = Duration.ofMillis(1001);
+    private static final Duration KEPT_FAULTS_LOOKAHEAD = Duration.ofMillis(1001);
 
     /// Its multiples spread evenly, so any few consecutive seeds cover all tempos.
     private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
@@ -73,15 +73,15 @@ public final class GuidedPlanner {
     ///
     /// @param plan empty if the run must not be varied
     public void addToCorpus(Optional<GuidedPlan> plan, Feedback feedback) {
-        corpus.add(plan, feedback);
+        corpus.recordRun(plan, feedback);
     }
 
     /// The plan for a seed of the search.
-    public GuidedPlan plan(long seed) {
+    public GuidedPlan generatePlan(long seed) {
         var dice = new PlanRandom(new RandomStreams(seed).stream("guide"));
         double pace = (seed * GOLDEN_RATIO >>> 11) * 0x1p-53;
         var branch =
-                dice.chance(MUTATION_FRACTION)
+                dice.trueWithProbability(MUTATION_FRACTION)
                         ? corpus.chooseBranch(
                                 it -> faultsBeforeBranch(it).size() < sampler.maxGeneratedFaults(),
                                 dice)
@@ -92,7 +92,7 @@ public final class GuidedPlanner {
         var builder =
                 new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaosDuration, pace, dice);
         addFaults(builder, 0, sampler.maxGeneratedFaults(), pace, dice);
-        boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD_FRACTION);
+        boolean variesLoad = mayVaryLoad && dice.trueWithProbability(VARIED_LOAD_FRACTION);
         return new GuidedPlan(seed, variesLoad, sampler.explicitFaults(seed), builder.faults());
     }
 
@@ -102,10 +102,10 @@ public final class GuidedPlanner {
         var faults = new ArrayList<>(faultsBeforeBranch(branch));
         var idle =
                 IntStream.range(0, faults.size())
-                        .filter(i -> !branch.tookEffect(parent.declaredFaults().size() + i))
+                        .filter(i -> !branch.faultTookEffect(parent.declaredFaults().size() + i))
                         .boxed()
                         .collect(Collectors.toCollection(ArrayDeque::new));
-        long earliest = moment.at().plus(LOOKAHEAD).toMillis() + 1;
+        long earliest = moment.at().plus(KEPT_FAULTS_LOOKAHEAD).toMillis() + 1;
         int slots =
                 earliest < chaosDuration.toMillis()
                         ? sampler.maxGeneratedFaults() - faults.size() + idle.size() - 1
@@ -113,7 +113,7 @@ public final class GuidedPlanner {
         var builder =
                 new PlanBuilder(
                         sampler, corpus.hostsWithFiles(), earliest, chaosDuration, pace, dice);
-        builder.addAimed(
+        builder.addTriggeredFault(
                 new TriggerWindow(
                         moment.trigger(), Optional.of(moment.host()), moment.at().toMillis()),
                 slots == 0,
@@ -133,7 +133,7 @@ public final class GuidedPlanner {
     /// The faults of a plan up to the last one that can affect the run before the moment.
     private static List<PlannedFault> faultsBeforeBranch(Branch branch) {
         var faults = branch.plan().generatedFaults();
-        var horizon = branch.moment().at().plus(LOOKAHEAD);
+        var horizon = branch.moment().at().plus(KEPT_FAULTS_LOOKAHEAD);
         int count = faults.size();
         while (count > 0 && faults.get(count - 1).earliest().compareTo(horizon) > 0) {
             count--;
@@ -144,22 +144,25 @@ public final class GuidedPlanner {
     /// Adds up to `slots` faults. Short faults leave room for more aimed ones.
     private void addFaults(
             PlanBuilder builder, long earliest, int slots, double pace, PlanRandom dice) {
-        boolean restarts = slots > 2 && dice.chance(FINAL_RESTART_FRACTION) && builder.addRestart();
+        boolean restarts =
+                slots > 2
+                        && dice.trueWithProbability(FINAL_RESTART_FRACTION)
+                        && builder.addFinalRestart();
         int left = restarts ? slots - 1 : slots;
         boolean isMostlyAimed =
-                dice.chance(MOSTLY_AIMED_FRACTION * (1 - pace))
+                dice.trueWithProbability(MOSTLY_AIMED_FRACTION * (1 - pace))
                         && !corpus.hostsWithFiles().isEmpty();
         double share = isMostlyAimed ? dice.uniform(0.5, 0.9) : dice.uniform(0.1, 0.45);
         int aimed =
                 corpus.triggers().isEmpty()
                         ? 0
                         : Math.clamp(Math.round(left * share), 0, Math.max(0, left - 1));
-        builder.addTimed(left - aimed);
+        builder.addTimedFaults(left - aimed);
         var aims =
                 new TriggerWindowSelector(
                         corpus, builder.timedFaults(), earliest, chaosDuration.toMillis(), dice);
         for (int i = 0; i < aimed; i++) {
-            aims.next().ifPresent(aim -> builder.addAimed(aim, false, aimed));
+            aims.chooseNextWindow().ifPresent(aim -> builder.addTriggeredFault(aim, false, aimed));
         }
     }
 }

@@ -45,11 +45,11 @@ final class PlanBuilder {
     /// The fraction of plans with one long outage, whose victim falls behind during the others.
     private static final double LONG_OUTAGE_FRACTION = 0.5;
 
-    private static final int MAX_REPEATS = 4;
+    private static final int MAX_FAULT_REPEATS = 4;
     private static final long MAX_DELAY = 1000;
 
     /// The load of all aimed faults together, if each occurrence fires.
-    private static final double AIMED_LOAD = 0.25;
+    private static final double TRIGGERED_FAULT_LOAD = 0.25;
 
     /// The fraction of aimed faults that may last long enough for timeouts, whatever their load.
     private static final double UNBOUNDED_FAULT_FRACTION = 0.1;
@@ -59,8 +59,8 @@ final class PlanBuilder {
     private final PlanRandom random;
     private final long earliestMillis;
     private final long chaosMillis;
-    private final double tempo;
-    private final List<String> kinds;
+    private final double typicalFaultMillis;
+    private final List<String> faultKinds;
     private final List<PlannedFault> faults = new ArrayList<>();
 
     private final TimedFaults timedFaults;
@@ -80,27 +80,29 @@ final class PlanBuilder {
         this.earliestMillis = earliestMillis;
         this.chaosMillis = chaosMillis.toMillis();
         this.timedFaults = new TimedFaults(this.chaosMillis);
-        this.tempo =
+        this.typicalFaultMillis =
                 Math.max(
                         1,
                         this.chaosMillis
                                 * FASTEST_TEMPO
                                 * StrictMath.pow(SLOWEST_TEMPO / FASTEST_TEMPO, pace));
-        this.kinds = enabledKinds();
+        this.faultKinds = chooseFaultKinds();
     }
 
     /// A random subset, because one kind can mask another, but with an outage if any is allowed.
-    private List<String> enabledKinds() {
-        var all = sampler.kinds();
+    private List<String> chooseFaultKinds() {
+        var all = sampler.faultKinds();
         double share = random.uniform(0.1, 0.7);
-        var enabled = new ArrayList<>(all.stream().filter(_ -> random.chance(share)).toList());
+        var enabled =
+                new ArrayList<>(
+                        all.stream().filter(_ -> random.trueWithProbability(share)).toList());
         if (enabled.stream().noneMatch(FaultSampler::isOutage)) {
-            enabled.add(random.chooseUniformly(preferOutages(all)));
+            enabled.add(random.chooseUniformly(outageKindsOrAll(all)));
         }
         return enabled;
     }
 
-    private static List<String> preferOutages(List<String> kinds) {
+    private static List<String> outageKindsOrAll(List<String> kinds) {
         var outages = kinds.stream().filter(FaultSampler::isOutage).toList();
         return outages.isEmpty() ? kinds : outages;
     }
@@ -113,50 +115,60 @@ final class PlanBuilder {
     /// Kills the targets that write files, shortly before the end of chaos.
     ///
     /// @return whether the swarm allows that
-    boolean addRestart() {
+    boolean addFinalRestart() {
         var victims =
-                sampler.targets().stream()
+                sampler.faultTargets().stream()
                         .filter(it -> hostsWithFiles.contains(it.name()))
                         .toList();
         long start = chaosMillis - 1 - chaosMillis / 200;
-        if (victims.isEmpty() || lethalKinds().isEmpty() || start < earliestMillis) {
+        if (victims.isEmpty() || processKillingKinds().isEmpty() || start < earliestMillis) {
             return false;
         }
-        return fault(victims, lethalKinds())
-                .map(it -> faults.add(new PlannedFault(new During(span(start, chaosMillis)), it)))
+        return sampleFault(victims, processKillingKinds())
+                .map(it ->
+                        faults.add(
+                                new PlannedFault(new During(spanOfMillis(start, chaosMillis)), it)))
                 .isPresent();
     }
 
-    private List<String> lethalKinds() {
-        return sampler.kinds().stream().filter(FaultSampler::killsProcesses).toList();
+    private List<String> processKillingKinds() {
+        return sampler.faultKinds().stream().filter(FaultSampler::killsProcesses).toList();
     }
 
     /// Adds up to `slots` timed faults. They repeat if the load needs more than that.
-    void addTimed(int slots) {
+    void addTimedFaults(int slots) {
         long left = chaosMillis - earliestMillis;
         if (left < 1 || slots < 1) {
             return;
         }
         int limit = faults.size() + slots;
-        if (slots > 1 && random.chance(LONG_OUTAGE_FRACTION)) {
+        if (slots > 1 && random.trueWithProbability(LONG_OUTAGE_FRACTION)) {
             long start = earliestMillis + (long) random.uniform(0, 0.6 * left);
-            addTimed(start, 1 + (long) random.uniform(0.3 * left, left), 1);
+            addTimedFaults(start, 1 + (long) random.uniform(0.3 * left, left), 1);
         }
         double budget =
                 left
                         * random.logUniform(MIN_FAULT_LOAD, MAX_FAULT_LOAD)
-                        * Math.max(2, sampler.targets().size());
-        int repeats = Math.clamp((long) Math.ceil(budget / (1.5 * tempo * slots)), 1, MAX_REPEATS);
+                        * Math.max(2, sampler.faultTargets().size());
+        int repeats =
+                Math.clamp(
+                        (long) Math.ceil(budget / (1.5 * typicalFaultMillis * slots)),
+                        1,
+                        MAX_FAULT_REPEATS);
         for (int i = 0; i < slots && faults.size() < limit && budget > 0; i++) {
             long length = chooseDuration();
-            budget -= addTimed(chooseStart(length), length, length > 3 * tempo ? 1 : repeats);
+            budget -=
+                    addTimedFaults(
+                            chooseStart(length),
+                            length,
+                            length > 3 * typicalFaultMillis ? 1 : repeats);
         }
     }
 
     /// The first fault is an outage of named hosts, so that the plan is certain to take effect.
     ///
     /// @return the load that it adds, in milliseconds of one host's outage
-    private double addTimed(long start, long length, int repeats) {
+    private double addTimedFaults(long start, long length, int repeats) {
         boolean isFirst =
                 timedFaults.injections().isEmpty()
                         && faults.stream().noneMatch(it -> it.schedule() instanceof After);
@@ -165,20 +177,22 @@ final class PlanBuilder {
             return 0;
         }
         var named =
-                fault(
+                sampleFault(
                         victims,
-                        isFirst || isBrief(length) || random.chance(0.5)
-                                ? preferOutages(kinds)
-                                : kinds);
+                        isFirst || isTooBriefToMeetIo(length) || random.trueWithProbability(0.5)
+                                ? outageKindsOrAll(faultKinds)
+                                : faultKinds);
         var fault =
                 named.map(it ->
-                        isFirst || length > 3 * tempo || timedFaults.isFaultActive(start)
+                        isFirst
+                                        || length > 3 * typicalFaultMillis
+                                        || timedFaults.isFaultActive(start)
                                 ? it
                                 : maybeTargetRole(it));
         if (fault.isEmpty()) {
             return 0;
         }
-        long period = length + (long) (tempo * random.logUniform(0.5, 6)) + 1;
+        long period = length + (long) (typicalFaultMillis * random.logUniform(0.5, 6)) + 1;
         // A periodic fault is first injected one period after the start of its window.
         long times =
                 start - period < earliestMillis
@@ -187,12 +201,12 @@ final class PlanBuilder {
         long end = Math.min(chaosMillis, start + (times - 1) * period + length);
         faults.add(
                 times == 1
-                        ? new PlannedFault(new During(span(start, end)), fault.get())
+                        ? new PlannedFault(new During(spanOfMillis(start, end)), fault.get())
                         : new PlannedFault(
                                 new Every(Duration.ofMillis(period)),
                                 Optional.of(new Constant(length * NANOS_PER_MILLI)),
                                 Optional.empty(),
-                                Optional.of(span(start - period, end)),
+                                Optional.of(spanOfMillis(start - period, end)),
                                 Optional.empty(),
                                 fault.get()));
         boolean isOutage = FaultSampler.isOutage(Kind.name(fault.get()));
@@ -212,37 +226,38 @@ final class PlanBuilder {
     /// Mostly one host, and none on which the fault would mask another or be masked.
     private List<NodeId> chooseVictims(long from, long to) {
         var up =
-                sampler.targets().stream()
+                sampler.faultTargets().stream()
                         .filter(it ->
                                 !timedFaults.isDown(it, from)
-                                        && !timedFaults.wouldMask(it, from, to))
+                                        && !timedFaults.wouldCoverEarlierOutage(it, from, to))
                         .toList();
         if (up.isEmpty()) {
             return up;
         }
         var first = random.chooseUniformly(up);
-        boolean areSeveral = random.chance(0.12);
+        boolean areSeveral = random.trueWithProbability(0.12);
         return up.stream()
-                .filter(it -> it.equals(first) || areSeveral && random.chance(0.6))
+                .filter(it -> it.equals(first) || areSeveral && random.trueWithProbability(0.6))
                 .toList();
     }
 
     /// The holder of a role is the most consequential victim, and a random choice rarely hits it.
     private Fault maybeTargetRole(Fault fault) {
-        var roles = sampler.roles();
-        return roles.isEmpty() || !random.chance(0.3)
+        var roles = sampler.roleNames();
+        return roles.isEmpty() || !random.trueWithProbability(0.3)
                 ? fault
                 : sampler.retargetToRole(random.chooseUniformly(roles), fault);
     }
 
     /// Often shortly after the start or end of another fault; else anywhere.
     private long chooseStart(long length) {
-        if (!timedFaults.injections().isEmpty() && random.chance(0.3)) {
+        if (!timedFaults.injections().isEmpty() && random.trueWithProbability(0.3)) {
             var other = random.chooseUniformly(timedFaults.injections());
             long soon =
-                    (random.chance(0.4) ? other.from() : other.to())
-                            + (long) (tempo * random.logUniform(0.01, 1));
-            if (soon >= earliestMillis && soon < chaosMillis - Math.min(length, tempo) / 2) {
+                    (random.trueWithProbability(0.4) ? other.from() : other.to())
+                            + (long) (typicalFaultMillis * random.logUniform(0.01, 1));
+            if (soon >= earliestMillis
+                    && soon < chaosMillis - Math.min(length, typicalFaultMillis) / 2) {
                 return soon;
             }
         }
@@ -252,7 +267,7 @@ final class PlanBuilder {
     }
 
     /// Whether a fault that needs a message or a disk operation would probably meet none.
-    private boolean isBrief(long length) {
+    private boolean isTooBriefToMeetIo(long length) {
         return length < chaosMillis * FASTEST_TEMPO / 2;
     }
 
@@ -261,11 +276,11 @@ final class PlanBuilder {
         double choice = random.uniform(0, 1);
         double length;
         if (choice < 0.12) {
-            length = random.logUniform(1, tempo);
+            length = random.logUniform(1, typicalFaultMillis);
         } else if (choice < 0.22) {
-            length = random.logUniform(tempo, chaosMillis);
+            length = random.logUniform(typicalFaultMillis, chaosMillis);
         } else {
-            length = tempo * random.logUniform(0.4, 2.5);
+            length = typicalFaultMillis * random.logUniform(0.4, 2.5);
         }
         return Math.max(1, (long) length);
     }
@@ -279,34 +294,34 @@ final class PlanBuilder {
     ///
     /// @param mustTakeEffect whether it has to be an immediate outage of named hosts
     /// @param peers the number of aimed faults in the plan
-    void addAimed(TriggerWindow aim, boolean mustTakeEffect, int peers) {
-        int times = 1 + random.random().nextInt(MAX_REPEATS - 1);
+    void addTriggeredFault(TriggerWindow aim, boolean mustTakeEffect, int peers) {
+        int times = 1 + random.random().nextInt(MAX_FAULT_REPEATS - 1);
         double share =
-                AIMED_LOAD
+                TRIGGERED_FAULT_LOAD
                         * (chaosMillis - earliestMillis)
-                        * Math.max(2, sampler.targets().size())
+                        * Math.max(2, sampler.faultTargets().size())
                         / peers;
         long length =
                 Math.clamp(
                         (long)
-                                (random.chance(UNBOUNDED_FAULT_FRACTION)
-                                        ? 3 * tempo
+                                (random.trueWithProbability(UNBOUNDED_FAULT_FRACTION)
+                                        ? 3 * typicalFaultMillis
                                         : share / times),
                         1,
                         chooseDuration());
         var own = aim.host().map(NodeId::new);
         boolean isCrashPoint = own.filter(it -> isCrashPoint(aim.trigger(), it)).isPresent();
-        var victims = isCrashPoint ? List.of(own.get()) : chooseVictims(own, aim.from());
+        var victims = isCrashPoint ? List.of(own.get()) : chooseVictims(own, aim.fromMillis());
         var delay = mustTakeEffect || isCrashPoint ? new Constant(0) : chooseDelay();
         var choices =
-                mustTakeEffect || isBrief(length) || random.chance(0.6)
-                        ? preferOutages(kinds)
-                        : kinds;
-        fault(victims, isCrashPoint ? lethalKinds() : choices)
+                mustTakeEffect || isTooBriefToMeetIo(length) || random.trueWithProbability(0.6)
+                        ? outageKindsOrAll(faultKinds)
+                        : faultKinds;
+        sampleFault(victims, isCrashPoint ? processKillingKinds() : choices)
                 .map(it ->
                         mustTakeEffect
                                         || own.filter(victims::contains).isPresent()
-                                        || !random.chance(0.5)
+                                        || !random.trueWithProbability(0.5)
                                 ? it
                                 : maybeTargetRole(it))
                 .ifPresent(fault ->
@@ -315,7 +330,7 @@ final class PlanBuilder {
                                         aim.trigger().scheduleAfter(aim.host(), delay),
                                         Optional.of(new Constant(length * NANOS_PER_MILLI)),
                                         Optional.empty(),
-                                        Optional.of(span(aim.from(), chaosMillis)),
+                                        Optional.of(spanOfMillis(aim.fromMillis(), chaosMillis)),
                                         Optional.of(times),
                                         fault)));
     }
@@ -323,33 +338,33 @@ final class PlanBuilder {
     /// Whether the host is killed exactly at the trigger, even in a plan without other kills. That
     /// is the hardest test of a file operation.
     private boolean isCrashPoint(Trigger trigger, NodeId host) {
-        return sampler.targets().contains(host)
+        return sampler.faultTargets().contains(host)
                 && !hostsWithFiles.isEmpty()
-                && !lethalKinds().isEmpty()
-                && random.chance(trigger.source().isFileOperation() ? 0.6 : 0.2);
+                && !processKillingKinds().isEmpty()
+                && random.trueWithProbability(trigger.source().isFileOperation() ? 0.6 : 0.2);
     }
 
     /// The host of the trigger, another one that is likely to be up, or occasionally all.
     private List<NodeId> chooseVictims(Optional<NodeId> host, long from) {
-        var targets = sampler.targets();
+        var targets = sampler.faultTargets();
         var own = host.filter(targets::contains);
         var others =
                 targets.stream()
                         .filter(it -> !own.equals(Optional.of(it)) && !timedFaults.isDown(it, from))
                         .toList();
-        if (others.isEmpty() || own.isPresent() && random.chance(0.5)) {
+        if (others.isEmpty() || own.isPresent() && random.trueWithProbability(0.5)) {
             return own.map(List::of).orElse(targets);
         }
-        return random.chance(0.12) ? targets : List.of(random.chooseUniformly(others));
+        return random.trueWithProbability(0.12) ? targets : List.of(random.chooseUniformly(others));
     }
 
     private Distribution chooseDelay() {
-        return random.chance(0.4)
+        return random.trueWithProbability(0.4)
                 ? new Constant(0)
                 : new Uniform(0, Math.round(random.logUniform(1, MAX_DELAY)) * NANOS_PER_MILLI);
     }
 
-    private Optional<Fault> fault(List<NodeId> victims, List<String> choices) {
+    private Optional<Fault> sampleFault(List<NodeId> victims, List<String> choices) {
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             // Some kinds cannot target all hosts at once.
             var hosts = i < MAX_ATTEMPTS / 2 ? victims : victims.subList(0, 1);
@@ -366,7 +381,7 @@ final class PlanBuilder {
         return Optional.empty();
     }
 
-    private static Span span(long from, long to) {
+    private static Span spanOfMillis(long from, long to) {
         return new Span(Duration.ofMillis(from), Duration.ofMillis(to));
     }
 }

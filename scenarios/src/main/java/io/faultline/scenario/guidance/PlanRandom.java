@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 /// which a guided search generates one fault plan.
 record PlanRandom(RandomStream random) {
 
-    boolean chance(double probability) {
+    boolean trueWithProbability(double probability) {
         return random.nextBoolean(probability);
     }
 

@@ -14,8 +14,8 @@ final class TimedFaults {
     /// One injection of a timed fault.
     ///
     /// @param downHosts the hosts that it takes out of service; empty if a role chooses them
-    /// @param restarts whether its victims start again at its end
-    record Strike(long from, long to, List<NodeId> downHosts, boolean restarts) {}
+    /// @param restartsTargets whether its victims start again at its end
+    record Strike(long from, long to, List<NodeId> downHosts, boolean restartsTargets) {}
 
     private final List<Strike> injections = new ArrayList<>();
     private final long chaosMillis;
@@ -44,21 +44,21 @@ final class TimedFaults {
     }
 
     /// Whether an outage would contain all of an earlier planned one.
-    boolean wouldMask(NodeId host, long from, long to) {
+    boolean wouldCoverEarlierOutage(NodeId host, long from, long to) {
         return injections.stream()
                 .anyMatch(it -> from <= it.from && it.to <= to && it.downHosts.contains(host));
     }
 
     /// @param host empty for any
-    Outlook outlook(Optional<String> host, long from) {
+    Outlook outlookFrom(Optional<String> host, long from) {
         boolean restarts =
                 injections.stream()
-                        .filter(it -> it.restarts && from <= it.to && it.to < chaosMillis)
+                        .filter(it -> it.restartsTargets && from <= it.to && it.to < chaosMillis)
                         .anyMatch(it ->
                                 host.map(NodeId::new)
                                         .map(node ->
                                                 it.downHosts.contains(node)
-                                                        && isUpAfter(node, it.to))
+                                                        && recoversBeforeChaosEnds(node, it.to))
                                         .orElse(true));
         if (restarts) {
             return Outlook.RESTART;
@@ -67,7 +67,7 @@ final class TimedFaults {
     }
 
     /// Whether a host is in service again before the end of chaos.
-    boolean isUpAfter(NodeId host, long time) {
+    boolean recoversBeforeChaosEnds(NodeId host, long time) {
         return !isDown(host, time)
                 || injections.stream()
                         .anyMatch(

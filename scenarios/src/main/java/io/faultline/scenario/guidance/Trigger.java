@@ -40,25 +40,25 @@ public record Trigger(Source source, String detail) {
         PORT_OPENED(PortOpened.class, "port"),
         PORT_CLOSED(PortClosed.class, "port");
 
-        private final Class<? extends Observed> kind;
-        private final String field;
+        private final Class<? extends Observed> observationType;
+        private final String matchedField;
 
-        Source(Class<? extends Observed> kind, String field) {
-            this.kind = kind;
-            this.field = field;
+        Source(Class<? extends Observed> observationType, String matchedField) {
+            this.observationType = observationType;
+            this.matchedField = matchedField;
         }
 
-        Class<? extends Observed> kind() {
-            return kind;
+        Class<? extends Observed> observationType() {
+            return observationType;
         }
 
         boolean isFileOperation() {
-            return "file".equals(field);
+            return "file".equals(matchedField);
         }
 
         /// Output, files or sockets.
         String group() {
-            return field;
+            return matchedField;
         }
     }
 
@@ -67,23 +67,23 @@ public record Trigger(Source source, String detail) {
         return switch (what) {
             case Printed it ->
                     TriggerPatterns.linePattern(it.line()).map(t -> new Trigger(Source.PRINTED, t));
-            case FileCreated it -> file(Source.FILE_CREATED, it.file());
-            case FileRenamed it -> file(Source.FILE_RENAMED, it.file());
-            case FileDeleted it -> file(Source.FILE_DELETED, it.file());
-            case FsyncStarted it -> file(Source.FSYNC_STARTED, it.file());
-            case FsyncFinished it -> file(Source.FSYNC_FINISHED, it.file());
-            case ConnectionOpened it -> port(Source.CONNECTION_OPENED, it.port());
-            case PortOpened it -> port(Source.PORT_OPENED, it.port());
-            case PortClosed it -> port(Source.PORT_CLOSED, it.port());
+            case FileCreated it -> ofFile(Source.FILE_CREATED, it.file());
+            case FileRenamed it -> ofFile(Source.FILE_RENAMED, it.file());
+            case FileDeleted it -> ofFile(Source.FILE_DELETED, it.file());
+            case FsyncStarted it -> ofFile(Source.FSYNC_STARTED, it.file());
+            case FsyncFinished it -> ofFile(Source.FSYNC_FINISHED, it.file());
+            case ConnectionOpened it -> ofPort(Source.CONNECTION_OPENED, it.port());
+            case PortOpened it -> ofPort(Source.PORT_OPENED, it.port());
+            case PortClosed it -> ofPort(Source.PORT_CLOSED, it.port());
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Trigger> file(Source source, String name) {
+    private static Optional<Trigger> ofFile(Source source, String name) {
         return Optional.of(new Trigger(source, TriggerPatterns.file(name)));
     }
 
-    private static Optional<Trigger> port(Source source, int port) {
+    private static Optional<Trigger> ofPort(Source source, int port) {
         return Optional.of(new Trigger(source, Integer.toString(port)));
     }
 
@@ -91,17 +91,18 @@ public record Trigger(Source source, String detail) {
     After scheduleAfter(Optional<String> host, Distribution delay) {
         var values = new LinkedHashMap<String, Object>();
         values.put(
-                source.field,
-                "port".equals(source.field)
+                source.matchedField,
+                "port".equals(source.matchedField)
                         ? Integer.valueOf(detail)
                         : RegexLiteral.in("/" + detail + "/").orElseThrow());
-        boolean namesHost = SystemCallObserved.class.isAssignableFrom(source.kind);
+        boolean namesHost = SystemCallObserved.class.isAssignableFrom(source.observationType);
         host.filter(_ -> namesHost).ifPresent(it -> values.put("node", new NodeId(it)));
-        return new After(new Pattern<>(source.kind, values), host.filter(_ -> !namesHost), delay);
+        return new After(
+                new Pattern<>(source.observationType, values), host.filter(_ -> !namesHost), delay);
     }
 
     /// The same in every JVM, unlike the hash code of an enum.
-    int fingerprint() {
+    int stableHash() {
         return 31 * detail.hashCode() + source.name().hashCode();
     }
 }

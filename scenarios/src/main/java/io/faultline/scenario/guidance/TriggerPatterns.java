@@ -16,7 +16,7 @@ final class TriggerPatterns {
     private static final String REGEX_METACHARACTERS = "\\.[]{}()*+?^$|";
 
     /// Possessive, so that a name with many variable words cannot cause backtracking.
-    private static final String ANY_WORD = "[\\w-]++";
+    private static final String ANY_WORD_REGEX = "[\\w-]++";
 
     private TriggerPatterns() {}
 
@@ -30,7 +30,7 @@ final class TriggerPatterns {
         int from = 0;
         for (int at = 0; at < length; ) {
             int end = wordEnd(line, at, length);
-            boolean isVariable = !isConstant(line, at, end);
+            boolean isVariable = !isConstantWord(line, at, end);
             if (isVariable || end == length) {
                 int to = isVariable ? at : end;
                 if (to - from > longest.length()) {
@@ -47,9 +47,9 @@ final class TriggerPatterns {
                 && isWordPart(longest.charAt(cut - 1))) {
             cut++;
         }
-        return Optional.of(trimmed(longest.substring(cut)))
+        return Optional.of(trimNonLetters(longest.substring(cut)))
                 .filter(it -> it.length() >= MIN_PATTERN_LENGTH)
-                .map(TriggerPatterns::quoted);
+                .map(TriggerPatterns::escapeRegex);
     }
 
     /// The whole name, with a wildcard for each variable word.
@@ -57,8 +57,8 @@ final class TriggerPatterns {
         var expression = new StringBuilder("^");
         for (int at = 0; at < name.length(); ) {
             int end = wordEnd(name, at, name.length());
-            boolean isVariable = isWordPart(name.charAt(at)) && !isConstant(name, at, end);
-            expression.append(isVariable ? ANY_WORD : quoted(name.substring(at, end)));
+            boolean isVariable = isWordPart(name.charAt(at)) && !isConstantWord(name, at, end);
+            expression.append(isVariable ? ANY_WORD_REGEX : escapeRegex(name.substring(at, end)));
             at = end;
         }
         return expression.append('$').toString();
@@ -77,7 +77,7 @@ final class TriggerPatterns {
         return c == '-' || c == '_' || c < 128 && Character.isLetterOrDigit(c);
     }
 
-    private static boolean isConstant(String text, int from, int to) {
+    private static boolean isConstantWord(String text, int from, int to) {
         for (int i = from; i < to; i++) {
             char c = text.charAt(i);
             if (Character.isDigit(c) || Character.isISOControl(c) || Character.isSurrogate(c)) {
@@ -87,7 +87,7 @@ final class TriggerPatterns {
         return true;
     }
 
-    private static String trimmed(String text) {
+    private static String trimNonLetters(String text) {
         int from = 0;
         int to = text.length();
         while (from < to && !Character.isLetter(text.charAt(from))) {
@@ -99,7 +99,7 @@ final class TriggerPatterns {
         return text.substring(from, to);
     }
 
-    private static String quoted(String text) {
+    private static String escapeRegex(String text) {
         var quoted = new StringBuilder();
         int from = 0;
         for (int i = 0; i < text.length(); i++) {

@@ -6,5 +6,5 @@ import java.util.Optional;
 /// an fsync, occurs on a host after a given time. A fault that waits for one is an "aimed" fault.
 ///
 /// @param host where the trigger must occur; empty for any host
-/// @param from when the window opens, in milliseconds from the start of chaos
-record TriggerWindow(Trigger trigger, Optional<String> host, long from) {}
+/// @param fromMillis when the window opens, in milliseconds from the start of chaos
+record TriggerWindow(Trigger trigger, Optional<String> host, long fromMillis) {}

@@ -41,13 +41,14 @@ final class TriggerWindowSelector {
     }
 
     /// Empty if no trigger is likely to occur.
-    Optional<TriggerWindow> next() {
-        if (random.chance(LONG_SHOT_FRACTION)) {
+    Optional<TriggerWindow> chooseNextWindow() {
+        if (random.trueWithProbability(LONG_SHOT_FRACTION)) {
             return corpus.chooseTrigger(corpus.triggers(), random)
                     .map(it ->
                             new TriggerWindow(
                                     it,
-                                    Optional.of(random.chooseUniformly(corpus.hosts(it))),
+                                    Optional.of(
+                                            random.chooseUniformly(corpus.hostsThatReached(it))),
                                     earliestMillis));
         }
         return corpus.chooseTrigger(likelyCandidates, random).map(this::chooseWindow);
@@ -67,33 +68,36 @@ final class TriggerWindowSelector {
     /// Often the start or end of a timed fault, since rare events occur while the system reacts.
     private long chooseWindowStart() {
         var all = timedFaults.injections();
-        if (all.isEmpty() || random.chance(0.5)) {
+        if (all.isEmpty() || random.trueWithProbability(0.5)) {
             return (long)
                     random.uniform(
                             earliestMillis, earliestMillis + 0.8 * (chaosMillis - earliestMillis));
         }
         var strike = random.chooseUniformly(all);
-        return strike.to() < chaosMillis && random.chance(0.6) ? strike.to() : strike.from();
+        return strike.to() < chaosMillis && random.trueWithProbability(0.6)
+                ? strike.to()
+                : strike.from();
     }
 
     /// The likely aims at single hosts, or else at any host.
     private List<TriggerWindow> likelyCandidates(Trigger trigger, long from) {
         var onHosts =
-                corpus.hosts(trigger).stream()
-                        .filter(host -> timedFaults.isUpAfter(new NodeId(host), from))
+                corpus.hostsThatReached(trigger).stream()
+                        .filter(host -> timedFaults.recoversBeforeChaosEnds(new NodeId(host), from))
                         .map(host -> new TriggerWindow(trigger, Optional.of(host), from))
-                        .filter(this::isLikely)
+                        .filter(this::isLikelyToFire)
                         .toList();
         return onHosts.isEmpty()
                 ? Stream.of(new TriggerWindow(trigger, Optional.empty(), from))
-                        .filter(this::isLikely)
+                        .filter(this::isLikelyToFire)
                         .toList()
                 : onHosts;
     }
 
-    private boolean isLikely(TriggerWindow aim) {
-        var outlook = timedFaults.outlook(aim.host(), aim.from());
-        return corpus.odds().firingProbability(aim.trigger(), aim.host(), aim.from(), outlook)
+    private boolean isLikelyToFire(TriggerWindow aim) {
+        var outlook = timedFaults.outlookFrom(aim.host(), aim.fromMillis());
+        return corpus.firingOdds()
+                        .firingProbability(aim.trigger(), aim.host(), aim.fromMillis(), outlook)
                 >= MIN_FIRING_PROBABILITY;
     }
 }

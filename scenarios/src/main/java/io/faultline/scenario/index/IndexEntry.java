@@ -63,26 +63,31 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
 
     /// The summary that the index shows.
     ///
-    /// @param tone `held`, `violated`, `inconclusive` or `neutral`
+    /// @param verdictStyle `held`, `violated`, `inconclusive` or `neutral`
     /// @param verdict the verdict
     /// @param scenario the name of the scenario
     /// @param seeds the seeds, as text
     /// @param details further details
     /// @param overrides the `--set` overrides that all runs have in common
     record Outcome(
-            String tone,
+            String verdictStyle,
             String verdict,
             String scenario,
             String seeds,
             String details,
             List<String> overrides) {
 
-        Outcome(String tone, String verdict, String scenario, String seeds, String details) {
-            this(tone, verdict, scenario, seeds, details, List.of());
+        Outcome(
+                String verdictStyle,
+                String verdict,
+                String scenario,
+                String seeds,
+                String details) {
+            this(verdictStyle, verdict, scenario, seeds, details, List.of());
         }
 
         private Outcome withOverrides(List<String> sets) {
-            return new Outcome(tone, verdict, scenario, seeds, details, sets);
+            return new Outcome(verdictStyle, verdict, scenario, seeds, details, sets);
         }
     }
 
@@ -104,7 +109,7 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
     }
 
     /// Reads the summary. A file that cannot be parsed is reported as damaged.
-    Outcome outcome() throws IOException {
+    Outcome readOutcome() throws IOException {
         if (kind == Kind.UNFINISHED) {
             return new Outcome(
                     "inconclusive",
@@ -128,7 +133,7 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
         var scenario = fields.get("scenario");
         var seed = fields.getOrDefault("seedText", "");
         var seeds = fields.getOrDefault("seeds", "");
-        var outcome = outcome(fields, scenario, seed, seeds);
+        var outcome = readOutcome(fields, scenario, seed, seeds);
         return switch (kind) {
             case RUN, EXPLANATION ->
                     outcome.withOverrides(parseOverrides(fields.getOrDefault("replay", "")));
@@ -151,7 +156,7 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
                 .toList();
     }
 
-    private Outcome outcome(
+    private Outcome readOutcome(
             Map<String, String> fields, String scenario, String seed, String seeds) {
         return switch (kind) {
             case RUN -> {

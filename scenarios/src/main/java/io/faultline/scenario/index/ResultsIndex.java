@@ -56,27 +56,27 @@ public record ResultsIndex(Path directory) {
     ///
     /// @return the page
     public Path write() throws IOException {
-        return WholeFile.write(directory.resolve(NAME), html());
+        return WholeFile.write(directory.resolve(NAME), render());
     }
 
-    String html() throws IOException {
+    String render() throws IOException {
         var all = new ArrayList<IndexEntry>();
-        collect(directory, 0, all);
+        collectEntries(directory, 0, all);
         all.sort(
                 Comparator.comparing(IndexEntry::lastModified)
                         .reversed()
                         .thenComparing(IndexEntry::directory));
         var rows = new ArrayList<Row>();
         for (var entry : all.subList(0, Math.min(MAX_ROWS, all.size()))) {
-            rows.add(new Row(entry, entry.outcome()));
+            rows.add(new Row(entry, entry.readOutcome()));
         }
-        return CampaignHtml.page("results", html -> writeBody(rows, all.size(), html));
+        return CampaignHtml.renderPage("results", html -> writeBody(rows, all.size(), html));
     }
 
     private record Row(IndexEntry entry, IndexEntry.Outcome outcome) {}
 
     /// Skips directories that are unreadable or deleted concurrently.
-    private static void collect(Path folder, int level, List<IndexEntry> found) {
+    private static void collectEntries(Path folder, int level, List<IndexEntry> found) {
         var below = new TreeMap<String, Path>();
         try (var files = Files.newDirectoryStream(folder)) {
             StreamSupport.stream(files.spliterator(), false)
@@ -94,7 +94,7 @@ public record ResultsIndex(Path directory) {
         if (level < MAX_DEPTH) {
             below.values().stream()
                     .filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
-                    .forEach(file -> collect(file, level + 1, found));
+                    .forEach(file -> collectEntries(file, level + 1, found));
         }
     }
 
@@ -112,36 +112,38 @@ public record ResultsIndex(Path directory) {
         if (rows.isEmpty()) {
             return;
         }
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         var table =
-                html.table("results", rows).textColumns("Verdict", "Kind", "Scenario", "Seeds", "");
+                html.startTable("results", rows)
+                        .textColumns("Verdict", "Kind", "Scenario", "Seeds", "");
         table.textColumns("Directory")
                 .numberColumns("Finished (UTC)")
                 .writeRows(row -> writeRow(row, html));
-        html.raw("\n");
+        html.appendRaw("\n");
         if (all > rows.size()) {
-            html.element("p", "… and " + Quantity.count(all - rows.size(), "older result") + ".");
+            html.appendElement(
+                    "p", "… and " + Quantity.count(all - rows.size(), "older result") + ".");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeRow(Row row, Html html) {
         var outcome = row.outcome();
         var entry = row.entry();
-        html.write("<td class=\"verdict\"><span class=\"badge %s\">", outcome.tone());
+        html.write("<td class=\"verdict\"><span class=\"badge %s\">", outcome.verdictStyle());
         html.write("%s</span></td>", outcome.verdict());
-        html.element("td", entry.kind().name().toLowerCase(Locale.ROOT));
+        html.appendElement("td", entry.kind().name().toLowerCase(Locale.ROOT));
         html.write("<td><a href=\"%s\">", relativeUrl(entry.linkTarget()));
-        html.text(
+        html.appendText(
                 outcome.scenario().isEmpty()
                         ? directory.relativize(entry.directory()).toString()
                         : outcome.scenario());
-        html.raw("</a>");
+        html.appendRaw("</a>");
         outcome.overrides().forEach(set -> html.write("<br><code>--set %s</code>", set));
-        html.raw("</td>");
-        html.element("td", outcome.seeds());
-        html.element("td", outcome.details());
-        html.element("td", directory.relativize(entry.directory()).toString());
+        html.appendRaw("</td>");
+        html.appendElement("td", outcome.seeds());
+        html.appendElement("td", outcome.details());
+        html.appendElement("td", directory.relativize(entry.directory()).toString());
         html.numberCell("Finished (UTC)", TIME_FORMAT.format(entry.lastModified().toInstant()));
     }
 

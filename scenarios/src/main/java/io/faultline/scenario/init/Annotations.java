@@ -42,34 +42,34 @@ record Annotations(List<Annotation> all) {
                         .toList());
     }
 
-    Annotations named(String... names) {
+    Annotations filterByName(String... names) {
         return new Annotations(
                 all.stream()
                         .filter(it -> List.of(names).contains(it.classSymbol().displayName()))
                         .toList());
     }
 
-    boolean has(String... names) {
-        return !named(names).all.isEmpty();
+    boolean hasAny(String... names) {
+        return !filterByName(names).all.isEmpty();
     }
 
     /// The value of the first listed element that any annotation has; for an array, its first item.
-    Optional<String> text(String... elements) {
+    Optional<String> elementText(String... elements) {
         return Stream.of(elements)
                 .flatMap(name ->
                         all.stream()
                                 .flatMap(it -> it.elements().stream())
                                 .filter(it -> it.name().equalsString(name)))
-                .flatMap(it -> text(it.value()).stream())
+                .flatMap(it -> elementText(it.value()).stream())
                 .findFirst();
     }
 
-    private static Optional<String> text(AnnotationValue value) {
+    private static Optional<String> elementText(AnnotationValue value) {
         return switch (value) {
             case AnnotationValue.OfConstant it -> Optional.of(it.resolvedValue().toString());
             case AnnotationValue.OfEnum it -> Optional.of(it.constantName().stringValue());
             case AnnotationValue.OfArray it ->
-                    it.values().stream().findFirst().flatMap(Annotations::text);
+                    it.values().stream().findFirst().flatMap(Annotations::elementText);
             default -> Optional.empty();
         };
     }

@@ -28,13 +28,14 @@ import java.util.stream.Stream;
 /// matched as in Spring's relaxed binding.
 final class ApplicationConfig {
 
-    static final String PROFILES = "spring.profiles.active";
+    static final String ACTIVE_PROFILES_PROPERTY = "spring.profiles.active";
 
     /// In ascending precedence.
-    private static final List<String> SUFFIXES = List.of(".yaml", ".yml", ".properties");
+    private static final List<String> CONFIG_FILE_SUFFIXES =
+            List.of(".yaml", ".yml", ".properties");
 
-    private static final String QUARKUS_PROFILE = "%prod.";
-    private static final int MAX_DEPTH = 20;
+    private static final String QUARKUS_PROD_PREFIX = "%prod.";
+    private static final int MAX_NESTING_DEPTH = 20;
 
     private final List<Document> documents;
     private final Map<String, String> environment;
@@ -43,12 +44,13 @@ final class ApplicationConfig {
     /// @param name as it is written
     private record Property(String name, String value) {}
 
-    /// @param profiles the expression that selects it, such as `dev | !prod`; empty if it always
-    ///   applies
-    private record Document(Optional<String> profiles, Map<String, Property> properties) {
+    /// @param profileExpression the expression that selects it, such as `dev | !prod`; empty if it
+    ///   always applies
+    private record Document(Optional<String> profileExpression, Map<String, Property> properties) {
 
         boolean appliesTo(List<String> active) {
-            return profiles.map(expression ->
+            return profileExpression
+                    .map(expression ->
                             Stream.of(expression.split("[,|]"))
                                     .anyMatch(any ->
                                             Stream.of(any.split("&"))
@@ -71,19 +73,23 @@ final class ApplicationConfig {
                         .flatMap(it ->
                                 Stream.concat(
                                         Stream.of(it),
-                                        list("spring.profiles.group." + it).stream()))
+                                        commaSeparatedValues("spring.profiles.group." + it)
+                                                .stream()))
                         .toList();
         properties.clear();
         applyProfiles(
-                Stream.concat(list("spring.profiles.include").stream(), active.stream()).toList());
+                Stream.concat(
+                                commaSeparatedValues("spring.profiles.include").stream(),
+                                active.stream())
+                        .toList());
     }
 
     private void applyProfiles(List<String> active) {
         documents.stream()
-                .filter(it -> it.profiles.isEmpty())
+                .filter(it -> it.profileExpression.isEmpty())
                 .forEach(it -> properties.putAll(it.properties));
         documents.stream()
-                .filter(it -> it.profiles.isPresent() && it.appliesTo(active))
+                .filter(it -> it.profileExpression.isPresent() && it.appliesTo(active))
                 .forEach(it -> properties.putAll(it.properties));
         environment.forEach(
                 (name, value) -> properties.put(normaliseKey(name), new Property(name, value)));
@@ -98,21 +104,21 @@ final class ApplicationConfig {
         var documents = new ArrayList<Document>();
         for (var directory : resources) {
             documents.addAll(
-                    read(
+                    readDocuments(
                             directory.resolve("META-INF/microprofile-config.properties"),
                             Optional.empty()));
             var files =
                     Stream.of(directory, directory.resolve("config"))
                             .flatMap(it -> DescriptorFiles.in(it, 1).stream())
                             .toList();
-            for (var suffix : SUFFIXES) {
+            for (var suffix : CONFIG_FILE_SUFFIXES) {
                 for (var file : files) {
                     var name = file.getFileName().toString();
                     if (name.equals("application" + suffix)) {
-                        documents.addAll(read(file, Optional.empty()));
+                        documents.addAll(readDocuments(file, Optional.empty()));
                     } else if (name.startsWith("application-") && name.endsWith(suffix)) {
                         documents.addAll(
-                                read(
+                                readDocuments(
                                         file,
                                         Optional.of(
                                                 name.substring(
@@ -127,16 +133,17 @@ final class ApplicationConfig {
 
     /// @throws IllegalArgumentException if the file is invalid
     static ApplicationConfig of(Path file, Map<String, String> environment) throws IOException {
-        return new ApplicationConfig(read(file, Optional.empty()), environment);
+        return new ApplicationConfig(readDocuments(file, Optional.empty()), environment);
     }
 
-    private static List<Document> read(Path file, Optional<String> profile) throws IOException {
+    private static List<Document> readDocuments(Path file, Optional<String> profile)
+            throws IOException {
         var documents = new ArrayList<Document>();
         if (!Files.isRegularFile(file)) {
             return documents;
         }
         try (var in = Files.newInputStream(file)) {
-            for (var tree : trees(file, in)) {
+            for (var tree : parseDocumentTrees(file, in)) {
                 var flat = new TreeMap<String, Property>();
                 flatten("", tree, flat, 0);
                 var selector =
@@ -145,9 +152,10 @@ final class ApplicationConfig {
                                 .map(Property::value)
                                 .findFirst();
                 List.copyOf(flat.values()).stream()
-                        .filter(it -> it.name.startsWith(QUARKUS_PROFILE))
+                        .filter(it -> it.name.startsWith(QUARKUS_PROD_PREFIX))
                         .map(it ->
-                                new Property(it.name.substring(QUARKUS_PROFILE.length()), it.value))
+                                new Property(
+                                        it.name.substring(QUARKUS_PROD_PREFIX.length()), it.value))
                         .forEach(it -> flat.put(normaliseKey(it.name), it));
                 flat.keySet().removeIf(it -> it.startsWith("%"));
                 documents.add(
@@ -167,7 +175,8 @@ final class ApplicationConfig {
         return documents;
     }
 
-    private static Iterable<Object> trees(Path file, InputStream in) throws IOException {
+    private static Iterable<Object> parseDocumentTrees(Path file, InputStream in)
+            throws IOException {
         if (!file.toString().endsWith(".properties")) {
             return new Load(LoadSettings.builder().setLabel("" + file.getFileName()).build())
                     .loadAllFromInputStream(in);
@@ -178,11 +187,11 @@ final class ApplicationConfig {
     }
 
     private static void flatten(String name, Object value, Map<String, Property> into, int depth) {
-        if (value instanceof Map<?, ?> map && depth < MAX_DEPTH) {
+        if (value instanceof Map<?, ?> map && depth < MAX_NESTING_DEPTH) {
             map.forEach((key, below) ->
                     flatten(name.isEmpty() ? "" + key : name + "." + key, below, into, depth + 1));
         } else if (value instanceof List<?> list && list.stream().anyMatch(Map.class::isInstance)) {
-            for (int i = 0; i < list.size() && depth < MAX_DEPTH; i++) {
+            for (int i = 0; i < list.size() && depth < MAX_NESTING_DEPTH; i++) {
                 flatten(name + "[" + i + "]", list.get(i), into, depth + 1);
             }
         } else if (value instanceof Collection<?> list) {
@@ -202,7 +211,7 @@ final class ApplicationConfig {
     }
 
     /// The same files with another value of an environment variable.
-    ApplicationConfig with(String property, String value) {
+    ApplicationConfig withEnvironmentOverride(String property, String value) {
         var changed = new LinkedHashMap<>(environment);
         changed.put(environmentVariable(property), value);
         return new ApplicationConfig(documents, changed);
@@ -213,20 +222,20 @@ final class ApplicationConfig {
     }
 
     List<String> activeProfiles() {
-        return list(PROFILES);
+        return commaSeparatedValues(ACTIVE_PROFILES_PROPERTY);
     }
 
     /// The profiles that have a dedicated file or document.
     List<String> knownProfiles() {
         return documents.stream()
-                .flatMap(it -> it.profiles.stream())
+                .flatMap(it -> it.profileExpression.stream())
                 .filter(it -> it.chars().noneMatch(c -> "!&|, ".indexOf(c) >= 0))
                 .distinct()
                 .toList();
     }
 
     /// The keys of all settings, as [#normaliseKey] forms them.
-    List<String> keys() {
+    List<String> normalisedKeys() {
         return List.copyOf(properties.keySet());
     }
 
@@ -248,21 +257,22 @@ final class ApplicationConfig {
     /// A value with its placeholders resolved; empty if it is not set or needs the environment.
     Optional<String> get(String name) {
         var missing = new ArrayList<String>();
-        return raw(name)
-                .map(value -> PropertyPlaceholders.resolve(value, this::raw, missing))
+        return unresolvedValue(name)
+                .map(value -> PropertyPlaceholders.resolve(value, this::unresolvedValue, missing))
                 .filter(_ -> missing.isEmpty());
     }
 
     /// A value in which the missing variables are empty.
     String partiallyResolved(String name) {
-        return PropertyPlaceholders.resolve(raw(name).orElse(""), this::raw, new ArrayList<>());
+        return PropertyPlaceholders.resolve(
+                unresolvedValue(name).orElse(""), this::unresolvedValue, new ArrayList<>());
     }
 
-    private Optional<String> raw(String name) {
+    private Optional<String> unresolvedValue(String name) {
         return Optional.ofNullable(properties.get(normaliseKey(name))).map(Property::value);
     }
 
-    private List<String> list(String name) {
+    private List<String> commaSeparatedValues(String name) {
         return get(name).stream()
                 .flatMap(it -> Stream.of(it.split(",")))
                 .map(String::strip)
@@ -277,7 +287,7 @@ final class ApplicationConfig {
         var missing = new TreeSet<String>();
         properties.forEach((key, property) -> {
             if (!overridden.contains(key)) {
-                PropertyPlaceholders.resolve(property.value(), this::raw, missing);
+                PropertyPlaceholders.resolve(property.value(), this::unresolvedValue, missing);
             }
         });
         missing.removeIf(name -> !name.equals(name.toUpperCase(Locale.ROOT)));

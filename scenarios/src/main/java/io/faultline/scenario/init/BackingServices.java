@@ -36,7 +36,7 @@ final class BackingServices {
 
     /// The URL, user and password of a framework's default data source, by an artifact that reads
     /// them.
-    private static final Map<String, List<String>> DATA_SOURCES =
+    private static final Map<String, List<String>> DATA_SOURCE_KEYS_BY_ARTIFACT =
             new TreeMap<>(
                     Map.of(
                             "spring-jdbc",
@@ -56,15 +56,15 @@ final class BackingServices {
                                             "datasources.default.password")));
 
     /// The name of each service's host.
-    final Map<ServiceKind, String> hosts = new EnumMap<>(ServiceKind.class);
+    final Map<ServiceKind, String> hostByService = new EnumMap<>(ServiceKind.class);
 
     /// The new values of settings, by their names.
-    final Map<String, String> overrides = new LinkedHashMap<>();
+    final Map<String, String> propertyOverrides = new LinkedHashMap<>();
 
     private final List<String> todoItems = new ArrayList<>();
     private final Dependencies dependencies;
     private final ApplicationConfig config;
-    private final Function<ServiceKind, String> hostnames;
+    private final Function<ServiceKind, String> hostNamer;
     private Optional<Database> database = Optional.empty();
 
     /// The relational database of the module.
@@ -73,10 +73,10 @@ final class BackingServices {
     BackingServices(
             Dependencies dependencies,
             ApplicationConfig config,
-            Function<ServiceKind, String> hostnames) {
+            Function<ServiceKind, String> hostNamer) {
         this.dependencies = dependencies;
         this.config = config;
-        this.hostnames = hostnames;
+        this.hostNamer = hostNamer;
         configureSql();
         addIfUsed(
                 ServiceKind.REDIS,
@@ -89,7 +89,7 @@ final class BackingServices {
         addIfUsed(ServiceKind.KAFKA, this::configureKafka, "kafka-clients");
         addIfUsed(ServiceKind.ZOOKEEPER, this::configureZooKeeper, "zookeeper");
         UNSUPPORTED_CLIENTS.forEach((jar, name) -> {
-            if (dependencies.has(jar)) {
+            if (dependencies.hasAnyArtifact(jar)) {
                 todoItems.add(
                         "the project has a %s client, but there is no such service; add a JVM server under programs, or disable the client"
                                 .formatted(name));
@@ -99,19 +99,22 @@ final class BackingServices {
 
     /// The settings with the Spring profile whose database Faultline can run, if the active ones
     /// have none.
-    static ApplicationConfig withServerProfile(
+    static ApplicationConfig withSupportedDatabaseProfile(
             Dependencies dependencies, ApplicationConfig config) {
-        var dialects = SqlDialect.available(dependencies);
-        if (!dependencies.has("spring-boot")
-                || dialects.stream().anyMatch(it -> !urls(config, it).isEmpty())) {
+        var dialects = SqlDialect.withDriverIn(dependencies);
+        if (!dependencies.hasAnyArtifact("spring-boot")
+                || dialects.stream().anyMatch(it -> !databaseUrlKeys(config, it).isEmpty())) {
             return config;
         }
-        var url = DATA_SOURCES.get("spring-jdbc").getFirst();
-        var withoutProfile = config.with(ApplicationConfig.PROFILES, "").get(url);
+        var url = DATA_SOURCE_KEYS_BY_ARTIFACT.get("spring-jdbc").getFirst();
+        var withoutProfile =
+                config.withEnvironmentOverride(ApplicationConfig.ACTIVE_PROFILES_PROPERTY, "")
+                        .get(url);
         var kept =
                 config.activeProfiles().stream()
                         .filter(it ->
-                                config.with(ApplicationConfig.PROFILES, it)
+                                config.withEnvironmentOverride(
+                                                ApplicationConfig.ACTIVE_PROFILES_PROPERTY, it)
                                         .get(url)
                                         .equals(withoutProfile))
                         .toList();
@@ -120,18 +123,18 @@ final class BackingServices {
                         config.knownProfiles().stream()
                                 .sorted(Comparator.comparing(it -> it.contains("test")))
                                 .map(profile ->
-                                        config.with(
-                                                ApplicationConfig.PROFILES,
+                                        config.withEnvironmentOverride(
+                                                ApplicationConfig.ACTIVE_PROFILES_PROPERTY,
                                                 Stream.concat(Stream.of(profile), kept.stream())
                                                         .collect(Collectors.joining(","))))
-                                .filter(it -> !urls(it, dialect).isEmpty()))
+                                .filter(it -> !databaseUrlKeys(it, dialect).isEmpty()))
                 .findFirst()
                 .orElse(config);
     }
 
-    private static List<String> urls(ApplicationConfig config, SqlDialect dialect) {
-        return config.keys().stream()
-                .filter(key -> dialect.matches(config.partiallyResolved(key)))
+    private static List<String> databaseUrlKeys(ApplicationConfig config, SqlDialect dialect) {
+        return config.normalisedKeys().stream()
+                .filter(key -> dialect.matchesUrl(config.partiallyResolved(key)))
                 .toList();
     }
 
@@ -140,9 +143,9 @@ final class BackingServices {
     }
 
     /// The Kafka topics that the configuration names.
-    List<String> topics() {
-        return keys(it ->
-                        hosts.containsKey(ServiceKind.KAFKA)
+    List<String> kafkaTopics() {
+        return matchingConfigKeys(it ->
+                        hostByService.containsKey(ServiceKind.KAFKA)
                                 && (it.endsWith("topic") || it.endsWith("topicname")))
                 .stream()
                 .flatMap(it -> config.get(it).stream())
@@ -155,7 +158,7 @@ final class BackingServices {
         var unset =
                 config
                         .required(
-                                overrides.keySet().stream()
+                                propertyOverrides.keySet().stream()
                                         .map(ApplicationConfig::normaliseKey)
                                         .toList())
                         .stream();
@@ -168,16 +171,17 @@ final class BackingServices {
     /// A driver that no URL names is an unused alternative, unless it is the first one and no URL
     /// names any.
     private void configureSql() {
-        var dialects = SqlDialect.available(dependencies);
-        var named = dialects.stream().filter(it -> !urls(config, it).isEmpty()).findFirst();
+        var dialects = SqlDialect.withDriverIn(dependencies);
+        var named =
+                dialects.stream().filter(it -> !databaseUrlKeys(config, it).isEmpty()).findFirst();
         named.or(() -> dialects.stream().findFirst())
                 .ifPresent(dialect ->
                         addIfUsed(
                                 dialect.service,
                                 host -> {
-                                    var keys = urls(config, dialect);
+                                    var keys = databaseUrlKeys(config, dialect);
                                     keys.forEach(key ->
-                                            set(
+                                            overrideProperty(
                                                     key,
                                                     dialect.withHost(
                                                             config.partiallyResolved(key), host)));
@@ -185,21 +189,27 @@ final class BackingServices {
                                             keys.stream()
                                                     .map(config::partiallyResolved)
                                                     .findFirst()
-                                                    .orElse("jdbc:" + dialect.scheme + ":");
+                                                    .orElse("jdbc:" + dialect.urlScheme + ":");
                                     database =
                                             Optional.of(
                                                     new Database(
-                                                            dialect, host, dialect.database(url)));
-                                    DATA_SOURCES.forEach((artifact, names) -> {
-                                        if (dependencies.has(artifact)
-                                                && dependencies.readsEnvironment()) {
+                                                            dialect,
+                                                            host,
+                                                            dialect.databaseNameIn(url)));
+                                    DATA_SOURCE_KEYS_BY_ARTIFACT.forEach((artifact, names) -> {
+                                        if (dependencies.hasAnyArtifact(artifact)
+                                                && dependencies.supportsEnvironmentOverrides()) {
                                             if (keys.isEmpty()) {
-                                                set(names.getFirst(), dialect.withHost(url, host));
+                                                overrideProperty(
+                                                        names.getFirst(),
+                                                        dialect.withHost(url, host));
                                             }
                                             names.stream()
                                                     .skip(1)
                                                     .filter(key -> config.get(key).isEmpty())
-                                                    .forEach(key -> set(key, dialect.superuser));
+                                                    .forEach(key ->
+                                                            overrideProperty(
+                                                                    key, dialect.superuser));
                                         }
                                     });
                                 }));
@@ -208,19 +218,19 @@ final class BackingServices {
     private void configureRedis(String host) {
         var port = Integer.toString(ServiceKind.REDIS.port());
         boolean hasAddress = false;
-        for (var key : keys(it -> it.contains("redis"))) {
+        for (var key : matchingConfigKeys(it -> it.contains("redis"))) {
             if (key.endsWith("port") && !config.get(key).equals(Optional.of(port))) {
-                set(key, port);
+                overrideProperty(key, port);
             } else if (Stream.of("host", "hosts", "url", "uri").anyMatch(key::endsWith)) {
-                set(key, key.endsWith("host") ? host : "redis://" + host + ":" + port);
+                overrideProperty(key, key.endsWith("host") ? host : "redis://" + host + ":" + port);
                 hasAddress = true;
             }
         }
-        if (!hasAddress && dependencies.has("spring-data-redis")) {
+        if (!hasAddress && dependencies.hasAnyArtifact("spring-data-redis")) {
             dependencies
                     .version("spring-boot")
                     .ifPresent(version ->
-                            set(
+                            overrideProperty(
                                     version.startsWith("2.")
                                             ? "spring.redis.host"
                                             : "spring.data.redis.host",
@@ -230,17 +240,18 @@ final class BackingServices {
 
     /// The simulated server has no accounts, so the URL loses its credentials.
     private void configureMongoDb(String host) {
-        var keys = keys(it -> config.partiallyResolved(it).startsWith("mongodb"));
+        var keys = matchingConfigKeys(it -> config.partiallyResolved(it).startsWith("mongodb"));
         keys.removeIf(key -> !config.partiallyResolved(key).contains("://"));
         for (var key : keys) {
             var parts = config.partiallyResolved(key).split("\\?")[0].split("/");
-            set(key, "mongodb://" + host + "/" + (parts.length > 3 ? parts[3] : "test"));
+            overrideProperty(
+                    key, "mongodb://" + host + "/" + (parts.length > 3 ? parts[3] : "test"));
         }
-        if (keys.isEmpty() && dependencies.has("spring-data-mongodb")) {
+        if (keys.isEmpty() && dependencies.hasAnyArtifact("spring-data-mongodb")) {
             dependencies
                     .version("spring-boot")
                     .ifPresent(version ->
-                            set(
+                            overrideProperty(
                                     version.compareTo("4") < 0
                                             ? "spring.data.mongodb.host"
                                             : "spring.mongodb.host",
@@ -250,54 +261,56 @@ final class BackingServices {
 
     private void configureKafka(String host) {
         var address = host + ":" + ServiceKind.KAFKA.port();
-        keys(it -> it.endsWith("bootstrapservers") || it.endsWith("kafkabinderbrokers"))
-                .forEach(key -> set(key, address));
-        if (dependencies.has("spring-boot") && dependencies.has("spring-kafka")) {
-            set("spring.kafka.bootstrap-servers", address);
-        } else if (dependencies.has("quarkus-kafka-client", "micronaut-kafka")) {
-            set("kafka.bootstrap.servers", address);
+        matchingConfigKeys(
+                        it -> it.endsWith("bootstrapservers") || it.endsWith("kafkabinderbrokers"))
+                .forEach(key -> overrideProperty(key, address));
+        if (dependencies.hasAnyArtifact("spring-boot")
+                && dependencies.hasAnyArtifact("spring-kafka")) {
+            overrideProperty("spring.kafka.bootstrap-servers", address);
+        } else if (dependencies.hasAnyArtifact("quarkus-kafka-client", "micronaut-kafka")) {
+            overrideProperty("kafka.bootstrap.servers", address);
         }
     }
 
     private void configureZooKeeper(String host) {
         var address = host + ":" + ServiceKind.ZOOKEEPER.port();
-        keys(it ->
+        matchingConfigKeys(it ->
                         it.contains("zookeeper")
                                 && (it.endsWith("connectstring") || it.endsWith("connect")))
-                .forEach(key -> set(key, address));
-        if (dependencies.has("spring-cloud-zookeeper-core")) {
-            set("spring.cloud.zookeeper.connect-string", address);
+                .forEach(key -> overrideProperty(key, address));
+        if (dependencies.hasAnyArtifact("spring-cloud-zookeeper-core")) {
+            overrideProperty("spring.cloud.zookeeper.connect-string", address);
         }
     }
 
-    private List<String> keys(Predicate<String> wanted) {
-        return config.keys().stream()
+    private List<String> matchingConfigKeys(Predicate<String> wanted) {
+        return config.normalisedKeys().stream()
                 .filter(wanted)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    void set(String property, String value) {
-        overrides.put(config.originalName(property), value);
+    void overrideProperty(String property, String value) {
+        propertyOverrides.put(config.originalName(property), value);
     }
 
     /// Adds a service, unless artifacts are given and the module has none of them.
     ///
     /// @param configure sets the settings for the service's host
     private void addIfUsed(ServiceKind service, Consumer<String> configure, String... artifacts) {
-        if (artifacts.length > 0 && !dependencies.has(artifacts)) {
+        if (artifacts.length > 0 && !dependencies.hasAnyArtifact(artifacts)) {
             return;
         }
-        int before = overrides.size();
-        var host = hostnames.apply(service);
-        hosts.put(service, host);
+        int before = propertyOverrides.size();
+        var host = hostNamer.apply(service);
+        hostByService.put(service, host);
         configure.accept(host);
         boolean isInEnvironment =
                 config.environment().values().stream()
                         .anyMatch(it -> List.of(it.split("[/:@,]")).contains(host));
         if (!isInEnvironment
-                && (overrides.size() == before
-                        || !dependencies.readsEnvironment()
-                                && !dependencies.has("dropwizard-core"))) {
+                && (propertyOverrides.size() == before
+                        || !dependencies.supportsEnvironmentOverrides()
+                                && !dependencies.hasAnyArtifact("dropwizard-core"))) {
             todoItems.add(
                     "make the program connect to %s:%s, through its environment, properties or arguments"
                             .formatted(host, service.port()));

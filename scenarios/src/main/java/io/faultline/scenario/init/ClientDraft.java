@@ -16,24 +16,24 @@ sealed interface ClientDraft permits WritingClient, ReadingClient {
     Map<String, Object> settings(String name);
 
     /// Its settings for a trial that it shares with other clients.
-    default Map<String, Object> sharedSettings(String name) {
+    default Map<String, Object> settingsForSharedTrial(String name) {
         return settings(name);
     }
 
     /// The scenario's `expect` section.
-    Map<String, Object> expectations();
+    Map<String, Object> expectSection();
 
     /// Describes its requests for the user, one line each.
-    List<String> findings();
+    List<String> describeRequests();
 
     /// What a trial that it passes has shown.
-    String evidence();
+    String describePassedTrial();
 
     /// The request to correct if it fails its trial.
     String suspectRequest(boolean hasWritten);
 
     /// Whether it logs in with an account that it does not create.
-    default boolean needsAccount() {
+    default boolean needsExistingAccount() {
         return false;
     }
 }

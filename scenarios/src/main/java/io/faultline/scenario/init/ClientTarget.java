@@ -20,8 +20,8 @@ record ClientTarget(
     /// The client's `http` settings.
     ///
     /// @param access the headers that authenticate a request
-    Map<String, Object> settings(int retries, Map<String, String> access) {
-        var http = ScenarioDraft.map("hosts", List.of(name), "port", port);
+    Map<String, Object> httpSettings(int retries, Map<String, String> access) {
+        var http = ScenarioDraft.mapOf("hosts", List.of(name), "port", port);
         if (usesTls) {
             http.put("tls", true);
         }

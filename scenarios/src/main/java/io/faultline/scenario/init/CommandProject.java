@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 /// @param notes what limits the meaning of a search
 record CommandProject(
         Path markerFile,
-        List<String> command,
+        List<String> startCommand,
         List<List<String>> setupCommands,
         Set<String> packages,
         List<String> notes) {
 
     /// The port that a drafted command is told to listen on.
-    static final int PORT = 8080;
+    static final int LISTEN_PORT = 8080;
 
     @SuppressWarnings("PMD.AvoidUsingHardCodedIP") // The wildcard address.
     static final String ALL_INTERFACES = "0.0.0.0";
@@ -44,11 +44,11 @@ record CommandProject(
     }
 
     /// The text of a file, without a byte order mark; empty if there is no such file.
-    static String text(Path file) throws IOException {
+    static String readTextOrEmpty(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return "";
         }
-        var bytes = UnicodeText.read(file).orElse(new byte[0]);
+        var bytes = UnicodeText.readWithinLimit(file).orElse(new byte[0]);
         try {
             return UnicodeText.decode(bytes);
         } catch (CharacterCodingException _) {
@@ -57,7 +57,7 @@ record CommandProject(
     }
 
     /// The source files of a project, the outermost first, without those of virtual environments.
-    static List<Path> sources(Path directory, String... suffixes) {
+    static List<Path> findSourceFiles(Path directory, String... suffixes) {
         return DescriptorFiles.in(directory, 4).stream()
                 .filter(file -> Stream.of(suffixes).anyMatch(file.toString()::endsWith))
                 .filter(file ->

@@ -32,7 +32,7 @@ public final class CommandStack implements Stack {
     private static final List<String> EXAMPLE_ENV_FILES =
             List.of(".env.example", ".env.sample", ".env.template", "example.env");
     private static final List<Integer> COMMON_PORTS =
-            List.of(CommandProject.PORT, 3000, 8000, 5000, 4000);
+            List.of(CommandProject.LISTEN_PORT, 3000, 8000, 5000, 4000);
     private static final List<String> WORKER_PACKAGES = List.of("celery", "rq", "dramatiq", "huey");
 
     private final Path projectDirectory;
@@ -44,23 +44,23 @@ public final class CommandStack implements Stack {
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final List<String> notes;
     private final Set<Integer> ports = new LinkedHashSet<>(COMMON_PORTS);
-    private final Map<String, String> forward = new TreeMap<>();
-    private final Map<String, ServiceClients> aliases = new TreeMap<>();
+    private final Map<String, String> forwardedHostByPort = new TreeMap<>();
+    private final Map<String, ServiceClients> servicesByAlias = new TreeMap<>();
 
     private CommandStack(Path projectDirectory, Path scenarioDirectory, CommandProject project)
             throws IOException {
         this.projectDirectory = projectDirectory;
         this.scenarioDirectory = scenarioDirectory;
         this.project = project;
-        var own = ScenarioDraft.hostname("" + projectDirectory.getFileName());
+        var own = ScenarioDraft.toHostname("" + projectDirectory.getFileName());
         name =
                 own.isEmpty()
                                 || ScenarioDraft.RESERVED_NAMES.contains(own)
-                                || ScenarioDraft.HOSTS.containsValue(own)
+                                || ScenarioDraft.HOST_BY_SERVICE.containsValue(own)
                         ? "app"
                         : own;
         notes = new ArrayList<>(project.notes());
-        readVariables();
+        readEnvFileVariables();
         services =
                 ServiceClients.ALL.stream()
                         .filter(it ->
@@ -86,7 +86,7 @@ public final class CommandStack implements Stack {
 
     /// A program reads its own `.env`, whose values so stay out of the scenario. It cannot see one
     /// in the repository above it, and does not read an example.
-    private void readVariables() throws IOException {
+    private void readEnvFileVariables() throws IOException {
         var own = projectDirectory.resolve(".env");
         var above =
                 Stream.of(projectDirectory.resolveSibling(".env"))
@@ -100,7 +100,8 @@ public final class CommandStack implements Stack {
                         .filter(Files::isRegularFile)
                         .findFirst();
         if (file.isPresent()) {
-            configuredVariables.putAll(EnvFile.variables(CommandProject.text(file.get())));
+            configuredVariables.putAll(
+                    EnvFile.parseVariables(CommandProject.readTextOrEmpty(file.get())));
             configuredVariables.values().removeIf(String::isEmpty);
             if (!file.get().equals(own)) {
                 environment.putAll(configuredVariables);
@@ -116,18 +117,18 @@ public final class CommandStack implements Stack {
                 new TreeMap<>(
                         Map.of(
                                 "PORT",
-                                "" + CommandProject.PORT,
+                                "" + CommandProject.LISTEN_PORT,
                                 "HOST",
                                 CommandProject.ALL_INTERFACES));
         services.forEach(service ->
-                service.variables()
+                service.addressVariables()
                         .forEach((variable, value) ->
                                 usual.putIfAbsent(variable, value.formatted(service.host()))));
         var mentioned = new HashSet<String>();
         for (var file :
-                CommandProject.sources(
+                CommandProject.findSourceFiles(
                         projectDirectory, ".js", ".mjs", ".cjs", ".ts", ".py", ".go")) {
-            var text = CommandProject.text(file);
+            var text = CommandProject.readTextOrEmpty(file);
             // In Node.js, process.env.PORT; elsewhere, the name is quoted or is a field of a
             // settings class.
             usual.keySet().stream()
@@ -157,11 +158,12 @@ public final class CommandStack implements Stack {
 
     @Override
     public Map<String, Object> settings(boolean isReplicated) {
-        var program = ScenarioDraft.map("command", escaped(project.command()));
+        var program = ScenarioDraft.mapOf("command", escapeDollarSigns(project.startCommand()));
         if (!projectDirectory.equals(scenarioDirectory)) {
             program.put(
                     "directory",
-                    ProgramDraft.escaped("" + scenarioDirectory.relativize(projectDirectory)));
+                    ProgramDraft.escapeDollarSigns(
+                            "" + scenarioDirectory.relativize(projectDirectory)));
         }
         if (isReplicated) {
             program.put("replicas", 2);
@@ -170,41 +172,41 @@ public final class CommandStack implements Stack {
         program.put(
                 "before",
                 project.setupCommands().stream()
-                        .map(it -> Map.of("command", escaped(it)))
+                        .map(it -> Map.of("command", escapeDollarSigns(it)))
                         .toList());
         var variables = new LinkedHashMap<>(environment);
-        variables.replaceAll((_, value) -> ProgramDraft.escaped(value));
+        variables.replaceAll((_, value) -> ProgramDraft.escapeDollarSigns(value));
         program.put("environment", variables);
-        program.put("forward", forward);
+        program.put("forward", forwardedHostByPort);
         program.values().removeIf(it -> Map.of().equals(it) || List.of().equals(it));
-        var programs = ScenarioDraft.map(name, program);
+        var programs = ScenarioDraft.mapOf(name, program);
         for (var service : services) {
-            var settings = ScenarioDraft.map("service", service.kind());
+            var settings = ScenarioDraft.mapOf("service", service.kind());
             var names =
-                    aliases.keySet().stream()
-                            .filter(it -> aliases.get(it).equals(service))
+                    servicesByAlias.keySet().stream()
+                            .filter(it -> servicesByAlias.get(it).equals(service))
                             .toList();
             if (!names.isEmpty()) {
                 settings.put("aliases", names);
             }
             programs.put(service.host(), settings);
         }
-        return ScenarioDraft.map("programs", programs);
+        return ScenarioDraft.mapOf("programs", programs);
     }
 
-    private static List<String> escaped(List<String> words) {
-        return words.stream().map(ProgramDraft::escaped).toList();
+    private static List<String> escapeDollarSigns(List<String> words) {
+        return words.stream().map(ProgramDraft::escapeDollarSigns).toList();
     }
 
     @Override
-    public List<Address> addresses() {
+    public List<Address> candidateAddresses() {
         return ports.stream().map(it -> new Address(name, it)).toList();
     }
 
     @Override
     public List<Database> databases() {
         return services.stream()
-                .filter(it -> Database.canBeRead(it.kind()))
+                .filter(it -> Database.isReadableByClient(it.kind()))
                 .map(it -> new Database(it.host(), it.kind(), Optional.empty(), Optional.empty()))
                 .toList();
     }
@@ -221,29 +223,30 @@ public final class CommandStack implements Stack {
     }
 
     @Override
-    public boolean adapt(Survey survey) {
-        int before = forward.size() + aliases.size();
-        for (var unreached : survey.unreachedBy(name)) {
+    public boolean correctSettingsFrom(Survey survey) {
+        int before = forwardedHostByPort.size() + servicesByAlias.size();
+        for (var unreached : survey.addressesUnreachedBy(name)) {
             unreached
                     .localPort()
                     .ifPresent(port ->
                             services.stream()
                                     .filter(it -> it.kind().port() == port)
                                     .findFirst()
-                                    .ifPresent(it -> forward.put("" + port, it.host())));
+                                    .ifPresent(
+                                            it -> forwardedHostByPort.put("" + port, it.host())));
             if (unreached.reason() == UnreachedAddress.Reason.NO_SUCH_HOST) {
-                serviceAt(unreached.address())
-                        .ifPresent(it -> aliases.put(unreached.address(), it));
+                serviceForHost(unreached.address())
+                        .ifPresent(it -> servicesByAlias.put(unreached.address(), it));
             }
         }
         boolean hasOtherPort =
                 survey.findingsOfType(ProbeFinding.Page.class).isEmpty()
-                        && ports.addAll(survey.ports(name));
-        return hasOtherPort || forward.size() + aliases.size() > before;
+                        && ports.addAll(survey.listeningPorts(name));
+        return hasOtherPort || forwardedHostByPort.size() + servicesByAlias.size() > before;
     }
 
     /// The service whose URL names a host, or else the one that a local name suggests.
-    private Optional<ServiceClients> serviceAt(String host) {
+    private Optional<ServiceClients> serviceForHost(String host) {
         return services.stream()
                 .filter(service ->
                         configuredVariables.values().stream()
@@ -270,7 +273,7 @@ public final class CommandStack implements Stack {
                         .formatted(
                                 name,
                                 scenarioDirectory.relativize(project.markerFile()),
-                                String.join(" ", project.command())));
+                                String.join(" ", project.startCommand())));
         project.setupCommands()
                 .forEach(it -> lines.add("%s: migration %s".formatted(name, String.join(" ", it))));
         services.forEach(

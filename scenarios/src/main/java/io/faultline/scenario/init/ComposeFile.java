@@ -45,17 +45,17 @@ record ComposeFile(List<Service> services) {
                     ServiceKind.ZOOKEEPER);
 
     /// @param image without its registry, owner and tag
-    /// @param context the directory from which its image is built
+    /// @param buildContext the directory from which its image is built
     /// @param initScripts the SQL files that are mounted for the first start of a database
     record Service(
             Path file,
             String name,
             String image,
-            Optional<Path> context,
+            Optional<Path> buildContext,
             Map<String, String> environment,
             List<Path> initScripts) {
 
-        Optional<ServiceKind> kind() {
+        Optional<ServiceKind> serviceKind() {
             return Optional.ofNullable(KINDS_BY_IMAGE.get(image));
         }
     }
@@ -65,7 +65,7 @@ record ComposeFile(List<Service> services) {
         var services = new ArrayList<Service>();
         for (var file : files) {
             var project = ComposeReader.readInIsolation(file);
-            project.services().forEach(it -> services.add(service(file, project, it)));
+            project.services().forEach(it -> services.add(toService(file, project, it)));
         }
         return new ComposeFile(services);
     }
@@ -74,9 +74,9 @@ record ComposeFile(List<Service> services) {
     Optional<Service> serviceForModule(Path module, Collection<String> names) {
         var wanted = names.stream().map(ComposeFile::normaliseName).toList();
         return services.stream()
-                .filter(it -> it.kind().isEmpty())
+                .filter(it -> it.serviceKind().isEmpty())
                 .filter(it ->
-                        it.context.equals(Optional.of(module))
+                        it.buildContext.equals(Optional.of(module))
                                 || wanted.contains(normaliseName(it.image))
                                 || wanted.contains(normaliseName(it.name)))
                 .findFirst();
@@ -84,7 +84,9 @@ record ComposeFile(List<Service> services) {
 
     /// The first service of a kind.
     Optional<Service> serviceOfKind(ServiceKind kind) {
-        return services.stream().filter(it -> it.kind().equals(Optional.of(kind))).findFirst();
+        return services.stream()
+                .filter(it -> it.serviceKind().equals(Optional.of(kind)))
+                .findFirst();
     }
 
     private static String normaliseName(String name) {
@@ -92,7 +94,7 @@ record ComposeFile(List<Service> services) {
     }
 
     /// Leaves out the variables whose values depend on a variable without a default.
-    private static Service service(Path file, ComposeProject project, ComposeService service) {
+    private static Service toService(Path file, ComposeProject project, ComposeService service) {
         var unset =
                 project.unsetVariables().stream().map(ComposeProject.UnsetVariable::place).toList();
         var environment = new LinkedHashMap<>(service.environment());
@@ -112,7 +114,7 @@ record ComposeFile(List<Service> services) {
         return new Service(
                 file,
                 service.name(),
-                service.source().get("image").isPresent()
+                service.mergedYaml().get("image").isPresent()
                         ? image.substring(image.lastIndexOf('/') + 1).split("[:@]", -1)[0]
                         : "",
                 service.build()

@@ -57,42 +57,46 @@ public final class ComposeStack implements Stack {
                     7700, 8025, 8222, 9092, 9200, 9229, 11_211, 15_672, 16_686, 27_017);
 
     /// The setting that names the files: one path, or a list.
-    private final Object files;
+    private final Object filesSetting;
 
     private final Path scenarioDirectory;
     private final ComposeProject project;
     private final List<ComposeService> services = new ArrayList<>();
-    private final List<String> excluded = new ArrayList<>();
+    private final List<String> exclusions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> todoItems = new ArrayList<>();
-    private final Set<Address> addresses = new LinkedHashSet<>();
+    private final Set<Address> candidateAddresses = new LinkedHashSet<>();
 
     /// The command that creates the tables, by the host that runs it.
-    private final Map<String, List<String>> migrations = new TreeMap<>();
+    private final Map<String, List<String>> migrationCommandByHost = new TreeMap<>();
 
     private ComposeStack(
             ComposeSelection selection, Path scenarioDirectory, ComposeProject project) {
         var paths =
                 selection.files().stream()
-                        .map(it -> ProgramDraft.escaped("" + scenarioDirectory.relativize(it)))
+                        .map(it ->
+                                ProgramDraft.escapeDollarSigns(
+                                        "" + scenarioDirectory.relativize(it)))
                         .toList();
-        this.files = selection.findsOverride() ? paths.getFirst() : paths;
+        this.filesSetting = selection.searchesForOverrideFile() ? paths.getFirst() : paths;
         this.scenarioDirectory = scenarioDirectory;
         this.project = project;
-        project.services().forEach(this::select);
-        applications()
+        project.services().forEach(this::includeOrExclude);
+        applicationServices()
                 .sorted(
-                        Comparator.comparing((ComposeService it) -> !isPublished(it))
+                        Comparator.comparing((ComposeService it) -> !hasPublishedPort(it))
                                 .thenComparing(it -> !isProxy(it)))
                 .forEach(service ->
                         Stream.concat(
-                                        ports(service)
+                                        applicationPorts(service)
                                                 .sorted(
                                                         Comparator.comparing(
                                                                 it -> it.published().isEmpty()))
                                                 .map(ComposeService.Port::target),
                                         healthUrls(service).map(URI::getPort).filter(it -> it > 0))
-                                .forEach(port -> addresses.add(new Address(host(service), port))));
+                                .forEach(port ->
+                                        candidateAddresses.add(
+                                                new Address(hostName(service), port))));
     }
 
     /// The files that `COMPOSE_FILE` lists, as for `docker compose`.
@@ -148,23 +152,23 @@ public final class ComposeStack implements Stack {
     }
 
     /// Leaves out a tool, and a key that would prevent any run.
-    private void select(ComposeService service) {
+    private void includeOrExclude(ComposeService service) {
         boolean isNeeded =
                 service.build().isPresent()
                         || project.services().stream()
                                 .flatMap(it -> it.dependsOn().stream())
                                 .anyMatch(it -> it.service().equals(service.name()));
         if (!isNeeded && TOOL_IMAGES.stream().anyMatch(service.image()::contains)) {
-            excluded.add(service.name());
+            exclusions.add(service.name());
             notes.add(
                     "%s is left out, because it is a tool for developers"
                             .formatted(service.name()));
             return;
         }
         services.add(service);
-        for (var key : service.unsupported()) {
+        for (var key : service.unsupportedKeys()) {
             if (key.isRefused()) {
-                excluded.add(service.name() + "." + key.key());
+                exclusions.add(service.name() + "." + key.key());
                 todoItems.add(
                         "check that %s works without %s, which is left out: %s"
                                 .formatted(service.name(), key.key(), key.reason()));
@@ -172,23 +176,24 @@ public final class ComposeStack implements Stack {
         }
     }
 
-    private Stream<ComposeService> applications() {
-        return services.stream().filter(it -> server(it).kindFromImageName().isEmpty());
+    private Stream<ComposeService> applicationServices() {
+        return services.stream().filter(it -> toContainerServer(it).kindFromImageName().isEmpty());
     }
 
     /// Whether it has more than the servers for a program that runs outside it.
     public boolean hasApplication() {
-        return !addresses.isEmpty() || applications().anyMatch(it -> it.build().isPresent());
+        return !candidateAddresses.isEmpty()
+                || applicationServices().anyMatch(it -> it.build().isPresent());
     }
 
-    private static Stream<ComposeService.Port> ports(ComposeService service) {
+    private static Stream<ComposeService.Port> applicationPorts(ComposeService service) {
         return service.ports().stream()
                 .filter(it ->
                         it.protocol().equals("tcp") && !INFRASTRUCTURE_PORTS.contains(it.target()));
     }
 
-    private static boolean isPublished(ComposeService service) {
-        return ports(service).anyMatch(it -> it.published().isPresent());
+    private static boolean hasPublishedPort(ComposeService service) {
+        return applicationPorts(service).anyMatch(it -> it.published().isPresent());
     }
 
     private static boolean isProxy(ComposeService service) {
@@ -201,23 +206,23 @@ public final class ComposeStack implements Stack {
         return service.healthcheck().stream()
                 .flatMap(it -> it.test().stream())
                 .flatMap(it -> Stream.of(it.split("[\\s'\"]")))
-                .flatMap(it -> ProgramDraft.httpUrl(it).stream())
+                .flatMap(it -> ProgramDraft.parseHttpUrl(it).stream())
                 .filter(it -> !INFRASTRUCTURE_PORTS.contains(it.getPort()));
     }
 
-    private static String host(ComposeService service) {
+    private static String hostName(ComposeService service) {
         return ComposePrograms.programName(service.name());
     }
 
     /// The probe connects to hosts, of which a program with replicas has several.
     @Override
     public String firstHost(String program) {
-        return services.stream().anyMatch(it -> host(it).equals(program) && it.replicas() > 1)
+        return services.stream().anyMatch(it -> hostName(it).equals(program) && it.replicas() > 1)
                 ? program + "1"
                 : program;
     }
 
-    private static ContainerServer server(ComposeService service) {
+    private static ContainerServer toContainerServer(ComposeService service) {
         return new ContainerServer(
                 new ImageSettings(service.image(), Optional.empty(), Optional.empty())
                         .impliedServiceKind(),
@@ -227,7 +232,7 @@ public final class ComposeStack implements Stack {
 
     @Override
     public String name() {
-        return Optional.of(ScenarioDraft.hostname(project.name()))
+        return Optional.of(ScenarioDraft.toHostname(project.name()))
                 .filter(it -> !it.isEmpty())
                 .orElse("app");
     }
@@ -240,12 +245,13 @@ public final class ComposeStack implements Stack {
     @Override
     public Map<String, Object> settings(boolean isReplicated) {
         var settings =
-                ScenarioDraft.map(
-                        ComposePrograms.KEY,
-                        excluded.isEmpty()
-                                ? files
-                                : ScenarioDraft.map("files", files, "exclude", excluded));
-        migrations.forEach((host, command) ->
+                ScenarioDraft.mapOf(
+                        ComposePrograms.COMPOSE_KEY,
+                        exclusions.isEmpty()
+                                ? filesSetting
+                                : ScenarioDraft.mapOf(
+                                        "files", filesSetting, "exclude", exclusions));
+        migrationCommandByHost.forEach((host, command) ->
                 settings.put(
                         "programs",
                         Map.of(
@@ -256,19 +262,21 @@ public final class ComposeStack implements Stack {
                                                 Map.of(
                                                         "command",
                                                         command.stream()
-                                                                .map(ProgramDraft::escaped)
+                                                                .map(
+                                                                        ProgramDraft
+                                                                                ::escapeDollarSigns)
                                                                 .toList()))))));
         return settings;
     }
 
     @Override
-    public List<Address> addresses() {
-        return List.copyOf(addresses);
+    public List<Address> candidateAddresses() {
+        return List.copyOf(candidateAddresses);
     }
 
     @Override
-    public List<String> healthPaths() {
-        return applications()
+    public List<String> healthCheckPaths() {
+        return applicationServices()
                 .flatMap(ComposeStack::healthUrls)
                 .map(URI::getRawPath)
                 .filter(it -> !it.isEmpty())
@@ -279,7 +287,7 @@ public final class ComposeStack implements Stack {
     /// Many images create their first account from variables such as `ADMIN_USERNAME`.
     @Override
     public Optional<String> adminAuthorization() {
-        return applications()
+        return applicationServices()
                 .map(ComposeService::environment)
                 .flatMap(variables ->
                         variables.keySet().stream()
@@ -304,15 +312,15 @@ public final class ComposeStack implements Stack {
     public List<Database> databases() {
         var databases = new ArrayList<Database>();
         for (var service : services) {
-            var server = server(service);
+            var server = toContainerServer(service);
             server.kindFromImageName()
-                    .filter(Database::canBeRead)
+                    .filter(Database::isReadableByClient)
                     .filter(_ -> service.replicas() == 1)
                     .ifPresent(kind -> {
                         var account = server.accounts(kind).stream().findFirst();
                         databases.add(
                                 new Database(
-                                        host(service),
+                                        hostName(service),
                                         kind,
                                         account.map(Account::user),
                                         account.flatMap(Account::password)));
@@ -324,28 +332,28 @@ public final class ComposeStack implements Stack {
     /// A service may wait for several health checks, at intervals of 30 seconds by default.
     @Override
     public Duration maxStartupTime() {
-        return Duration.ofSeconds(addresses.isEmpty() ? 45 : 120);
+        return Duration.ofSeconds(candidateAddresses.isEmpty() ? 45 : 120);
     }
 
     @Override
-    public boolean adapt(Survey survey) {
-        return survey.findingsOfType(ProbeFinding.Column.class).isEmpty() && addMigration()
-                || addPorts(survey);
+    public boolean correctSettingsFrom(Survey survey) {
+        return survey.findingsOfType(ProbeFinding.Column.class).isEmpty() && tryAddDjangoMigration()
+                || tryAddObservedPorts(survey);
     }
 
     /// A Django project often leaves `migrate` to a separate `docker compose run`.
     ///
     /// @return whether it has added the step
-    boolean addMigration() {
-        if (!migrations.isEmpty() || databases().isEmpty()) {
+    boolean tryAddDjangoMigration() {
+        if (!migrationCommandByHost.isEmpty() || databases().isEmpty()) {
             return false;
         }
         for (var service : services) {
             var command = service.command().orElse(List.of());
             int end = command.indexOf("runserver");
             if (end > 0 && command.get(end - 1).endsWith("manage.py")) {
-                migrations.put(
-                        host(service),
+                migrationCommandByHost.put(
+                        hostName(service),
                         Stream.concat(
                                         command.stream().limit(end),
                                         Stream.of("migrate", "--noinput"))
@@ -357,13 +365,13 @@ public final class ComposeStack implements Stack {
     }
 
     /// If no declared port has answered, the ports on which the services have listened are tried.
-    private boolean addPorts(Survey survey) {
+    private boolean tryAddObservedPorts(Survey survey) {
         return survey.findingsOfType(ProbeFinding.Page.class).isEmpty()
-                && addresses.addAll(
-                        applications()
-                                .map(ComposeStack::host)
+                && candidateAddresses.addAll(
+                        applicationServices()
+                                .map(ComposeStack::hostName)
                                 .flatMap(host ->
-                                        survey.ports(firstHost(host)).stream()
+                                        survey.listeningPorts(firstHost(host)).stream()
                                                 .filter(it -> !INFRASTRUCTURE_PORTS.contains(it))
                                                 .map(port -> new Address(host, port)))
                                 .toList());
@@ -381,7 +389,7 @@ public final class ComposeStack implements Stack {
                                 services.stream()
                                         .map(ComposeService::name)
                                         .collect(Collectors.joining(", "))));
-        migrations.forEach((host, command) ->
+        migrationCommandByHost.forEach((host, command) ->
                 lines.add("%s: migration %s".formatted(host, String.join(" ", command))));
         return lines;
     }

@@ -37,13 +37,16 @@ final class Controllers {
 
     /// The GET and POST routes without path variables. An unimplemented interface counts as an HTTP
     /// client, and is ignored.
-    static List<HttpRoute> routes(ProjectModule module) throws IOException {
+    static List<HttpRoute> findRoutes(ProjectModule module) throws IOException {
         try (var classes = new ProjectClasses(module)) {
             var own = classes.projectClasses();
             var application =
                     own.stream()
                             .flatMap(it ->
-                                    annotations(it).named("ApplicationPath").text("value").stream())
+                                    annotations(it)
+                                            .filterByName("ApplicationPath")
+                                            .elementText("value")
+                                            .stream())
                             .findFirst()
                             .orElse("");
             var controllers = new Controllers(classes);
@@ -51,19 +54,20 @@ final class Controllers {
                     .filter(type ->
                             !type.flags().has(AccessFlag.ABSTRACT)
                                     && !type.flags().has(AccessFlag.MODULE))
-                    .flatMap(type -> controllers.routes(type, application))
+                    .flatMap(type -> controllers.findRoutes(type, application))
                     .filter(route -> !route.path().contains("{") && !route.path().contains("*"))
                     .distinct()
                     .toList();
         }
     }
 
-    private Stream<HttpRoute> routes(ClassModel controller, String application) {
+    private Stream<HttpRoute> findRoutes(ClassModel controller, String application) {
         var hierarchy =
-                classes.hierarchy(Signature.ClassTypeSig.of(controller.thisClass().asSymbol()));
+                classes.classAndSupertypes(
+                        Signature.ClassTypeSig.of(controller.thisClass().asSymbol()));
         var base =
                 hierarchy.stream()
-                        .flatMap(it -> path(annotations(it.type())).stream())
+                        .flatMap(it -> mappedPath(annotations(it.type())).stream())
                         .findFirst()
                         .orElse("");
         return hierarchy.stream()
@@ -71,86 +75,88 @@ final class Controllers {
                         owner.type().methods().stream()
                                 .filter(method -> !method.flags().has(AccessFlag.SYNTHETIC))
                                 .flatMap(method ->
-                                        verb(annotations(method)).stream()
+                                        httpMethod(annotations(method)).stream()
                                                 .map(verb ->
-                                                        route(
+                                                        toRoute(
                                                                 verb,
-                                                                HttpRoute.join(application, base),
+                                                                HttpRoute.joinPath(
+                                                                        application, base),
                                                                 owner,
                                                                 method))));
     }
 
-    private HttpRoute route(
+    private HttpRoute toRoute(
             String verb, String base, ProjectClasses.Bound owner, MethodModel method) {
         var signature =
                 method.findAttribute(Attributes.signature())
                         .map(it -> it.asMethodSignature())
                         .orElse(MethodSignature.of(method.methodTypeSymbol()));
-        boolean hasImplicitBody = annotations(method).has("POST");
+        boolean hasImplicitBody = annotations(method).hasAny("POST");
         var headers = new ArrayList<String>();
         var parameters = new ArrayList<String>();
         var options = new ArrayList<String>();
         var body = Optional.<JsonType>empty();
         var result = signature.result();
         for (int i = 0; i < signature.arguments().size(); i++) {
-            var type = owner.resolve(signature.arguments().get(i));
+            var type = owner.substituteTypeVariables(signature.arguments().get(i));
             var all = Annotations.ofParameter(method, i);
             var own = all.in(ANNOTATION_PACKAGES);
             var name =
-                    own.named(
+                    own.filterByName(
                                     "RequestHeader",
                                     "HeaderParam",
                                     "Header",
                                     "RequestParam",
                                     "QueryParam",
                                     "QueryValue")
-                            .text("value", "name")
+                            .elementText("value", "name")
                             .or(parameterName(method, i));
             var typeName =
                     type instanceof Signature.ClassTypeSig named
                             ? named.classDesc().displayName()
                             : "";
-            if (own.has("RequestHeader", "HeaderParam", "Header")) {
+            if (own.hasAny("RequestHeader", "HeaderParam", "Header")) {
                 name.ifPresent(headers::add);
-            } else if (own.has("RequestParam", "QueryParam", "QueryValue")
-                    || all.has("RestQuery")) {
+            } else if (own.hasAny("RequestParam", "QueryParam", "QueryValue")
+                    || all.hasAny("RestQuery")) {
                 name.ifPresent(
-                        (own.has("RequestParam") && isRequired(own) ? parameters : options)::add);
+                        (own.hasAny("RequestParam") && isRequired(own) ? parameters : options)
+                                ::add);
             } else if (typeName.equals("Pageable")) {
                 options.add("page");
             } else if (typeName.equals("Continuation")) {
                 result = type; // A suspending function of Kotlin.
-            } else if (own.has("RequestBody", "Body")
-                    || hasImplicitBody && own.all().isEmpty() && !all.has("Auth", "Context")) {
-                body = Optional.of(types.of(type));
+            } else if (own.hasAny("RequestBody", "Body")
+                    || hasImplicitBody && own.all().isEmpty() && !all.hasAny("Auth", "Context")) {
+                body = Optional.of(types.toJsonType(type));
             }
         }
         return new HttpRoute(
                 verb,
-                HttpRoute.join(base, path(annotations(method)).orElse("")),
+                HttpRoute.joinPath(base, mappedPath(annotations(method)).orElse("")),
                 headers,
                 parameters,
                 options,
                 body,
                 false,
-                types.of(owner.resolve(result)));
+                types.toJsonType(owner.substituteTypeVariables(result)));
     }
 
-    private static Optional<String> verb(Annotations annotations) {
-        if (annotations.has("GetMapping", "GET", "Get")) {
+    private static Optional<String> httpMethod(Annotations annotations) {
+        if (annotations.hasAny("GetMapping", "GET", "Get")) {
             return Optional.of("GET");
         }
-        return annotations.has("PostMapping", "POST", "Post")
+        return annotations.hasAny("PostMapping", "POST", "Post")
                 ? Optional.of("POST")
                 : annotations
-                        .named("RequestMapping")
-                        .text("method")
+                        .filterByName("RequestMapping")
+                        .elementText("method")
                         .filter(List.of("GET", "POST")::contains);
     }
 
-    private static Optional<String> path(Annotations annotations) {
+    private static Optional<String> mappedPath(Annotations annotations) {
         return annotations
-                .named(
+                .filterByName(
                         "GetMapping",
                         "PostMapping",
                         "RequestMapping",
@@ -158,12 +164,12 @@ final class Controllers {
                         "Controller",
                         "Get",
                         "Post")
-                .text("value", "path", "uri");
+                .elementText("value", "path", "uri");
     }
 
     private static boolean isRequired(Annotations parameter) {
-        return parameter.text("defaultValue").isEmpty()
-                && !parameter.text("required").equals(Optional.of("false"));
+        return parameter.elementText("defaultValue").isEmpty()
+                && !parameter.elementText("required").equals(Optional.of("false"));
     }
 
     private static Annotations annotations(AttributedElement element) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// The jar file names on the class path of a user's module, from which `init` detects frameworks,
 /// client libraries and their versions.
-record Dependencies(List<String> jars) {
+record Dependencies(List<String> jarNames) {
 
     static Dependencies of(ProjectModule module) {
         return new Dependencies(
@@ -16,13 +16,13 @@ record Dependencies(List<String> jars) {
     }
 
     /// Whether the module depends on one of these artifacts.
-    boolean has(String... artifacts) {
+    boolean hasAnyArtifact(String... artifacts) {
         return Stream.of(artifacts).anyMatch(artifact -> version(artifact).isPresent());
     }
 
     /// The version of an artifact, with the rest of its file name.
     Optional<String> version(String artifact) {
-        return jars.stream()
+        return jarNames.stream()
                 .filter(jar -> jar.startsWith(artifact + "-"))
                 .map(jar -> jar.substring(artifact.length() + 1))
                 .filter(rest -> !rest.isEmpty() && Character.isDigit(rest.charAt(0)))
@@ -30,18 +30,20 @@ record Dependencies(List<String> jars) {
     }
 
     /// Whether a framework lets environment variables override the configuration files.
-    boolean readsEnvironment() {
-        return has("spring-boot", "micronaut-core", "smallrye-config", "helidon-config");
+    boolean supportsEnvironmentOverrides() {
+        return hasAnyArtifact("spring-boot", "micronaut-core", "smallrye-config", "helidon-config");
     }
 
     /// Whether it is a service, as opposed to a tool or a load generator.
     boolean isService() {
-        return readsEnvironment() || has("dropwizard-core") || hasHttpServer();
+        return supportsEnvironmentOverrides()
+                || hasAnyArtifact("dropwizard-core")
+                || hasHttpServer();
     }
 
     /// Whether a framework serves HTTP, by default on port 8080.
     boolean hasHttpServer() {
-        return has(
+        return hasAnyArtifact(
                 "spring-webmvc",
                 "spring-webflux",
                 "spring-boot-jersey",

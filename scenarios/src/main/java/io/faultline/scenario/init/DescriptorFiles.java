@@ -36,8 +36,8 @@ final class DescriptorFiles {
                     entries.stream()
                             .filter(it ->
                                     Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS)
-                                            && !SKIPPED_DIRECTORIES.contains(name(it))
-                                            && !name(it).startsWith("."))
+                                            && !SKIPPED_DIRECTORIES.contains(fileName(it))
+                                            && !fileName(it).startsWith("."))
                             .toList();
         }
         return files;
@@ -47,27 +47,27 @@ final class DescriptorFiles {
         return in(directory, MAX_DEPTH).stream()
                 .filter(DescriptorFiles::isYaml)
                 .filter(it ->
-                        name(it).startsWith("compose")
-                                || name(it).startsWith("docker-compose")
+                        fileName(it).startsWith("compose")
+                                || fileName(it).startsWith("docker-compose")
                                 || it.getParent().endsWith("docker"))
                 .toList();
     }
 
     static List<Path> findOpenApiFiles(Path directory) {
         return in(directory, MAX_DEPTH).stream()
-                .filter(it -> isYaml(it) || name(it).endsWith(".json"))
+                .filter(it -> isYaml(it) || fileName(it).endsWith(".json"))
                 .filter(it ->
-                        name(it).contains("api")
-                                || name(it).contains("swagger")
+                        fileName(it).contains("api")
+                                || fileName(it).contains("swagger")
                                 || it.getParent().endsWith("openapi"))
                 .toList();
     }
 
     static boolean isYaml(Path file) {
-        return name(file).endsWith(".yml") || name(file).endsWith(".yaml");
+        return fileName(file).endsWith(".yml") || fileName(file).endsWith(".yaml");
     }
 
-    private static String name(Path file) {
+    private static String fileName(Path file) {
         return file.getFileName().toString();
     }
 }

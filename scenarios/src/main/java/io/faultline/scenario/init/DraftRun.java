@@ -39,10 +39,10 @@ final class DraftRun {
 
     /// Why a trial has failed.
     ///
-    /// @param setting the path of the setting to edit
+    /// @param settingToEdit the path of the setting to edit
     /// @param isStartupFailure whether a program could not start, which no other client would
     ///   change
-    record Failure(String setting, String cause, boolean isStartupFailure) {}
+    record Failure(String settingToEdit, String cause, boolean isStartupFailure) {}
 
     private DraftRun(Scenario scenario, Map<String, ClientDraft> clients) {
         system = scenario.system();
@@ -50,7 +50,7 @@ final class DraftRun {
         this.clients = clients;
     }
 
-    static DraftRun of(
+    static DraftRun runTrial(
             ScenarioDraft scenario,
             List<ClientDraft> drafts,
             boolean isReplicated,
@@ -61,22 +61,24 @@ final class DraftRun {
                         ClientDraft.NAME
                                 + (drafts.size() == 1 ? "" : (char) ('a' + clients.size())),
                         draft));
-        var settings = ScenarioDraft.map("readyWithin", scenario.trialReadyWithin());
+        var settings = ScenarioDraft.mapOf("readyWithin", scenario.trialReadyTimeout());
         clients.forEach((name, draft) ->
                 settings.put(
                         name,
-                        drafts.size() == 1 ? draft.settings(name) : draft.sharedSettings(name)));
+                        drafts.size() == 1
+                                ? draft.settings(name)
+                                : draft.settingsForSharedTrial(name)));
         // One client writes enough to fill more than a default page.
         var rest =
                 drafts.isEmpty()
-                        ? ScenarioDraft.yaml("phases", Map.of("chaos", "10s"))
-                        : ScenarioDraft.yaml(
+                        ? ScenarioDraft.toYaml("phases", Map.of("chaos", "10s"))
+                        : ScenarioDraft.toYaml(
                                 "clients",
                                 settings,
                                 "expect",
-                                drafts.getFirst().expectations(),
+                                drafts.getFirst().expectSection(),
                                 "phases",
-                                ScenarioDraft.map(
+                                ScenarioDraft.mapOf(
                                         "chaos",
                                         drafts.size() == 1 ? "4s" : "1ms",
                                         "quiet",
@@ -84,7 +86,7 @@ final class DraftRun {
                                         "verify",
                                         "4s"));
         return new DraftRun(
-                build(
+                parseAndPrepare(
                         scenario.systemYaml(isReplicated) + rest,
                         scenario.scenarioDirectory(),
                         progress),
@@ -92,10 +94,10 @@ final class DraftRun {
     }
 
     /// @throws ScenarioException if the draft is invalid, or a program cannot be prepared
-    static Scenario build(String text, Path folder, Consumer<String> progress) {
+    static Scenario parseAndPrepare(String text, Path folder, Consumer<String> progress) {
         return new ScenarioParser(Vocabulary.ANY, progress)
                 .read(new Source("draft", text, Optional.of(folder)), Map.of())
-                .build(progress)
+                .buildPrograms(progress)
                 .scenario();
     }
 
@@ -127,7 +129,9 @@ final class DraftRun {
         return run.falseStart()
                 .map(start ->
                         new Failure(
-                                "programs." + program(start.program()), start.description(), true))
+                                "programs." + programOfHost(start.programName()),
+                                start.description(),
+                                true))
                 .or(() ->
                         Optional.of(run.result().verdict())
                                 .filter(it ->
@@ -135,7 +139,7 @@ final class DraftRun {
                                 .map(_ -> clientFailure()));
     }
 
-    private String program(String host) {
+    private String programOfHost(String host) {
         return clients.values().stream()
                 .map(it -> it.target().name())
                 .filter(it -> host.equals(it + "1") || host.equals(it + "2"))
@@ -156,7 +160,10 @@ final class DraftRun {
                         .or(() ->
                                 open.stream()
                                         .filter(it ->
-                                                it.check().equals(CheckKind.CLIENTS_READY.id()))
+                                                it.check()
+                                                        .equals(
+                                                                CheckKind.CLIENTS_READY
+                                                                        .idWithoutKey()))
                                         .findFirst())
                         .or(() -> open.stream().findFirst());
         var finding = decisive.map(Judgement::finding).orElse("no write succeeded after the first");
@@ -164,11 +171,11 @@ final class DraftRun {
         var draft = clients.values().iterator().next();
         boolean hasWritten =
                 ClientHistory.of(trace).calls().stream()
-                        .anyMatch(it -> it.mutates() && it.status() == ClientCall.Status.OK);
+                        .anyMatch(it -> it.mayMutate() && it.status() == ClientCall.Status.OK);
         var thrown =
                 StartupFailure.lastException(
                                 trace,
-                                host -> program(host).equals(draft.target().name()),
+                                host -> programOfHost(host).equals(draft.target().name()),
                                 decisive.map(it -> it.witness().orElse(0)).orElse(0))
                         .filter(_ -> readyClients().isEmpty())
                         .map(it -> "; %s printed: %s".formatted(draft.target().name(), it));

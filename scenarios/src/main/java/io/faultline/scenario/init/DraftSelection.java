@@ -22,36 +22,36 @@ import java.util.stream.Stream;
 /// only reads may take their place. A second replica is added if the result also works with it.
 public final class DraftSelection {
 
-    private static final int MAX_CONFIRMATIONS = 3;
+    private static final int MAX_CONFIRMATION_TRIALS = 3;
     private static final int MAX_CLIENTS = 12;
 
     private final ScenarioDraft scenario;
-    private final Consumer<String> progress;
+    private final Consumer<String> progressListener;
     private final List<String> warnings = new ArrayList<>();
     private ScenarioDraft.Choice choice;
     private DraftRun trial;
 
     /// Runs the trials.
     ///
-    /// @param progress receives a progress message before each trial
-    public DraftSelection(ScenarioDraft scenario, Consumer<String> progress) {
+    /// @param progressListener receives a progress message before each trial
+    public DraftSelection(ScenarioDraft scenario, Consumer<String> progressListener) {
         this.scenario = scenario;
-        this.progress = progress;
-        var clients = scenario.clients().stream().limit(MAX_CLIENTS).toList();
-        progress.accept("trying the draft without faults");
-        choose(clients.stream().findFirst().or(scenario::fallbackClient));
+        this.progressListener = progressListener;
+        var clients = scenario.candidateClients().stream().limit(MAX_CLIENTS).toList();
+        progressListener.accept("trying the draft without faults");
+        selectAndRunTrial(clients.stream().findFirst().or(scenario::fallbackClient));
         if (trial.failure().filter(it -> !it.isStartupFailure()).isPresent()
                 && clients.size() > 1) {
-            tryOthers(clients.subList(1, clients.size()));
+            tryOtherClients(clients.subList(1, clients.size()));
         }
-        if (!clients.isEmpty() && !choice.client().orElseThrow().needsAccount()) {
+        if (!clients.isEmpty() && !choice.client().orElseThrow().needsExistingAccount()) {
             trial.failure()
                     .filter(it -> !it.isStartupFailure() && scenario.fallbackClient().isPresent())
-                    .ifPresent(this::fallBack);
+                    .ifPresent(this::fallBackToReadOnlyClient);
         }
         if (scenario.canBeReplicated() && trial.failure().isEmpty()) {
-            progress.accept("trying it with two replicas");
-            DraftRun.of(scenario, choice.client().stream().toList(), true, progress)
+            progressListener.accept("trying it with two replicas");
+            DraftRun.runTrial(scenario, choice.client().stream().toList(), true, progressListener)
                     .failure()
                     .ifPresentOrElse(
                             failure ->
@@ -63,29 +63,30 @@ public final class DraftSelection {
         }
     }
 
-    private void choose(Optional<ClientDraft> client) {
+    private void selectAndRunTrial(Optional<ClientDraft> client) {
         choice = new ScenarioDraft.Choice(client, false);
-        trial = DraftRun.of(scenario, client.stream().toList(), false, progress);
+        trial = DraftRun.runTrial(scenario, client.stream().toList(), false, progressListener);
     }
 
-    private void fallBack(DraftRun.Failure failure) {
+    private void fallBackToReadOnlyClient(DraftRun.Failure failure) {
         warnings.add(
                 "no drafted write passed its trial; the best one failed with: "
                         + Quantity.inMilliseconds(failure.cause()));
-        progress.accept("trying a client that only reads");
-        choose(scenario.fallbackClient());
+        progressListener.accept("trying a client that only reads");
+        selectAndRunTrial(scenario.fallbackClient());
     }
 
-    private void tryOthers(List<ClientDraft> others) {
-        progress.accept("trying other requests");
+    private void tryOtherClients(List<ClientDraft> others) {
+        progressListener.accept("trying other requests");
         var ready =
                 others.size() == 1
                         ? others
-                        : DraftRun.of(scenario, others, false, progress).readyClients();
+                        : DraftRun.runTrial(scenario, others, false, progressListener)
+                                .readyClients();
         var first = choice;
         var firstTrial = trial;
-        for (var client : ready.stream().limit(MAX_CONFIRMATIONS).toList()) {
-            choose(Optional.of(client));
+        for (var client : ready.stream().limit(MAX_CONFIRMATION_TRIALS).toList()) {
+            selectAndRunTrial(Optional.of(client));
             if (trial.failure().isEmpty()) {
                 return;
             }
@@ -93,21 +94,21 @@ public final class DraftSelection {
         choice = first;
         trial = firstTrial;
         if (scenario.fallbackClient().isEmpty()
-                && trial.failure().filter(it -> it.setting().endsWith("setup")).isPresent()) {
+                && trial.failure().filter(it -> it.settingToEdit().endsWith("setup")).isPresent()) {
             // A registration does not give access, so the user has to name an account.
             others.stream()
-                    .filter(ClientDraft::needsAccount)
+                    .filter(ClientDraft::needsExistingAccount)
                     .findFirst()
                     .ifPresent(it -> choice = new ScenarioDraft.Choice(Optional.of(it), false));
         }
     }
 
     /// The scenario file.
-    public String text() {
-        return scenario.text(choice);
+    public String scenarioText() {
+        return scenario.scenarioText(choice);
     }
 
-    public String name() {
+    public String scenarioName() {
         return scenario.name();
     }
 
@@ -132,21 +133,23 @@ public final class DraftSelection {
     }
 
     /// What the trial shows if it has passed; empty if the scenario has no client.
-    public Optional<String> evidence() {
-        return choice.client().map(ClientDraft::evidence);
+    public Optional<String> describePassedTrial() {
+        return choice.client().map(ClientDraft::describePassedTrial);
     }
 
     /// Why the scenario does not work yet, with the line to edit.
     ///
     /// @param file the name of the scenario file
-    public Optional<String> failure(String file) {
+    public Optional<String> describeFailure(String file) {
         var places =
                 SettingLocations.of(
-                        (Mapping) YamlReader.read(file, text(), new Problems()).orElseThrow());
+                        (Mapping)
+                                YamlReader.read(file, scenarioText(), new Problems())
+                                        .orElseThrow());
         return trial.failure()
                 .map(it ->
                         ""
-                                + places.nearestPosition(it.setting())
+                                + places.nearestPosition(it.settingToEdit())
                                         .problem(Quantity.inMilliseconds(it.cause())));
     }
 

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /// The launch settings of a Dropwizard application, for the scenario that `init` generates: its
 /// configuration file, its command-line arguments, and the other files that it needs.
 ///
-/// @param file the configuration file
-record DropwizardLaunch(Path file, ApplicationConfig config) {
+/// @param configFile the configuration file
+record DropwizardLaunch(Path configFile, ApplicationConfig config) {
 
     /// Finds the configuration file of a module; one for tests or production comes last.
     static Optional<DropwizardLaunch> in(Path module, Map<String, String> environment)
@@ -32,7 +32,7 @@ record DropwizardLaunch(Path file, ApplicationConfig config) {
                 var config = ApplicationConfig.of(file, environment);
                 if (Stream.of("server.", "database.")
                         .anyMatch(section ->
-                                config.keys().stream()
+                                config.normalisedKeys().stream()
                                         .map(config::originalName)
                                         .anyMatch(it -> it.startsWith(section)))) {
                     return Optional.of(new DropwizardLaunch(file, config));
@@ -46,15 +46,16 @@ record DropwizardLaunch(Path file, ApplicationConfig config) {
 
     /// The arguments for a command.
     List<String> arguments(String... command) {
-        return Stream.concat(Stream.of(command), Stream.of(file.getFileName().toString())).toList();
+        return Stream.concat(Stream.of(command), Stream.of(configFile.getFileName().toString()))
+                .toList();
     }
 
     /// The configuration file and the files that it names, by their paths in the program's
     /// directory.
-    Map<String, Path> files(Path module) {
+    Map<String, Path> requiredFiles(Path module) {
         var files = new TreeMap<String, Path>();
-        files.put(file.getFileName().toString(), file);
-        for (var key : config.keys()) {
+        files.put(configFile.getFileName().toString(), configFile);
+        for (var key : config.normalisedKeys()) {
             config.get(key)
                     .filter(it ->
                             !it.startsWith("/")

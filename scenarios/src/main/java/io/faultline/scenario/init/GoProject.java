@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Builds the server of a Go module with the user's `go`, which also lists its imports.
 final class GoProject {
 
-    private static final String EXECUTABLE = ScenarioDraft.FILES_DIRECTORY + "/server";
+    private static final String EXECUTABLE_PATH = ScenarioDraft.FILES_DIRECTORY + "/server";
 
     /// For each command, a line with its import path and all that it imports.
     private static final String GO_LIST_TEMPLATE =
@@ -29,7 +29,7 @@ final class GoProject {
     static Optional<CommandProject> in(Path directory, Consumer<String> progress)
             throws IOException {
         var file = directory.resolve("go.mod");
-        if (CommandProject.text(file).isBlank()) {
+        if (CommandProject.readTextOrEmpty(file).isBlank()) {
             return Optional.empty();
         }
         progress.accept("building " + directory + " with go");
@@ -46,16 +46,16 @@ final class GoProject {
             return Optional.empty();
         }
         var main = server.get().get(1);
-        runGo(directory, "build", "-o", EXECUTABLE, main);
+        runGo(directory, "build", "-o", EXECUTABLE_PATH, main);
         return Optional.of(
                 new CommandProject(
                         file,
-                        List.of(EXECUTABLE),
+                        List.of(EXECUTABLE_PATH),
                         List.of(),
                         Set.copyOf(server.get()),
                         List.of(
                                 "runs do not build the program; after a change, run: go build -o %s %s"
-                                        .formatted(EXECUTABLE, main))));
+                                        .formatted(EXECUTABLE_PATH, main))));
     }
 
     private static String runGo(Path directory, String... arguments) throws IOException {

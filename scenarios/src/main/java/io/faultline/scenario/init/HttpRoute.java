@@ -32,19 +32,19 @@ record HttpRoute(
 
     /// The last segment of its path, in lower case.
     String noun() {
-        var plain = join(path);
+        var plain = joinPath(path);
         return plain.substring(plain.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
     }
 
     /// The same route below a base path. It keeps a final slash, which some frameworks require.
     HttpRoute withBasePath(String base) {
-        var joined = join(base, path);
+        var joined = joinPath(base, path);
         return RecordCopier.in(
                 this, "path", path.endsWith("/") && !joined.endsWith("/") ? joined + "/" : joined);
     }
 
     /// Joins parts of a path, whatever slashes they begin or end with.
-    static String join(String... parts) {
+    static String joinPath(String... parts) {
         return Stream.of(parts)
                 .flatMap(it -> Stream.of(it.split("/")))
                 .filter(segment -> !segment.isEmpty())

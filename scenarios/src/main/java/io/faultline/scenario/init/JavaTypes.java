@@ -52,11 +52,11 @@ record JavaTypes(ProjectClasses classes) {
     private static final Set<String> NUMBER_TYPES =
             Set.of("Integer", "Long", "Short", "Double", "Float", "BigDecimal", "BigInteger");
 
-    JsonType of(Signature type) {
-        return of(type, 0);
+    JsonType toJsonType(Signature type) {
+        return toJsonType(type, 0);
     }
 
-    private JsonType of(Signature type, int depth) {
+    private JsonType toJsonType(Signature type, int depth) {
         return switch (type) {
             case Signature.BaseTypeSig base ->
                     switch (base.baseType()) {
@@ -65,23 +65,24 @@ record JavaTypes(ProjectClasses classes) {
                         default -> JsonType.of(Kind.NUMBER).withConstraint("use", Use.REQUIRED);
                     };
             case Signature.ArrayTypeSig array ->
-                    JsonType.arrayOf(of(array.componentSignature(), depth + 1));
-            case Signature.ClassTypeSig named when depth <= JsonType.MAX_DEPTH -> of(named, depth);
+                    JsonType.arrayOf(toJsonType(array.componentSignature(), depth + 1));
+            case Signature.ClassTypeSig named when depth <= JsonType.MAX_DEPTH ->
+                    toJsonType(named, depth);
             default -> JsonType.UNKNOWN;
         };
     }
 
-    private JsonType of(Signature.ClassTypeSig type, int depth) {
+    private JsonType toJsonType(Signature.ClassTypeSig type, int depth) {
         var name = type.classDesc().displayName();
         var argument = ProjectClasses.typeArguments(type).stream().findFirst();
         if (argument.isPresent() && WRAPPER_TYPES.contains(name)) {
-            return of(argument.get(), depth);
+            return toJsonType(argument.get(), depth);
         }
         if (COLLECTION_TYPES.contains(name)
                 || argument.isPresent() && PAGINATION_TYPES.contains(name)) {
             var array =
                     JsonType.arrayOf(
-                            argument.map(it -> of(it, depth + 1)).orElse(JsonType.UNKNOWN));
+                            argument.map(it -> toJsonType(it, depth + 1)).orElse(JsonType.UNKNOWN));
             return PAGINATION_TYPES.contains(name)
                     ? JsonType.objectOf(Map.of("content", array))
                     : array;
@@ -94,12 +95,15 @@ record JavaTypes(ProjectClasses classes) {
             case "LocalDateTime" -> JsonType.ofFormat("date-time-local");
             case "Instant", "OffsetDateTime", "ZonedDateTime", "Date" ->
                     JsonType.ofFormat("date-time");
-            default -> NUMBER_TYPES.contains(name) ? JsonType.of(Kind.NUMBER) : bean(type, depth);
+            default ->
+                    NUMBER_TYPES.contains(name)
+                            ? JsonType.of(Kind.NUMBER)
+                            : beanToJsonType(type, depth);
         };
     }
 
-    private JsonType bean(Signature.ClassTypeSig type, int depth) {
-        var hierarchy = classes.hierarchy(type);
+    private JsonType beanToJsonType(Signature.ClassTypeSig type, int depth) {
+        var hierarchy = classes.classAndSupertypes(type);
         if (!hierarchy.isEmpty() && hierarchy.getFirst().type().flags().has(AccessFlag.ENUM)) {
             return hierarchy.getFirst().type().fields().stream()
                     .filter(it -> it.flags().has(AccessFlag.ENUM))
@@ -111,23 +115,25 @@ record JavaTypes(ProjectClasses classes) {
         for (var owner : hierarchy.reversed()) {
             for (var field : owner.type().fields()) {
                 var name = field.fieldName().stringValue();
-                var annotations = annotations(owner.type(), field);
+                var annotations = fieldAndGetterAnnotations(owner.type(), field);
                 if (!field.flags().has(AccessFlag.STATIC)
                         && !field.flags().has(AccessFlag.TRANSIENT)
                         && !name.contains("$")
-                        && !annotations.has("JsonIgnore", "JsonbTransient")) {
+                        && !annotations.hasAny("JsonIgnore", "JsonbTransient")) {
                     var declared =
                             field.findAttribute(Attributes.signature())
                                     .map(it -> it.asTypeSignature())
                                     .orElse(Signature.of(field.fieldTypeSymbol()));
                     fields.put(
                             annotations
-                                    .named("JsonProperty", "JsonbProperty")
-                                    .text("value")
+                                    .filterByName("JsonProperty", "JsonbProperty")
+                                    .elementText("value")
                                     .filter(it -> !it.isEmpty())
                                     .orElse(name),
                             applyConstraints(
-                                    name, of(owner.resolve(declared), depth + 1), annotations));
+                                    name,
+                                    toJsonType(owner.substituteTypeVariables(declared), depth + 1),
+                                    annotations));
                 }
             }
         }
@@ -135,7 +141,7 @@ record JavaTypes(ProjectClasses classes) {
     }
 
     /// The annotations of a field and of its getter.
-    private static Annotations annotations(ClassModel owner, FieldModel field) {
+    private static Annotations fieldAndGetterAnnotations(ClassModel owner, FieldModel field) {
         var name = field.fieldName().stringValue();
         return owner.methods().stream()
                 .filter(it ->
@@ -147,33 +153,36 @@ record JavaTypes(ProjectClasses classes) {
 
     private static JsonType applyConstraints(String name, JsonType plain, Annotations annotations) {
         boolean isEmail =
-                annotations.has("Email")
+                annotations.hasAny("Email")
                         || plain.kind() == Kind.TEXT
                                 && name.toLowerCase(Locale.ROOT).endsWith("email");
         var type = isEmail ? JsonType.ofFormat("email") : plain;
         var min =
                 annotations
-                        .named("Size", "Length")
-                        .text("min")
-                        .or(() -> annotations.named("Min").text("value"));
+                        .filterByName("Size", "Length")
+                        .elementText("min")
+                        .or(() -> annotations.filterByName("Min").elementText("value"));
         var max =
                 annotations
-                        .named("Size", "Length")
-                        .text("max")
-                        .or(() -> annotations.named("Max").text("value"))
-                        .or(() -> annotations.named("Column").text("length"));
+                        .filterByName("Size", "Length")
+                        .elementText("max")
+                        .or(() -> annotations.filterByName("Max").elementText("value"))
+                        .or(() -> annotations.filterByName("Column").elementText("length"));
         return type.withConstraint("min", min.map(Long::valueOf).orElse(0L))
                 .withConstraint("max", max.map(Long::valueOf).orElse(Long.MAX_VALUE))
                 .withConstraint(
                         "pattern",
-                        annotations.named("Pattern").text("regexp").or(type.constraints()::pattern))
+                        annotations
+                                .filterByName("Pattern")
+                                .elementText("regexp")
+                                .or(type.constraints()::pattern))
                 .withConstraint(
                         "use", fieldUse(name, annotations).orElse(type.constraints().use()));
     }
 
     /// A generated primary key that is sent anyway turns an insert into an update.
     private static Optional<Use> fieldUse(String name, Annotations annotations) {
-        if (annotations.has(
+        if (annotations.hasAny(
                 "GeneratedValue",
                 "AutoPopulated",
                 "UuidGenerator",
@@ -187,14 +196,17 @@ record JavaTypes(ProjectClasses classes) {
                 "Null")) {
             return Optional.of(Use.GENERATED);
         }
-        if (annotations.in(List.of("jakarta.persistence", "javax.persistence")).has("Id")
-                || annotations.named("Column").text("unique").equals(Optional.of("true"))) {
+        if (annotations.in(List.of("jakarta.persistence", "javax.persistence")).hasAny("Id")
+                || annotations
+                        .filterByName("Column")
+                        .elementText("unique")
+                        .equals(Optional.of("true"))) {
             return Optional.of(Use.UNIQUE);
         }
-        if (annotations.has("NotNull", "NotBlank", "NotEmpty", "NonNull")
+        if (annotations.hasAny("NotNull", "NotBlank", "NotEmpty", "NonNull")
                 || annotations
-                        .named("Column", "JoinColumn")
-                        .text("nullable")
+                        .filterByName("Column", "JoinColumn")
+                        .elementText("nullable")
                         .equals(Optional.of("false"))) {
             return Optional.of(Use.REQUIRED);
         }

@@ -104,7 +104,7 @@ record JsonType(
                             .withConstraint(
                                     "pattern",
                                     Optional.of("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
-            case "email" -> ofFixedValue(SampleRequest.ID + "@example.com");
+            case "email" -> ofFixedValue(SampleRequest.ID_PLACEHOLDER + "@example.com");
             default -> of(Kind.TEXT);
         };
     }
@@ -119,7 +119,7 @@ record JsonType(
     }
 
     /// Its scalar fields and those of the objects in it, by their paths, the outermost first.
-    Map<List<String>, JsonType> scalars() {
+    Map<List<String>, JsonType> scalarFieldsByPath() {
         var found = new LinkedHashMap<List<String>, JsonType>();
         fields.forEach((name, type) -> {
             if (type.isScalar()) {
@@ -127,7 +127,7 @@ record JsonType(
             }
         });
         fields.forEach((name, type) ->
-                type.scalars()
+                type.scalarFieldsByPath()
                         .forEach((path, below) ->
                                 found.put(
                                         Stream.concat(Stream.of(name), path.stream()).toList(),

@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 /// look like a registration and a login, and the headers that carry the resulting token.
 ///
 /// @param routes the routes of the steps
-/// @param steps a login, after a registration if there is one
+/// @param setupRequests a login, after a registration if there is one
 /// @param headers the headers that send the saved token; none if the session is a cookie
 record LoginDraft(
-        List<HttpRoute> routes, List<Map<String, Object>> steps, Map<String, String> headers) {
+        List<HttpRoute> routes,
+        List<Map<String, Object>> setupRequests,
+        Map<String, String> headers) {
 
     static final LoginDraft ANONYMOUS = new LoginDraft(List.of(), List.of(), Map.of());
 
@@ -42,13 +44,13 @@ record LoginDraft(
     /// The ways to log in, the most likely first. The last one needs an existing account.
     ///
     /// @param user the name of the account to register
-    static List<LoginDraft> of(ServiceApi api, String user) {
+    static List<LoginDraft> candidatesFor(ServiceApi api, String user) {
         var login = findPasswordRoute(api, LOGIN_ROUTE_NAMES);
         if (login.isEmpty()) {
             return List.of(ANONYMOUS);
         }
         var token =
-                login.get().result().scalars().keySet().stream()
+                login.get().result().scalarFieldsByPath().keySet().stream()
                         .filter(path ->
                                 Stream.of("token", "jwt")
                                                 .anyMatch(normalisedFieldName(path)::contains)
@@ -67,13 +69,13 @@ record LoginDraft(
                                         !hasField(it, "username"::equals)
                                                 && hasField(it, name -> name.contains("email")))
                                 .isPresent();
-        var step = step(login.get(), user, isAddress ? emailAddress(user) : user);
+        var step = buildSetupRequest(login.get(), user, isAddress ? emailAddress(user) : user);
         token.ifPresent(path -> step.put("save", Map.of("token", path)));
         var headers =
                 token.isEmpty()
                         ? List.of(Map.<String, String>of())
                         : Stream.concat(
-                                        api.tokenHeaders().stream(),
+                                        api.tokenHeadersWithPrefix().stream(),
                                         Stream.of(Map.entry("Authorization", "Bearer ")))
                                 .map(it -> Map.of(it.getKey(), it.getValue() + "$token"))
                                 .distinct()
@@ -85,32 +87,34 @@ record LoginDraft(
                                 drafts.add(
                                         new LoginDraft(
                                                 List.of(registration, login.get()),
-                                                List.of(step(registration, user, user), step),
+                                                List.of(
+                                                        buildSetupRequest(registration, user, user),
+                                                        step),
                                                 it))));
         drafts.add(new LoginDraft(List.of(login.get()), List.of(step), headers.getFirst()));
         return drafts;
     }
 
     /// Whether it logs in with an account that it does not create.
-    boolean needsAccount() {
-        return steps.size() == 1;
+    boolean needsExistingAccount() {
+        return setupRequests.size() == 1;
     }
 
     private static Optional<HttpRoute> findPasswordRoute(ServiceApi api, List<String> nouns) {
         return nouns.stream()
                 .flatMap(noun ->
                         api.routes().stream().filter(it -> it.isPost() && it.noun().equals(noun)))
-                .filter(LoginDraft::hasPassword)
+                .filter(LoginDraft::hasPasswordField)
                 .findFirst();
     }
 
-    static boolean hasPassword(HttpRoute route) {
+    static boolean hasPasswordField(HttpRoute route) {
         return hasField(route, name -> name.contains("password"));
     }
 
     private static boolean hasField(HttpRoute route, Predicate<String> name) {
         return route.body().stream()
-                .flatMap(it -> it.scalars().keySet().stream())
+                .flatMap(it -> it.scalarFieldsByPath().keySet().stream())
                 .map(LoginDraft::normalisedFieldName)
                 .anyMatch(name);
     }
@@ -120,13 +124,14 @@ record LoginDraft(
     }
 
     /// @param account the value of a field that names the user
-    private static Map<String, Object> step(HttpRoute route, String user, String account) {
+    private static Map<String, Object> buildSetupRequest(
+            HttpRoute route, String user, String account) {
         var request = new SampleRequest(route);
         var step = new LinkedHashMap<String, Object>();
         step.put("post", route.path());
         step.put(
-                request.bodyKey(),
-                request.json((path, type) -> {
+                request.bodySettingKey(),
+                request.buildJsonBody((path, type) -> {
                     var name = normalisedFieldName(path);
                     if (name.contains("password")) {
                         return Optional.of(PASSWORD);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Reads the `package.json` of a Node.js project.
 final class NodeProject {
 
-    private static final List<String> MAIN_FILES =
+    private static final List<String> ENTRY_POINT_FILES =
             List.of(
                     "server.js",
                     "app.js",
@@ -23,7 +23,7 @@ final class NodeProject {
                     "src/server.js",
                     "src/app.js",
                     "src/index.js");
-    private static final List<String> MIGRATIONS =
+    private static final List<String> MIGRATION_SCRIPT_NAMES =
             List.of("migrate", "db:migrate", "migration:run");
 
     private NodeProject() {}
@@ -33,7 +33,7 @@ final class NodeProject {
     /// @throws IllegalArgumentException if the file is invalid, or its packages are not installed
     static Optional<CommandProject> in(Path directory) throws IOException {
         var file = directory.resolve("package.json");
-        var manifest = read(file);
+        var manifest = readJson(file);
         var scripts = manifest.path("scripts");
         var packages = new TreeSet<String>();
         manifest.path("dependencies").fieldNames().forEachRemaining(packages::add);
@@ -45,7 +45,7 @@ final class NodeProject {
                         .or(() ->
                                 Stream.concat(
                                                 Stream.of(manifest.path("main").asText()),
-                                                MAIN_FILES.stream())
+                                                ENTRY_POINT_FILES.stream())
                                         .filter(it -> Files.isRegularFile(directory.resolve(it)))
                                         .findFirst()
                                         .map(it -> List.of("node", it)))
@@ -57,7 +57,7 @@ final class NodeProject {
                     "the packages of %s are not installed; run npm install".formatted(file));
         }
         var before =
-                MIGRATIONS.stream()
+                MIGRATION_SCRIPT_NAMES.stream()
                         .filter(scripts::has)
                         .limit(1)
                         .map(it -> scriptCommand(it, scripts))
@@ -74,9 +74,9 @@ final class NodeProject {
                 : List.of("npm", "run", name);
     }
 
-    private static JsonNode read(Path file) throws IOException {
+    private static JsonNode readJson(Path file) throws IOException {
         try {
-            return new JsonMapper().readTree(CommandProject.text(file));
+            return new JsonMapper().readTree(CommandProject.readTextOrEmpty(file));
         } catch (JacksonException e) {
             throw invalidFileError(file, e);
         }

@@ -68,9 +68,9 @@ final class OpenApiDocument {
                 .forEach((path, item) -> {
                     if (!path.contains("{")) {
                         Optional.ofNullable(item.getGet())
-                                .ifPresent(it -> routes.add(route("GET", path, it)));
+                                .ifPresent(it -> routes.add(toRoute("GET", path, it)));
                         Optional.ofNullable(item.getPost())
-                                .ifPresent(it -> routes.add(route("POST", path, it)));
+                                .ifPresent(it -> routes.add(toRoute("POST", path, it)));
                     }
                 });
         return routes;
@@ -78,7 +78,7 @@ final class OpenApiDocument {
 
     /// The headers that may carry a token, each with the text before the token. A scheme's
     /// description often shows its name in that place, as in `Token xxx`.
-    List<Map.Entry<String, String>> tokenHeaders() {
+    List<Map.Entry<String, String>> tokenHeadersWithPrefix() {
         return Optional.ofNullable(components.getSecuritySchemes())
                 .orElse(Map.of())
                 .entrySet()
@@ -97,7 +97,7 @@ final class OpenApiDocument {
                 .toList();
     }
 
-    private HttpRoute route(String method, String path, Operation operation) {
+    private HttpRoute toRoute(String method, String path, Operation operation) {
         var parameters =
                 streamOrEmpty(operation.getParameters())
                         .flatMap(it ->
@@ -109,8 +109,9 @@ final class OpenApiDocument {
                         .flatMap(it ->
                                 resolveReference(it, it.get$ref(), components.getRequestBodies()))
                         .map(RequestBody::getContent);
-        var json = content.flatMap(this::json);
-        var form = content.map(it -> it.get(FORM_MEDIA_TYPE)).map(it -> type(it.getSchema(), 0));
+        var json = content.flatMap(this::jsonContentType);
+        var form =
+                content.map(it -> it.get(FORM_MEDIA_TYPE)).map(it -> toJsonType(it.getSchema(), 0));
         var result =
                 Stream.ofNullable(operation.getResponses())
                         .flatMap(it -> it.entrySet().stream())
@@ -121,7 +122,7 @@ final class OpenApiDocument {
                                         it.getValue().get$ref(),
                                         components.getResponses())
                                         .stream())
-                        .flatMap(it -> json(it.getContent()).stream())
+                        .flatMap(it -> jsonContentType(it.getContent()).stream())
                         .findFirst()
                         .orElse(JsonType.UNKNOWN);
         return new HttpRoute(
@@ -145,20 +146,20 @@ final class OpenApiDocument {
                 .toList();
     }
 
-    private Optional<JsonType> json(Content content) {
+    private Optional<JsonType> jsonContentType(Content content) {
         return Stream.ofNullable(content)
                 .flatMap(it -> it.entrySet().stream())
                 .filter(it -> it.getKey().contains("json") || it.getKey().equals("*/*"))
                 .findFirst()
-                .map(it -> type(it.getValue().getSchema(), 0));
+                .map(it -> toJsonType(it.getValue().getSchema(), 0));
     }
 
-    private JsonType type(Schema<?> schema, int depth) {
+    private JsonType toJsonType(Schema<?> schema, int depth) {
         if (schema == null || depth > 2 * JsonType.MAX_DEPTH) {
             return JsonType.UNKNOWN;
         }
         if (schema.get$ref() != null) {
-            return type(
+            return toJsonType(
                     resolveReference(null, schema.get$ref(), components.getSchemas()).orElse(null),
                     depth + 1);
         }
@@ -185,7 +186,7 @@ final class OpenApiDocument {
                                                     .map(Number::longValue)
                                                     .orElse(Long.MAX_VALUE));
                     case "boolean" -> JsonType.of(Kind.BOOLEAN);
-                    case "array" -> JsonType.arrayOf(type(schema.getItems(), depth + 1));
+                    case "array" -> JsonType.arrayOf(toJsonType(schema.getItems(), depth + 1));
                     default -> objectType(schema, depth);
                 };
         return Boolean.TRUE.equals(schema.getReadOnly())
@@ -229,10 +230,10 @@ final class OpenApiDocument {
                                         streamOrEmpty(schema.getOneOf()),
                                         streamOrEmpty(schema.getAnyOf()))
                                 .limit(1))
-                .forEach(part -> fields.putAll(type(part, depth + 1).fields()));
+                .forEach(part -> fields.putAll(toJsonType(part, depth + 1).fields()));
         Optional.ofNullable(schema.getProperties())
                 .orElse(Map.of())
-                .forEach((name, property) -> fields.put(name, type(property, depth + 1)));
+                .forEach((name, property) -> fields.put(name, toJsonType(property, depth + 1)));
         fields.replaceAll((name, type) -> {
             if (type.constraints().use() != Use.OPTIONAL) {
                 return type;

@@ -46,7 +46,7 @@ final class ProgramDraft {
                     "server.rootPath");
 
     /// Settings that drop the tables at each start, with the values that do so.
-    private static final Map<String, List<String>> SCHEMA_RESETS =
+    private static final Map<String, List<String>> SCHEMA_DROPPING_SETTINGS =
             new TreeMap<>(
                     Map.of(
                             "ddlauto",
@@ -63,11 +63,11 @@ final class ProgramDraft {
     final String name;
     final ProjectModule module;
     final Dependencies dependencies;
-    final BackingServices services;
+    final BackingServices backingServices;
     final ServiceApi api;
     final Optional<Integer> port;
 
-    private final Optional<ComposeFile.Service> container;
+    private final Optional<ComposeFile.Service> composeService;
     private final Optional<DropwizardLaunch> dropwizard;
     private final ApplicationConfig config;
 
@@ -76,51 +76,54 @@ final class ProgramDraft {
     ProgramDraft(
             String name,
             ProjectModule module,
-            Optional<ComposeFile.Service> container,
+            Optional<ComposeFile.Service> composeService,
             Function<ServiceKind, String> hostnames,
             List<Path> documents)
             throws IOException {
         this.name = name;
         this.module = module;
-        this.container = container;
+        this.composeService = composeService;
         this.dependencies = Dependencies.of(module);
         var environment =
                 new LinkedHashMap<>(
-                        container.map(ComposeFile.Service::environment).orElse(Map.of()));
+                        composeService.map(ComposeFile.Service::environment).orElse(Map.of()));
         environment
                 .keySet()
                 .removeIf(it -> it.contains("JAVA_OPT") || it.equals("JAVA_TOOL_OPTIONS"));
         this.dropwizard =
-                dependencies.has("dropwizard-core")
+                dependencies.hasAnyArtifact("dropwizard-core")
                         ? DropwizardLaunch.in(module.directory(), environment)
                         : Optional.empty();
         this.config =
                 dropwizard.isPresent()
                         ? dropwizard.get().config()
-                        : BackingServices.withServerProfile(
-                                dependencies, ApplicationConfig.in(module.outputs(), environment));
-        this.services = new BackingServices(dependencies, config, hostnames);
+                        : BackingServices.withSupportedDatabaseProfile(
+                                dependencies,
+                                ApplicationConfig.in(module.outputDirectories(), environment));
+        this.backingServices = new BackingServices(dependencies, config, hostnames);
         this.port = port();
         var prefix =
                 CONTEXT_PATH_PROPERTIES.stream()
                         .flatMap(key -> config.get(key).stream())
                         .map(it -> it.replace("*", ""))
                         .toArray(String[]::new);
-        this.api = ServiceApi.of(module, HttpRoute.join(prefix), documents);
+        this.api = ServiceApi.of(module, HttpRoute.joinPath(prefix), documents);
     }
 
     /// A random port, or one from the environment, is replaced by the default.
     private Optional<Integer> port() {
         var key =
                 PORT_PROPERTIES.stream()
-                        .filter(it -> config.keys().contains(ApplicationConfig.normaliseKey(it)))
+                        .filter(it ->
+                                config.normalisedKeys()
+                                        .contains(ApplicationConfig.normaliseKey(it)))
                         .findFirst();
         var given =
                 key.flatMap(config::get)
                         .filter(it -> it.matches("[1-9][0-9]{0,4}"))
                         .map(Integer::valueOf);
         if (key.isPresent() && given.isEmpty()) {
-            services.set(key.get(), Integer.toString(DEFAULT_PORT));
+            backingServices.overrideProperty(key.get(), Integer.toString(DEFAULT_PORT));
         }
         return given.or(() ->
                 Optional.of(DEFAULT_PORT)
@@ -128,17 +131,17 @@ final class ProgramDraft {
     }
 
     /// Points the URLs of other modules at their hosts. A local address names a module by its port.
-    void connectTo(List<ProgramDraft> others) {
-        for (var key : config.keys()) {
+    void redirectUrlsTo(List<ProgramDraft> others) {
+        for (var key : config.normalisedKeys()) {
             config.get(key)
-                    .flatMap(ProgramDraft::httpUrl)
+                    .flatMap(ProgramDraft::parseHttpUrl)
                     .ifPresent(url -> {
                         var targets =
                                 others.stream()
                                         .filter(other -> other != this && other.isTargetOf(url))
                                         .toList();
                         if (targets.size() == 1 && !targets.getFirst().name.equals(url.getHost())) {
-                            services.set(
+                            backingServices.overrideProperty(
                                     key,
                                     url.toString()
                                             .replaceFirst(
@@ -153,10 +156,10 @@ final class ProgramDraft {
     private boolean isTargetOf(URI url) {
         return List.of("localhost", "127.0.0.1").contains(url.getHost())
                 ? port.equals(Optional.of(url.getPort()))
-                : container.filter(it -> it.name().equals(url.getHost())).isPresent();
+                : composeService.filter(it -> it.name().equals(url.getHost())).isPresent();
     }
 
-    static Optional<URI> httpUrl(String text) {
+    static Optional<URI> parseHttpUrl(String text) {
         try {
             return Optional.of(new URI(text))
                     .filter(it ->
@@ -168,56 +171,59 @@ final class ProgramDraft {
     }
 
     /// The clients that may work, each with its first way to log in.
-    Stream<WritingClient> clients() {
-        return target().stream()
+    Stream<WritingClient> candidateClients() {
+        return clientTarget().stream()
                 .flatMap(target ->
-                        WorkloadDraft.of(api, this::storeWorkloads).stream()
+                        WorkloadDraft.candidatesFor(api, this::storeWorkloads).stream()
                                 .map(it -> new WritingClient(target, it, 0)));
     }
 
-    private Optional<ClientTarget> target() {
+    private Optional<ClientTarget> clientTarget() {
         return port.map(
-                it -> new ClientTarget(name, it, usesTls(), Map.of(), basicAuthentication(), api));
+                it -> new ClientTarget(name, it, usesTls(), Map.of(), basicAuthHeader(), api));
     }
 
     private List<WorkloadDraft> storeWorkloads(SampleRequest request, String noun) {
         var drafts = new ArrayList<WorkloadDraft>();
-        services.database()
+        backingServices
+                .database()
                 .ifPresent(database ->
                         drafts.addAll(
-                                WorkloadDraft.byTable(
+                                WorkloadDraft.listingFromTable(
                                         request,
                                         noun,
                                         Map.of(
                                                 "sql",
-                                                ScenarioDraft.map(
+                                                ScenarioDraft.mapOf(
                                                         "hosts",
                                                         List.of(database.host()),
                                                         "database",
-                                                        escaped(database.name()))))));
-        for (var topic : services.topics()) {
+                                                        escapeDollarSigns(database.name()))))));
+        for (var topic : backingServices.kafkaTopics()) {
             drafts.addAll(
-                    WorkloadDraft.byTopic(
+                    WorkloadDraft.listingFromTopic(
                             request,
                             topic,
                             Map.of(
                                     "kafka",
                                     Map.of(
                                             "hosts",
-                                            List.of(services.hosts.get(ServiceKind.KAFKA))))));
+                                            List.of(
+                                                    backingServices.hostByService.get(
+                                                            ServiceKind.KAFKA))))));
         }
         return drafts;
     }
 
     private boolean usesTls() {
-        return dependencies.has("spring-boot")
+        return dependencies.hasAnyArtifact("spring-boot")
                 && !config.get("server.ssl.enabled").equals(Optional.of("false"))
                 && Stream.of("server.ssl.key-store", "server.ssl.bundle", "server.ssl.certificate")
                         .anyMatch(it -> config.get(it).isPresent());
     }
 
     /// The header for the account that Spring Security's settings define.
-    private Map<String, String> basicAuthentication() {
+    private Map<String, String> basicAuthHeader() {
         return config.get("spring.security.user.password")
                 .map(password ->
                         config.get("spring.security.user.name").orElse("user") + ":" + password)
@@ -232,8 +238,8 @@ final class ProgramDraft {
     }
 
     /// The files that the program needs, by their paths in its working directory.
-    Map<String, Path> files() {
-        return dropwizard.map(it -> it.files(module.directory())).orElse(Map.of());
+    Map<String, Path> requiredFiles() {
+        return dropwizard.map(it -> it.requiredFiles(module.directory())).orElse(Map.of());
     }
 
     /// What was found, one line each.
@@ -244,28 +250,28 @@ final class ProgramDraft {
         lines.add(
                 name
                         + ": "
-                        + module.launcher()
+                        + module.launcherJar()
                                 .map(_ -> "Quarkus application")
                                 .orElse("main class " + module.mainClasses().getFirst())
                         + port.map(", port %s"::formatted).orElse(""));
-        container.ifPresent(it ->
+        composeService.ifPresent(it ->
                 lines.add(
                         "%s: service %s in %s"
                                 .formatted(name, it.name(), folder.relativize(it.file()))));
         if (!config.activeProfiles().isEmpty()) {
             lines.add(name + ": profiles " + String.join(", ", config.activeProfiles()));
         }
-        api.document()
+        api.openApiFile()
                 .ifPresent(it -> lines.add(name + ": OpenAPI document " + folder.relativize(it)));
         return lines;
     }
 
     /// Settings with which any restart loses data, so that a search would find nothing else.
-    List<String> warnings() {
+    List<String> dataLossWarnings() {
         var warnings = new ArrayList<String>();
-        for (var key : config.keys()) {
+        for (var key : config.normalisedKeys()) {
             var value = config.partiallyResolved(key);
-            if (SCHEMA_RESETS.entrySet().stream()
+            if (SCHEMA_DROPPING_SETTINGS.entrySet().stream()
                     .anyMatch(it -> key.endsWith(it.getKey()) && it.getValue().contains(value))) {
                 warnings.add(
                         "%s drops its tables at each start (%s is %s), so a restart loses all writes; override that setting to test anything else"
@@ -273,10 +279,12 @@ final class ProgramDraft {
             }
         }
         boolean isInMemory =
-                config.keys().stream()
+                config.normalisedKeys().stream()
                         .map(config::partiallyResolved)
                         .noneMatch(it -> it.startsWith("jdbc:") && !it.contains(":mem:"));
-        if (services.database().isEmpty() && dependencies.has("h2", "hsqldb") && isInMemory) {
+        if (backingServices.database().isEmpty()
+                && dependencies.hasAnyArtifact("h2", "hsqldb")
+                && isInMemory) {
             warnings.add(
                     "%s keeps its database in memory, so a restart loses all writes; add your production driver under libraries, and a service"
                             .formatted(name));
@@ -286,7 +294,7 @@ final class ProgramDraft {
 
     /// What the user has to complete.
     List<String> todoItems() {
-        var gaps = new ArrayList<>(services.todoItems());
+        var gaps = new ArrayList<>(backingServices.todoItems());
         if (module.mainClasses().size() > 1) {
             gaps.add("check main; the candidates are " + String.join(", ", module.mainClasses()));
         }
@@ -297,11 +305,11 @@ final class ProgramDraft {
     Map<String, Object> settings() {
         var program = new LinkedHashMap<String, Object>();
         if (module.mainClasses().size() > 1) {
-            program.put("main", escaped(module.mainClasses().getFirst()));
+            program.put("main", escapeDollarSigns(module.mainClasses().getFirst()));
         }
         program.put("restartAfter", "1s");
         dropwizard.ifPresent(launch -> {
-            if (dependencies.has("dropwizard-migrations")) {
+            if (dependencies.hasAnyArtifact("dropwizard-migrations")) {
                 program.put(
                         "before", List.of(Map.of("arguments", launch.arguments("db", "migrate"))));
             }
@@ -310,16 +318,16 @@ final class ProgramDraft {
         var environment = new LinkedHashMap<String, String>();
         var properties = new LinkedHashMap<String, String>();
         config.environment()
-                .forEach((variable, value) -> environment.put(variable, escaped(value)));
-        services.overrides.forEach((property, value) -> {
+                .forEach((variable, value) -> environment.put(variable, escapeDollarSigns(value)));
+        backingServices.propertyOverrides.forEach((property, value) -> {
             if (dropwizard.isPresent() && !environment.containsKey(property)) {
-                properties.put("dw." + property, escaped(value));
+                properties.put("dw." + property, escapeDollarSigns(value));
             } else {
                 environment.put(
                         environment.containsKey(property)
                                 ? property
                                 : config.environmentVariable(property),
-                        escaped(value));
+                        escapeDollarSigns(value));
             }
         });
         program.put("properties", properties);
@@ -329,7 +337,7 @@ final class ProgramDraft {
     }
 
     /// A dollar sign would begin a parameter.
-    static String escaped(String text) {
+    static String escapeDollarSigns(String text) {
         return text.replace("$", "$$");
     }
 }

@@ -30,20 +30,21 @@ final class ProjectClasses implements Closeable {
             new HashMap<>(); // never iterated
 
     /// A class with the values of its type parameters.
-    record Bound(ClassModel type, Map<String, Signature> arguments) {
+    record Bound(ClassModel type, Map<String, Signature> typeArguments) {
 
         /// A type of one of its members, without the class's type variables.
-        Signature resolve(Signature member) {
+        Signature substituteTypeVariables(Signature member) {
             return switch (member) {
                 case Signature.TypeVarSig variable ->
-                        arguments.getOrDefault(variable.identifier(), member);
+                        typeArguments.getOrDefault(variable.identifier(), member);
                 case Signature.ArrayTypeSig array ->
-                        Signature.ArrayTypeSig.of(resolve(array.componentSignature()));
+                        Signature.ArrayTypeSig.of(
+                                substituteTypeVariables(array.componentSignature()));
                 case Signature.ClassTypeSig named ->
                         Signature.ClassTypeSig.of(
                                 named.classDesc(),
-                                typeArguments(named).stream()
-                                        .map(this::resolve)
+                                ProjectClasses.typeArguments(named).stream()
+                                        .map(this::substituteTypeVariables)
                                         .filter(Signature.RefTypeSig.class::isInstance)
                                         .map(it -> Signature.TypeArg.of((Signature.RefTypeSig) it))
                                         .toArray(Signature.TypeArg[]::new));
@@ -56,7 +57,8 @@ final class ProjectClasses implements Closeable {
         this.module = module;
         var urls = new ArrayList<URL>();
         for (var place :
-                Stream.concat(module.outputs().stream(), module.dependencies().stream()).toList()) {
+                Stream.concat(module.outputDirectories().stream(), module.dependencies().stream())
+                        .toList()) {
             urls.add(place.toUri().toURL());
         }
         this.classFileLoader = new URLClassLoader(urls.toArray(URL[]::new), null);
@@ -67,7 +69,7 @@ final class ProjectClasses implements Closeable {
     List<ClassModel> projectClasses() throws IOException {
         var classes = new ArrayList<ClassModel>();
         for (var directory :
-                Stream.concat(module.outputs().stream(), module.dependencies().stream())
+                Stream.concat(module.outputDirectories().stream(), module.dependencies().stream())
                         .filter(Files::isDirectory)
                         .toList()) {
             try (var all = Files.walk(directory)) {
@@ -81,11 +83,11 @@ final class ProjectClasses implements Closeable {
     }
 
     /// A class and its supertypes, the class first. Those of the JDK are left out.
-    List<Bound> hierarchy(Signature.ClassTypeSig named) {
+    List<Bound> classAndSupertypes(Signature.ClassTypeSig named) {
         var descriptor = named.classDesc().descriptorString();
         var found =
                 parsedClasses.computeIfAbsent(
-                        descriptor.substring(1, descriptor.length() - 1), this::parse);
+                        descriptor.substring(1, descriptor.length() - 1), this::readClass);
         if (found.isEmpty()) {
             return List.of();
         }
@@ -112,7 +114,9 @@ final class ProjectClasses implements Closeable {
         return Stream.concat(
                         Stream.of(bound),
                         supertypes.flatMap(it ->
-                                hierarchy((Signature.ClassTypeSig) bound.resolve(it)).stream()))
+                                classAndSupertypes(
+                                        (Signature.ClassTypeSig) bound.substituteTypeVariables(it))
+                                        .stream()))
                 .toList();
     }
 
@@ -125,7 +129,7 @@ final class ProjectClasses implements Closeable {
                 .toList();
     }
 
-    private Optional<ClassModel> parse(String internalName) {
+    private Optional<ClassModel> readClass(String internalName) {
         var file = internalName + ".class";
         if (classFileLoader.findResource(file) == null) {
             return Optional.empty();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// has a program for each service module, their databases and brokers, a client and random faults.
 public final class ProjectScenario extends ScenarioDraft {
 
-    private final Project project;
+    private final Project projectSetting;
     private final Path scenarioDirectory;
     private final ComposeFile compose;
     private final List<ProgramDraft> programs = new ArrayList<>();
@@ -33,12 +33,13 @@ public final class ProjectScenario extends ScenarioDraft {
     /// @param modules the modules of the build; at least one has a main class
     /// @param scenarioDirectory the real path of the directory of the scenario file
     /// @throws IllegalArgumentException if the project's configuration is invalid
-    public ProjectScenario(Project project, List<ProjectModule> modules, Path scenarioDirectory)
+    public ProjectScenario(
+            Project projectSetting, List<ProjectModule> modules, Path scenarioDirectory)
             throws IOException {
-        this.project = project;
+        this.projectSetting = projectSetting;
         this.scenarioDirectory = scenarioDirectory;
-        var directory = Path.of(project.directory());
-        var services = services(directory, modules);
+        var directory = Path.of(projectSetting.directory());
+        var services = selectServiceModules(directory, modules);
         var parent = directory.getParent();
         var above =
                 Stream.ofNullable(parent)
@@ -53,7 +54,8 @@ public final class ProjectScenario extends ScenarioDraft {
         var containers = new ArrayList<Optional<ComposeFile.Service>>();
         for (var module : services) {
             var application =
-                    ApplicationConfig.in(module.outputs(), Map.of()).get("spring.application.name");
+                    ApplicationConfig.in(module.outputDirectories(), Map.of())
+                            .get("spring.application.name");
             containers.add(
                     compose.serviceForModule(
                             module.directory(),
@@ -68,13 +70,13 @@ public final class ProjectScenario extends ScenarioDraft {
                 kind ->
                         compose.serviceOfKind(kind)
                                 .filter(_ -> keepsNames)
-                                .map(it -> hostname(it.name()))
+                                .map(it -> toHostname(it.name()))
                                 .filter(it -> !it.isEmpty())
-                                .orElse(HOSTS.get(kind));
+                                .orElse(HOST_BY_SERVICE.get(kind));
         for (int i = 0; i < services.size(); i++) {
             var module = services.get(i);
             var name =
-                    hostname(
+                    toHostname(
                             containers
                                     .get(i)
                                     .filter(_ -> services.size() > 1)
@@ -83,7 +85,7 @@ public final class ProjectScenario extends ScenarioDraft {
             var taken =
                     Stream.of(
                                     RESERVED_NAMES.stream(),
-                                    HOSTS.keySet().stream().map(hostnames),
+                                    HOST_BY_SERVICE.keySet().stream().map(hostnames),
                                     programs.stream().map(it -> it.name))
                             .flatMap(it -> it)
                             .toList();
@@ -100,12 +102,13 @@ public final class ProjectScenario extends ScenarioDraft {
                             hostnames,
                             documents));
         }
-        programs.forEach(program -> program.connectTo(programs));
+        programs.forEach(program -> program.redirectUrlsTo(programs));
     }
 
     /// The modules to run: the project itself if it has a main class, or else those that are
     /// services.
-    private static List<ProjectModule> services(Path directory, List<ProjectModule> modules) {
+    private static List<ProjectModule> selectServiceModules(
+            Path directory, List<ProjectModule> modules) {
         var runnable = modules.stream().filter(it -> !it.mainClasses().isEmpty()).toList();
         return Stream.<Predicate<ProjectModule>>of(
                         it -> it.directory().equals(directory),
@@ -121,7 +124,7 @@ public final class ProjectScenario extends ScenarioDraft {
     String name() {
         return programs.size() == 1
                 ? programs.getFirst().name
-                : Optional.of(hostname("" + Path.of(project.directory()).getFileName()))
+                : Optional.of(toHostname("" + Path.of(projectSetting.directory()).getFileName()))
                         .filter(it -> !it.isEmpty())
                         .orElse("app");
     }
@@ -132,10 +135,10 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     @Override
-    List<ClientDraft> clients() {
-        return WritingClient.withLogins(
+    List<ClientDraft> candidateClients() {
+        return WritingClient.combineWithEachLogin(
                 programs.stream()
-                        .flatMap(ProgramDraft::clients)
+                        .flatMap(ProgramDraft::candidateClients)
                         .sorted(Comparator.comparing(it -> it.workload().source())));
     }
 
@@ -143,24 +146,25 @@ public final class ProjectScenario extends ScenarioDraft {
     /// balancer to reach them.
     @Override
     boolean canBeReplicated() {
-        return programs.size() == 1 && !programs.getFirst().services.hosts.isEmpty();
+        return programs.size() == 1 && !programs.getFirst().backingServices.hostByService.isEmpty();
     }
 
     /// Services may find each other through Eureka, whose caches take minutes to fill.
     @Override
-    Optional<String> readyWithin() {
+    Optional<String> clientReadyTimeout() {
         return Optional.of("180s")
                 .filter(_ ->
-                        programs.stream().anyMatch(it -> it.dependencies.has("eureka-client")));
+                        programs.stream()
+                                .anyMatch(it -> it.dependencies.hasAnyArtifact("eureka-client")));
     }
 
     /// Links the files of the programs into a directory beside the scenario, so that runs get their
     /// current content.
     ///
     /// @return the directory, if a program has files
-    public Optional<Path> linkFiles() throws IOException {
+    public Optional<Path> linkProgramFiles() throws IOException {
         for (var program : programs) {
-            for (var file : program.files().entrySet()) {
+            for (var file : program.requiredFiles().entrySet()) {
                 var link =
                         scenarioDirectory
                                 .resolve(FILES_DIRECTORY)
@@ -174,16 +178,17 @@ public final class ProjectScenario extends ScenarioDraft {
             }
         }
         return Optional.of(scenarioDirectory.resolve(FILES_DIRECTORY))
-                .filter(_ -> programs.stream().anyMatch(it -> !it.files().isEmpty()));
+                .filter(_ -> programs.stream().anyMatch(it -> !it.requiredFiles().isEmpty()));
     }
 
     @Override
     List<String> findings(Choice choice) {
         var lines = new ArrayList<String>();
         programs.forEach(it -> lines.addAll(it.findings(scenarioDirectory)));
-        hosts().forEach((service, host) ->
-                lines.add(host + ": " + io.faultline.model.Kind.name(service)));
-        choice.client().ifPresent(it -> lines.addAll(it.findings()));
+        hostByService()
+                .forEach((service, host) ->
+                        lines.add(host + ": " + io.faultline.model.Kind.name(service)));
+        choice.client().ifPresent(it -> lines.addAll(it.describeRequests()));
         return lines;
     }
 
@@ -191,11 +196,11 @@ public final class ProjectScenario extends ScenarioDraft {
     List<String> warnings(Choice choice) {
         var mySql =
                 programs.stream()
-                        .flatMap(it -> it.services.database().stream())
+                        .flatMap(it -> it.backingServices.database().stream())
                         .filter(it -> it.dialect() == SqlDialect.MYSQL)
                         .limit(1)
                         .map(it -> it.host() + " runs MariaDB in place of MySQL");
-        return Stream.concat(programs.stream().flatMap(it -> it.warnings().stream()), mySql)
+        return Stream.concat(programs.stream().flatMap(it -> it.dataLossWarnings().stream()), mySql)
                 .toList();
     }
 
@@ -213,15 +218,15 @@ public final class ProjectScenario extends ScenarioDraft {
             gaps.add(
                     "give the client a request that stores $id (write) and one that returns all"
                             + " stored ids (list); "
-                            + knownRoutes());
+                            + describeKnownRoutes());
             gaps.add("then uncomment clients and expect; until then, no data is checked");
-        } else if (choice.client().get().needsAccount()) {
-            gaps.add(NEEDS_ACCOUNT);
+        } else if (choice.client().get().needsExistingAccount()) {
+            gaps.add(EXISTING_ACCOUNT_HINT);
         }
         return gaps;
     }
 
-    private String knownRoutes() {
+    private String describeKnownRoutes() {
         var routes =
                 programs.stream()
                         .flatMap(it -> it.api.routes().stream())
@@ -249,44 +254,49 @@ public final class ProjectScenario extends ScenarioDraft {
     String systemYaml(boolean isReplicated) {
         var all = new LinkedHashMap<String, Object>();
         for (var program : programs) {
-            var settings = map("project", project(program.module));
+            var settings = mapOf("project", projectSetting(program.module));
             if (isReplicated) {
                 settings.put("replicas", 2);
             }
             settings.putAll(program.settings());
-            if (!program.files().isEmpty()) {
+            if (!program.requiredFiles().isEmpty()) {
                 settings.put("files", FILES_DIRECTORY + "/" + program.name);
             }
             all.put(program.name, settings);
         }
-        hosts().forEach((service, host) -> {
-            var settings = map("service", service);
-            compose.serviceOfKind(service)
-                    .map(ComposeFile.Service::initScripts)
-                    .filter(it -> it.size() == 1 && service != ServiceKind.MONGODB)
-                    .ifPresent(scripts ->
-                            settings.put("server", map("init", relative(scripts.getFirst()))));
-            all.put(host, settings);
-        });
-        return yaml("apiVersion", Scenario.API_VERSION, "name", name(), "programs", all);
+        hostByService()
+                .forEach((service, host) -> {
+                    var settings = mapOf("service", service);
+                    compose.serviceOfKind(service)
+                            .map(ComposeFile.Service::initScripts)
+                            .filter(it -> it.size() == 1 && service != ServiceKind.MONGODB)
+                            .ifPresent(scripts ->
+                                    settings.put(
+                                            "server",
+                                            mapOf(
+                                                    "init",
+                                                    pathRelativeToScenario(scripts.getFirst()))));
+                    all.put(host, settings);
+                });
+        return toYaml("apiVersion", Scenario.API_VERSION, "name", name(), "programs", all);
     }
 
-    private Object project(ProjectModule module) {
-        var settings = map("directory", relative(module.directory()));
-        project.arguments().ifPresent(it -> settings.put("arguments", it));
-        project.jdk().ifPresent(it -> settings.put("jdk", it));
+    private Object projectSetting(ProjectModule module) {
+        var settings = mapOf("directory", pathRelativeToScenario(module.directory()));
+        projectSetting.arguments().ifPresent(it -> settings.put("arguments", it));
+        projectSetting.jdk().ifPresent(it -> settings.put("jdk", it));
         return settings.size() == 1 ? settings.get("directory") : settings;
     }
 
-    private String relative(Path path) {
+    private String pathRelativeToScenario(Path path) {
         return path.equals(scenarioDirectory)
                 ? "."
-                : ProgramDraft.escaped(scenarioDirectory.relativize(path).toString());
+                : ProgramDraft.escapeDollarSigns(scenarioDirectory.relativize(path).toString());
     }
 
-    private Map<ServiceKind, String> hosts() {
+    private Map<ServiceKind, String> hostByService() {
         var hosts = new EnumMap<ServiceKind, String>(ServiceKind.class);
-        programs.forEach(it -> hosts.putAll(it.services.hosts));
+        programs.forEach(it -> hosts.putAll(it.backingServices.hostByService));
         return hosts;
     }
 }

@@ -24,7 +24,7 @@ final class PropertyPlaceholders {
             Collection<String> missing,
             int depth) {
         int start = text.indexOf("${");
-        int end = start < 0 ? -1 : closingBrace(text, start);
+        int end = start < 0 ? -1 : indexOfClosingBrace(text, start);
         if (end < 0 || depth > MAX_DEPTH) {
             return text;
         }
@@ -40,7 +40,7 @@ final class PropertyPlaceholders {
                 + resolve(text.substring(end + 1), values, missing, depth);
     }
 
-    private static int closingBrace(String text, int start) {
+    private static int indexOfClosingBrace(String text, int start) {
         int open = 0;
         for (int i = start + 1; i < text.length(); i++) {
             if (text.charAt(i) == '{') {

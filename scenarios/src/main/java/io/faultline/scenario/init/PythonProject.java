@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 /// Reads the dependencies of a Python project, and finds its Django, FastAPI or Flask application.
 final class PythonProject {
 
-    private static final List<String> MANIFESTS =
+    private static final List<String> DEPENDENCY_MANIFESTS =
             List.of("pyproject.toml", "requirements.txt", "Pipfile");
-    private static final List<String> MAIN_FILES = List.of("server.py", "app.py", "main.py");
+    private static final List<String> ENTRY_POINT_FILES = List.of("server.py", "app.py", "main.py");
 
     /// An assignment at the top level of a module, such as `app = FastAPI(`, or Flask's factory.
     private static final Pattern APPLICATION_PATTERN =
@@ -35,11 +35,11 @@ final class PythonProject {
 
     private final Path directory;
     private final Set<String> packages = new TreeSet<>();
-    private final String python;
+    private final String pythonExecutable;
 
     private PythonProject(Path directory) {
         this.directory = directory;
-        python =
+        pythonExecutable =
                 Stream.of(".venv", "venv", "env")
                         .map(it -> it + "/bin/python")
                         .filter(it -> Files.exists(directory.resolve(it)))
@@ -52,32 +52,40 @@ final class PythonProject {
     /// @throws IllegalArgumentException if a TOML file is invalid
     static Optional<CommandProject> in(Path directory) throws IOException {
         var sign =
-                MANIFESTS.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
+                DEPENDENCY_MANIFESTS.stream()
+                        .map(directory::resolve)
+                        .filter(Files::isRegularFile)
+                        .findFirst();
         if (sign.isEmpty()) {
             return Optional.empty();
         }
         var project = new PythonProject(directory);
         project.readDependencies();
-        return project.command()
+        return project.findStartCommand()
                 .map(it ->
                         new CommandProject(
-                                sign.get(), it, project.migrations(), project.packages, List.of()));
+                                sign.get(),
+                                it,
+                                project.migrationCommands(),
+                                project.packages,
+                                List.of()));
     }
 
     private void readDependencies() throws IOException {
-        var pyproject = toml("pyproject.toml");
+        var pyproject = readToml("pyproject.toml");
         pyproject.at("/project/dependencies").forEach(it -> addRequirement(it.asText()));
         pyproject
                 .at("/tool/poetry/dependencies")
                 .fieldNames()
                 .forEachRemaining(this::addRequirement);
-        toml("Pipfile").path("packages").fieldNames().forEachRemaining(this::addRequirement);
+        readToml("Pipfile").path("packages").fieldNames().forEachRemaining(this::addRequirement);
         readRequirements(directory.resolve("requirements.txt"), new HashSet<>());
     }
 
     private void readRequirements(Path file, Set<Path> seen) throws IOException {
         if (seen.add(file.normalize())) {
-            for (var line : CommandProject.text(file).lines().map(String::strip).toList()) {
+            for (var line :
+                    CommandProject.readTextOrEmpty(file).lines().map(String::strip).toList()) {
                 if (line.startsWith("-r ")) {
                     readRequirements(file.resolveSibling(line.substring(2).strip()), seen);
                 } else {
@@ -94,37 +102,37 @@ final class PythonProject {
         }
     }
 
-    private JsonNode toml(String name) throws IOException {
+    private JsonNode readToml(String name) throws IOException {
         var file = directory.resolve(name);
         try {
-            return new TomlMapper().readTree(CommandProject.text(file));
+            return new TomlMapper().readTree(CommandProject.readTextOrEmpty(file));
         } catch (JacksonException e) {
             throw NodeProject.invalidFileError(file, e);
         }
     }
 
-    private Optional<List<String>> command() throws IOException {
-        var port = Integer.toString(CommandProject.PORT);
+    private Optional<List<String>> findStartCommand() throws IOException {
+        var port = Integer.toString(CommandProject.LISTEN_PORT);
         if (hasFile("manage.py") && packages.contains("django")) {
             return Optional.of(
                     List.of(
-                            python,
+                            pythonExecutable,
                             "manage.py",
                             "runserver",
                             "--noreload",
                             CommandProject.ALL_INTERFACES + ":" + port));
         }
-        for (var file : CommandProject.sources(directory, ".py")) {
-            var found = APPLICATION_PATTERN.matcher(CommandProject.text(file));
+        for (var file : CommandProject.findSourceFiles(directory, ".py")) {
+            var found = APPLICATION_PATTERN.matcher(CommandProject.readTextOrEmpty(file));
             if (!directory.relativize(file).toString().startsWith("test")
                     && found.find()
                     && (found.group(1) != null || packages.contains("flask"))) {
                 var application =
-                        module(file) + (found.group(1) == null ? "" : ":" + found.group(1));
+                        moduleName(file) + (found.group(1) == null ? "" : ":" + found.group(1));
                 return Optional.of(
                         found.group(1) == null || found.group(2).equals("Flask")
                                 ? List.of(
-                                        python,
+                                        pythonExecutable,
                                         "-m",
                                         "flask",
                                         "--app",
@@ -135,7 +143,7 @@ final class PythonProject {
                                         "--port",
                                         port)
                                 : List.of(
-                                        python,
+                                        pythonExecutable,
                                         "-m",
                                         "uvicorn",
                                         application,
@@ -145,22 +153,25 @@ final class PythonProject {
                                         port));
             }
         }
-        return MAIN_FILES.stream().filter(this::hasFile).findFirst().map(it -> List.of(python, it));
+        return ENTRY_POINT_FILES.stream()
+                .filter(this::hasFile)
+                .findFirst()
+                .map(it -> List.of(pythonExecutable, it));
     }
 
-    private String module(Path file) {
+    private String moduleName(Path file) {
         var path = directory.relativize(file).toString();
         return path.substring(0, path.length() - ".py".length())
                 .replace(File.separatorChar, '.')
                 .replace(".__init__", "");
     }
 
-    private List<List<String>> migrations() {
+    private List<List<String>> migrationCommands() {
         if (hasFile("manage.py") && packages.contains("django")) {
-            return List.of(List.of(python, "manage.py", "migrate", "--noinput"));
+            return List.of(List.of(pythonExecutable, "manage.py", "migrate", "--noinput"));
         }
         return hasFile("alembic.ini")
-                ? List.of(List.of(python, "-m", "alembic", "upgrade", "head"))
+                ? List.of(List.of(pythonExecutable, "-m", "alembic", "upgrade", "head"))
                 : List.of();
     }
 

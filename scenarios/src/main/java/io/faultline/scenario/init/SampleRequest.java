@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// unique id.
 record SampleRequest(HttpRoute route) {
 
-    static final String ID = "$id";
+    static final String ID_PLACEHOLDER = "$id";
 
     /// Parts of the names of fields and headers that identify a request.
     private static final List<String> KEY_NAME_FRAGMENTS =
@@ -58,11 +58,11 @@ record SampleRequest(HttpRoute route) {
         }
 
         boolean isIdempotencyKey() {
-            return isKey(name());
+            return isIdempotencyKeyName(name());
         }
     }
 
-    static boolean isKey(String name) {
+    static boolean isIdempotencyKeyName(String name) {
         var plain = name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
         return plain.equals("key") || KEY_NAME_FRAGMENTS.stream().anyMatch(plain::contains);
     }
@@ -73,15 +73,15 @@ record SampleRequest(HttpRoute route) {
                 route.body()
                         .map(SampleRequest::withoutOmittedFields)
                         .orElse(JsonType.UNKNOWN)
-                        .scalars();
+                        .scalarFieldsByPath();
         var carriers = new ArrayList<Carrier>();
         route.headers().stream()
-                .filter(SampleRequest::isKey)
+                .filter(SampleRequest::isIdempotencyKeyName)
                 .forEach(name -> carriers.add(new Carrier(List.of(name), IdFormat.TEXT)));
         // A deeper field belongs to another entity.
         int depth = fields.keySet().stream().mapToInt(List::size).min().orElse(0);
         fields.forEach((path, type) ->
-                format(type)
+                acceptedIdFormat(type)
                         .filter(_ -> path.size() == depth)
                         .ifPresent(format -> carriers.add(new Carrier(path, format))));
         route.parameters().forEach(name -> carriers.add(new Carrier(List.of(name), IdFormat.TEXT)));
@@ -94,7 +94,7 @@ record SampleRequest(HttpRoute route) {
         return carriers;
     }
 
-    private static Optional<IdFormat> format(JsonType type) {
+    private static Optional<IdFormat> acceptedIdFormat(JsonType type) {
         if (type.kind() == Kind.NUMBER) {
             return Optional.of(IdFormat.DIGITS).filter(_ -> type.constraints().use() == Use.UNIQUE);
         }
@@ -114,25 +114,27 @@ record SampleRequest(HttpRoute route) {
     Map<String, Object> settings(Optional<Carrier> carrier) {
         Predicate<List<String>> hasId =
                 path ->
-                        isKey(path.getLast())
+                        isIdempotencyKeyName(path.getLast())
                                 || carrier.filter(it -> it.path.equals(path)).isPresent();
         var headers = new LinkedHashMap<String, Object>();
         route.headers().stream()
                 .filter(name -> !name.equalsIgnoreCase("Authorization"))
-                .forEach(name -> headers.put(name, hasId.test(List.of(name)) ? ID : "test"));
+                .forEach(name ->
+                        headers.put(name, hasId.test(List.of(name)) ? ID_PLACEHOLDER : "test"));
         var query =
                 route.parameters().stream()
-                        .map(name -> name + "=" + (hasId.test(List.of(name)) ? ID : "1"))
+                        .map(name ->
+                                name + "=" + (hasId.test(List.of(name)) ? ID_PLACEHOLDER : "1"))
                         .collect(Collectors.joining("&"));
         var settings = new LinkedHashMap<String, Object>();
         settings.put("post", route.path() + (query.isEmpty() ? "" : "?" + query));
         settings.put("headers", headers);
         settings.put(
-                bodyKey(),
-                json((path, type) ->
-                        Optional.<Object>of(ID)
+                bodySettingKey(),
+                buildJsonBody((path, type) ->
+                        Optional.<Object>of(ID_PLACEHOLDER)
                                 .filter(_ ->
-                                        format(type).isPresent()
+                                        acceptedIdFormat(type).isPresent()
                                                 && (hasId.test(path)
                                                         || type.constraints().use()
                                                                 == Use.UNIQUE))));
@@ -141,16 +143,16 @@ record SampleRequest(HttpRoute route) {
     }
 
     /// The setting of a request that holds its body.
-    String bodyKey() {
+    String bodySettingKey() {
         return route.isForm() ? "form" : "json";
     }
 
     /// @param chosen the values of some scalar fields, by path and type
-    Object json(BiFunction<List<String>, JsonType, Optional<Object>> chosen) {
+    Object buildJsonBody(BiFunction<List<String>, JsonType, Optional<Object>> chosen) {
         return route.body()
                 .filter(it -> it.kind() != Kind.UNKNOWN)
                 .map(it ->
-                        value(
+                        sampleValue(
                                 withoutOmittedFields(route.isForm() ? scalarFieldsOnly(it) : it),
                                 List.of(),
                                 chosen))
@@ -202,7 +204,7 @@ record SampleRequest(HttpRoute route) {
         return RecordCopier.in(type, "fields", fields);
     }
 
-    private static Object value(
+    private static Object sampleValue(
             JsonType type,
             List<String> path,
             BiFunction<List<String>, JsonType, Optional<Object>> chosen) {
@@ -217,7 +219,7 @@ record SampleRequest(HttpRoute route) {
                     limits.use() == Use.OPTIONAL && !path.isEmpty()
                             ? List.of()
                             : List.of(
-                                    value(
+                                    sampleValue(
                                             type.element().orElseThrow(),
                                             List.of(),
                                             (_, _) -> Optional.empty()));
@@ -227,7 +229,7 @@ record SampleRequest(HttpRoute route) {
                         .forEach((name, field) ->
                                 fields.put(
                                         name,
-                                        value(
+                                        sampleValue(
                                                 field,
                                                 Stream.concat(path.stream(), Stream.of(name))
                                                         .toList(),

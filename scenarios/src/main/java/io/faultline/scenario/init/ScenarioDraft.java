@@ -21,11 +21,11 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     /// The directory beside the scenario that has the files which `init` makes for programs.
     static final String FILES_DIRECTORY = "faultline-files";
 
-    static final String NEEDS_ACCOUNT =
+    static final String EXISTING_ACCOUNT_HINT =
             "put the name and password of an existing account into the client's setup";
 
     /// The name of each backing service's host.
-    static final Map<ServiceKind, String> HOSTS =
+    static final Map<ServiceKind, String> HOST_BY_SERVICE =
             Map.of(
                     ServiceKind.POSTGRES,
                     "db",
@@ -60,7 +60,7 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract String systemYaml(boolean isReplicated);
 
     /// The clients that may check data, the most promising first.
-    abstract List<ClientDraft> clients();
+    abstract List<ClientDraft> candidateClients();
 
     /// The client to use if none of those works.
     Optional<ClientDraft> fallbackClient() {
@@ -73,11 +73,11 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract boolean canBeReplicated();
 
     /// The scenario's `clients.readyWithin`, if the default is too short.
-    abstract Optional<String> readyWithin();
+    abstract Optional<String> clientReadyTimeout();
 
     /// How long a trial waits for its clients.
-    String trialReadyWithin() {
-        return readyWithin().orElse("12s");
+    String trialReadyTimeout() {
+        return clientReadyTimeout().orElse("12s");
     }
 
     /// What was found in the project, one line each.
@@ -90,21 +90,21 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract List<String> todoItems(Choice choice);
 
     /// The scenario file. Without a client, it has an example of one as a comment.
-    final String text(Choice choice) {
+    final String scenarioText(Choice choice) {
         var clients =
-                map(
+                mapOf(
                         ClientDraft.NAME,
                         choice.client
                                 .map(it -> it.settings(ClientDraft.NAME))
                                 .orElseGet(this::exampleClient));
-        readyWithin().ifPresent(it -> clients.put("readyWithin", it));
+        clientReadyTimeout().ifPresent(it -> clients.put("readyWithin", it));
         var checks =
-                yaml(
+                toYaml(
                         "clients",
                         clients,
                         "expect",
                         choice.client
-                                .map(ClientDraft::expectations)
+                                .map(ClientDraft::expectSection)
                                 .orElse(Map.of("always", List.of("exactly-once"))));
         return Stream.concat(
                                 todoItems(choice).stream().map("To do: "::concat),
@@ -115,24 +115,24 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
                 + (choice.client.isPresent()
                         ? checks
                         : checks.lines().map(YamlWriter::comment).collect(Collectors.joining())
-                                + yaml(
+                                + toYaml(
                                         "phases",
-                                        map("warmup", "10s", "chaos", "30s", "quiet", "15s")))
-                + yaml("swarm", map("faults", 6));
+                                        mapOf("warmup", "10s", "chaos", "30s", "quiet", "15s")))
+                + toYaml("swarm", mapOf("faults", 6));
     }
 
     private Map<String, Object> exampleClient() {
-        return map(
+        return mapOf(
                 "http",
-                exampleTarget().settings(0, Map.of()),
+                exampleTarget().httpSettings(0, Map.of()),
                 "write",
-                map("post", "/PATH", "json", map("key", SampleRequest.ID)),
+                mapOf("post", "/PATH", "json", mapOf("key", SampleRequest.ID_PLACEHOLDER)),
                 "list",
-                map("get", "/PATH", "ids", "$[*].key"));
+                mapOf("get", "/PATH", "ids", "$[*].key"));
     }
 
     /// Converts a text to a valid host name; empty if that is not possible.
-    static String hostname(String text) {
+    static String toHostname(String text) {
         var name =
                 text.toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9]+", "-")
@@ -140,16 +140,16 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
         return name.length() > MAX_NAME_LENGTH ? "" : name;
     }
 
-    static String yaml(Object... entries) {
-        return yaml(map(entries));
+    static String toYaml(Object... entries) {
+        return toYaml(mapOf(entries));
     }
 
-    static String yaml(Map<String, Object> entries) {
+    static String toYaml(Map<String, Object> entries) {
         return YamlWriter.write((Mapping) Unbinder.any(entries));
     }
 
     /// @param entries keys, each followed by its value
-    static Map<String, Object> map(Object... entries) {
+    static Map<String, Object> mapOf(Object... entries) {
         var map = new LinkedHashMap<String, Object>();
         for (int i = 0; i < entries.length; i += 2) {
             map.put((String) entries[i], entries[i + 1]);

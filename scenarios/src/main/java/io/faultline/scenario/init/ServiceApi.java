@@ -17,17 +17,17 @@ import java.util.Optional;
 /// is annotated, all routes come from the document.
 ///
 /// @param routes the routes, with the context path prepended
-/// @param tokenHeaders as in [OpenApiDocument#tokenHeaders]
+/// @param tokenHeadersWithPrefix as in [OpenApiDocument#tokenHeadersWithPrefix]
 record ServiceApi(
         List<HttpRoute> routes,
-        List<Map.Entry<String, String>> tokenHeaders,
-        Optional<Path> document) {
+        List<Map.Entry<String, String>> tokenHeadersWithPrefix,
+        Optional<Path> openApiFile) {
 
     /// @param documents files that may describe the module, the most likely first
     static ServiceApi of(ProjectModule module, String contextPath, List<Path> documents)
             throws IOException {
         var annotated =
-                Controllers.routes(module).stream()
+                Controllers.findRoutes(module).stream()
                         .map(it -> withBasePath(contextPath, it))
                         .toList();
         for (var file : documents) {
@@ -46,7 +46,9 @@ record ServiceApi(
                                 ? described.stream().map(it -> withBasePath(base, it))
                                 : annotated.stream().map(it -> mergeWithDocumented(it, described));
                 return new ServiceApi(
-                        routes.toList(), document.get().tokenHeaders(), Optional.of(file));
+                        routes.toList(),
+                        document.get().tokenHeadersWithPrefix(),
+                        Optional.of(file));
             }
         }
         return new ServiceApi(annotated, List.of(), Optional.empty());
@@ -63,7 +65,7 @@ record ServiceApi(
     }
 
     private static HttpRoute withBasePath(String base, HttpRoute route) {
-        return RecordCopier.in(route, "path", HttpRoute.join(base, route.path()));
+        return RecordCopier.in(route, "path", HttpRoute.joinPath(base, route.path()));
     }
 
     private static HttpRoute mergeWithDocumented(HttpRoute route, List<HttpRoute> described) {

@@ -8,16 +8,17 @@ import java.util.Set;
 
 /// The signs that a project in Node.js, Python or Go uses a backing service.
 ///
-/// @param packages its client libraries; one of Go also stands for the packages below it
-/// @param schemes those of its URLs
+/// @param clientPackages its client libraries; one of Go also stands for the packages below it
+/// @param urlSchemes those of its URLs
 /// @param hostNameFragments parts of the usual names of its hosts
-/// @param variables the usual variables for its address, each with its value; `%s` is the host
+/// @param addressVariables the usual variables for its address, each with its value; `%s` is the
+///   host
 record ServiceClients(
         ServiceKind kind,
-        List<String> packages,
-        List<String> schemes,
+        List<String> clientPackages,
+        List<String> urlSchemes,
         List<String> hostNameFragments,
-        Map<String, String> variables) {
+        Map<String, String> addressVariables) {
 
     static final List<ServiceClients> ALL =
             List.of(
@@ -123,16 +124,16 @@ record ServiceClients(
     boolean isUsedBy(Set<String> dependencies) {
         return dependencies.stream()
                 .anyMatch(it ->
-                        packages.stream()
+                        clientPackages.stream()
                                 .anyMatch(name -> it.equals(name) || it.startsWith(name + "/")));
     }
 
     /// Whether a value is a URL of this service. SQLAlchemy adds a driver to the scheme, after `+`.
     boolean matchesUrl(String value) {
-        return value.contains("://") && schemes.contains(value.split("[+:]", 2)[0]);
+        return value.contains("://") && urlSchemes.contains(value.split("[+:]", 2)[0]);
     }
 
     String host() {
-        return ScenarioDraft.HOSTS.get(kind);
+        return ScenarioDraft.HOST_BY_SERVICE.get(kind);
     }
 }

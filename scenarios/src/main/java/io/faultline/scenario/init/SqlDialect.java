@@ -29,29 +29,29 @@ enum SqlDialect {
     final ServiceKind service;
 
     /// The database's name in a connection URL.
-    final String scheme;
+    final String urlScheme;
 
     final String superuser;
-    private final List<String> drivers;
+    private final List<String> driverArtifacts;
 
-    SqlDialect(ServiceKind service, String scheme, String superuser, String... drivers) {
+    SqlDialect(ServiceKind service, String urlScheme, String superuser, String... driverArtifacts) {
         this.service = service;
-        this.scheme = scheme;
+        this.urlScheme = urlScheme;
         this.superuser = superuser;
-        this.drivers = List.of(drivers);
+        this.driverArtifacts = List.of(driverArtifacts);
     }
 
     /// The dialects whose driver a module has.
-    static List<SqlDialect> available(Dependencies dependencies) {
+    static List<SqlDialect> withDriverIn(Dependencies dependencies) {
         return Stream.of(values())
-                .filter(it -> it.drivers.stream().anyMatch(dependencies::has))
+                .filter(it -> it.driverArtifacts.stream().anyMatch(dependencies::hasAnyArtifact))
                 .toList();
     }
 
     /// Whether a JDBC, R2DBC or Vert.x URL refers to this database.
-    boolean matches(String url) {
+    boolean matchesUrl(String url) {
         return Stream.of("jdbc:", "r2dbc:", "vertx-reactive:", "")
-                        .anyMatch(api -> url.startsWith(api + scheme + ":"))
+                        .anyMatch(api -> url.startsWith(api + urlScheme + ":"))
                 || this == POSTGRES && url.startsWith("r2dbc:postgres:");
     }
 
@@ -69,11 +69,11 @@ enum SqlDialect {
                         .skip(1)
                         .filter(it -> !it.toLowerCase(Locale.ROOT).contains("ssl"))
                         .collect(Collectors.joining("&"));
-        return base + "/" + database(url) + (query.isEmpty() ? "" : "?" + query);
+        return base + "/" + databaseNameIn(url) + (query.isEmpty() ? "" : "?" + query);
     }
 
     /// The name of the database in a URL.
-    String database(String url) {
+    String databaseNameIn(String url) {
         var address = url.split("\\?")[0];
         int slashes = address.indexOf("//");
         int start = slashes < 0 ? address.lastIndexOf(':') : address.indexOf('/', slashes + 2);

@@ -24,7 +24,7 @@ public sealed interface Stack permits CommandStack, ComposeStack {
             String host, ServiceKind kind, Optional<String> user, Optional<String> password) {
 
         /// Whether a declared client can list what a server of this kind stores.
-        static boolean canBeRead(ServiceKind kind) {
+        static boolean isReadableByClient(ServiceKind kind) {
             return kind.jdbcDriverCoordinates().isPresent() || kind == ServiceKind.MONGODB;
         }
     }
@@ -38,7 +38,7 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     Map<String, Object> settings(boolean isReplicated);
 
     /// The most likely first.
-    List<Address> addresses();
+    List<Address> candidateAddresses();
 
     /// The host on which a survey finds a program.
     default String firstHost(String program) {
@@ -46,7 +46,7 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     }
 
     /// The paths that its health checks request.
-    default List<String> healthPaths() {
+    default List<String> healthCheckPaths() {
         return List.of();
     }
 
@@ -67,7 +67,7 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     /// Corrects its settings by what a survey has shown.
     ///
     /// @return whether anything has changed
-    default boolean adapt(Survey survey) {
+    default boolean correctSettingsFrom(Survey survey) {
         return false;
     }
 

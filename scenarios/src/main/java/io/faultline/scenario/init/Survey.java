@@ -26,44 +26,47 @@ import java.util.stream.Collectors;
 /// what it has found there.
 public final class Survey {
 
-    private static final String PROBE = "faultline-probe";
+    private static final String PROBE_HOST = "faultline-probe";
     private static final int MAX_ROUNDS = 5;
 
     /// For the probe's own requests.
-    private static final Duration PROBE_TIME = Duration.ofMinutes(2);
+    private static final Duration PROBE_REQUEST_TIME_BUDGET = Duration.ofMinutes(2);
 
     private final Run run;
     private final List<ProbeFinding> findings = new ArrayList<>();
     private Duration duration = Duration.ZERO;
 
     private Survey(Stack stack, Consumer<String> progress) {
-        var settings = ScenarioDraft.map("apiVersion", Scenario.API_VERSION, "name", stack.name());
+        var settings =
+                ScenarioDraft.mapOf("apiVersion", Scenario.API_VERSION, "name", stack.name());
         settings.putAll(stack.settings(false));
         var programs =
                 new LinkedHashMap<Object, Object>(
                         settings.get("programs") instanceof Map<?, ?> own ? own : Map.of());
-        programs.put(PROBE, probe(stack));
+        programs.put(PROBE_HOST, probeProgramSettings(stack));
         settings.put("programs", programs);
         settings.put(
                 "clients",
-                ScenarioDraft.map(
+                ScenarioDraft.mapOf(
                         "readyWithin",
-                        seconds(stack.maxStartupTime().plus(PROBE_TIME)),
-                        PROBE + "-client",
-                        ScenarioDraft.map(
+                        formatSeconds(stack.maxStartupTime().plus(PROBE_REQUEST_TIME_BUDGET)),
+                        PROBE_HOST + "-client",
+                        ScenarioDraft.mapOf(
                                 "http",
-                                Map.of("hosts", PROBE, "port", ServiceProbe.COMPLETION_PORT),
+                                Map.of("hosts", PROBE_HOST, "port", ServiceProbe.COMPLETION_PORT),
                                 "read",
                                 Map.of("get", "/"))));
-        settings.put("phases", ScenarioDraft.map("chaos", "1ms", "quiet", "1ms", "verify", "1s"));
+        settings.put("phases", ScenarioDraft.mapOf("chaos", "1ms", "quiet", "1ms", "verify", "1s"));
         run =
                 Run.of(
-                        DraftRun.build(
-                                ScenarioDraft.yaml(settings), stack.scenarioDirectory(), progress),
+                        DraftRun.parseAndPrepare(
+                                ScenarioDraft.toYaml(settings),
+                                stack.scenarioDirectory(),
+                                progress),
                         "",
                         "");
         for (var entry : run.result().trace().only(Printed.class)) {
-            if (entry.actor().equals(PROBE) && entry.what() instanceof Printed(var line, _)) {
+            if (entry.actor().equals(PROBE_HOST) && entry.what() instanceof Printed(var line, _)) {
                 ProbeFinding.parse(line).ifPresent(findings::add);
                 duration = Duration.ofNanos(entry.time().nanos());
             }
@@ -73,28 +76,28 @@ public final class Survey {
     /// Surveys a stack, and again whenever that has led to a correction of its settings.
     ///
     /// @throws ScenarioException if a program cannot be prepared
-    static Survey of(Stack stack, Consumer<String> progress) {
+    static Survey runUntilSettingsStable(Stack stack, Consumer<String> progress) {
         progress.accept("starting the system to look for its routes and tables");
         var survey = new Survey(stack, progress);
-        for (int round = 1; round < MAX_ROUNDS && stack.adapt(survey); round++) {
+        for (int round = 1; round < MAX_ROUNDS && stack.correctSettingsFrom(survey); round++) {
             progress.accept("starting it again with corrected settings");
             survey = new Survey(stack, progress);
         }
         return survey;
     }
 
-    private static Map<String, Object> probe(Stack stack) {
+    private static Map<String, Object> probeProgramSettings(Stack stack) {
         var arguments =
                 new ArrayList<>(
                         List.of(
                                 "addresses="
-                                        + stack.addresses().stream()
+                                        + stack.candidateAddresses().stream()
                                                 .map(it ->
                                                         stack.firstHost(it.host())
                                                                 + ":"
                                                                 + it.port())
                                                 .collect(Collectors.joining(" ")),
-                                "health=" + String.join(" ", stack.healthPaths()),
+                                "health=" + String.join(" ", stack.healthCheckPaths()),
                                 "wait=" + stack.maxStartupTime(),
                                 "databases="
                                         + stack.databases().stream()
@@ -103,7 +106,7 @@ public final class Survey {
         stack.adminAuthorization().ifPresent(it -> arguments.add("account=" + it));
         for (var database : stack.databases()) {
             var settings =
-                    ScenarioDraft.map(
+                    ScenarioDraft.mapOf(
                             "hosts",
                             database.host(),
                             "server",
@@ -132,18 +135,18 @@ public final class Survey {
                 DriverClassPath.withLibraries(drivers).stream()
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator));
-        return ScenarioDraft.map(
+        return ScenarioDraft.mapOf(
                 "main",
                 ServiceProbe.class.getName(),
                 "classPath",
-                ProgramDraft.escaped(classPath),
+                ProgramDraft.escapeDollarSigns(classPath),
                 "properties",
-                DriverClassPath.properties(true),
+                DriverClassPath.systemProperties(true),
                 "arguments",
-                arguments.stream().map(ProgramDraft::escaped).toList());
+                arguments.stream().map(ProgramDraft::escapeDollarSigns).toList());
     }
 
-    static String seconds(Duration time) {
+    static String formatSeconds(Duration time) {
         return time.toSeconds() + "s";
     }
 
@@ -157,12 +160,12 @@ public final class Survey {
     }
 
     /// The names and addresses that a host has tried and never reached.
-    List<UnreachedAddress> unreachedBy(String host) {
+    List<UnreachedAddress> addressesUnreachedBy(String host) {
         return run.remains().unreached().stream().filter(it -> it.host().equals(host)).toList();
     }
 
     /// The ports on which a host has listened.
-    List<Integer> ports(String host) {
+    List<Integer> listeningPorts(String host) {
         var ports = new LinkedHashSet<Integer>();
         for (var entry : run.result().trace().only(PortOpened.class)) {
             if (entry.actor().equals(host) && entry.what() instanceof PortOpened(int port)) {

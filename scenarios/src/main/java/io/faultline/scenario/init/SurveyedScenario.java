@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 public final class SurveyedScenario extends ScenarioDraft {
 
     /// A start that takes longer could exceed the default of `clients.readyWithin` in another seed.
-    private static final Duration SLOW_START = Duration.ofSeconds(30);
+    private static final Duration SLOW_START_THRESHOLD = Duration.ofSeconds(30);
 
-    private static final Duration MARGIN = Duration.ofSeconds(10);
+    private static final Duration READY_TIMEOUT_MARGIN = Duration.ofSeconds(10);
     private static final int MAX_LISTED = 10;
 
     /// The query parameters that limit the length of a list.
@@ -39,7 +39,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     private final Survey survey;
     private final TableCatalog catalog;
     private final Map<Server, ClientTarget> targets = new LinkedHashMap<>();
-    private final List<String> documents = new ArrayList<>();
+    private final List<String> openApiFindings = new ArrayList<>();
 
     /// Runs the survey.
     ///
@@ -47,7 +47,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     /// @throws IllegalArgumentException if the driver of a database cannot be fetched
     public SurveyedScenario(Stack stack, Consumer<String> progress) {
         this.stack = stack;
-        survey = Survey.of(stack, progress);
+        survey = Survey.runUntilSettingsStable(stack, progress);
         catalog = new TableCatalog(survey.findingsOfType(Column.class), stack.databases());
         survey.findingsOfType(Page.class)
                 .forEach(page ->
@@ -55,54 +55,56 @@ public final class SurveyedScenario extends ScenarioDraft {
                                 page.server(),
                                 server ->
                                         new ClientTarget(
-                                                program(server),
+                                                programName(server),
                                                 server.port(),
                                                 server.usesTls(),
                                                 server.hostHeader().isEmpty()
                                                         ? Map.of()
                                                         : Map.of("Host", server.hostHeader()),
-                                                account(server),
+                                                authorizationHeaders(server),
                                                 api(server))));
     }
 
-    private Map<String, String> account(Server server) {
+    private Map<String, String> authorizationHeaders(Server server) {
         return survey.findingsOfType(Page.class).stream()
                         .anyMatch(it -> it.server().equals(server) && it.isProtected())
                 ? Map.of("Authorization", stack.adminAuthorization().orElseThrow())
                 : Map.of();
     }
 
-    private String program(Server server) {
-        return stack.addresses().stream()
+    private String programName(Server server) {
+        return stack.candidateAddresses().stream()
                 .map(Stack.Address::host)
                 .filter(it -> stack.firstHost(it).equals(server.host()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private Stream<Page> pages(Purpose purpose) {
+    private Stream<Page> fetchedPages(Purpose purpose) {
         return survey.findingsOfType(Page.class).stream().filter(it -> it.purpose() == purpose);
     }
 
     private ServiceApi api(Server server) {
-        for (var page : pages(Purpose.DOCUMENT).filter(it -> it.server().equals(server)).toList()) {
+        for (var page :
+                fetchedPages(Purpose.DOCUMENT).filter(it -> it.server().equals(server)).toList()) {
             var document = OpenApiDocument.parse(SwaggerDocument.asOpenApi(page.body()));
             if (document.isPresent()) {
-                documents.add("%s: OpenAPI document at %s".formatted(program(server), page.path()));
+                openApiFindings.add(
+                        "%s: OpenAPI document at %s".formatted(programName(server), page.path()));
                 return new ServiceApi(
                         document.get().routes().stream()
                                 .map(it -> it.withBasePath(document.get().basePath()))
                                 .toList(),
-                        document.get().tokenHeaders(),
+                        document.get().tokenHeadersWithPrefix(),
                         Optional.empty());
             }
         }
         return new ServiceApi(
-                pages(Purpose.COLLECTION)
+                fetchedPages(Purpose.COLLECTION)
                         .filter(it -> it.server().equals(server))
                         .map(Page::path)
                         .distinct()
-                        .flatMap(it -> catalog.routes(it).stream())
+                        .flatMap(it -> catalog.guessRoutes(it).stream())
                         .toList(),
                 List.of(),
                 Optional.empty());
@@ -120,17 +122,17 @@ public final class SurveyedScenario extends ScenarioDraft {
 
     @Override
     String systemYaml(boolean isReplicated) {
-        return yaml("apiVersion", Scenario.API_VERSION, "name", name())
-                + yaml(stack.settings(isReplicated));
+        return toYaml("apiVersion", Scenario.API_VERSION, "name", name())
+                + toYaml(stack.settings(isReplicated));
     }
 
     /// A table comes before a route, which may limit its list to more items than a trial writes.
     @Override
-    List<ClientDraft> clients() {
-        return WritingClient.withLogins(
+    List<ClientDraft> candidateClients() {
+        return WritingClient.combineWithEachLogin(
                 targets.values().stream()
                         .flatMap(target ->
-                                WorkloadDraft.of(target.api(), catalog).stream()
+                                WorkloadDraft.candidatesFor(target.api(), catalog).stream()
                                         .sorted(
                                                 Comparator.comparing(it ->
                                                         it.source() != WorkloadDraft.Source.TABLE))
@@ -149,7 +151,7 @@ public final class SurveyedScenario extends ScenarioDraft {
                 .flatMap(route ->
                         route.options().stream()
                                 .filter(it ->
-                                        LIMIT_PARAMETERS.contains(WorkloadDraft.snakeCase(it)))
+                                        LIMIT_PARAMETERS.contains(WorkloadDraft.toSnakeCase(it)))
                                 .map(it -> route.path() + "?" + it + "=100000"))
                 .findFirst()
                 .map(path -> {
@@ -166,15 +168,17 @@ public final class SurveyedScenario extends ScenarioDraft {
         var answered =
                 targets.keySet().stream()
                         .flatMap(server ->
-                                Stream.concat(pages(Purpose.COLLECTION), pages(Purpose.HEALTH))
+                                Stream.concat(
+                                                fetchedPages(Purpose.COLLECTION),
+                                                fetchedPages(Purpose.HEALTH))
                                         .filter(it ->
                                                 it.server().equals(server) && !it.isProtected()))
                         .min(Comparator.comparing(it -> it.purpose() != Purpose.COLLECTION));
-        return answered.or(
-                        () -> pages(Purpose.DOCUMENT).filter(it -> !it.isProtected()).findFirst())
+        return answered.or(() ->
+                        fetchedPages(Purpose.DOCUMENT).filter(it -> !it.isProtected()).findFirst())
                 .<ClientDraft>map(it -> new ReadingClient(targets.get(it.server()), it.path()))
                 .or(() ->
-                        stack.addresses().stream()
+                        stack.candidateAddresses().stream()
                                 .findFirst()
                                 .map(_ -> new ReadingClient(exampleTarget(), "/")));
     }
@@ -182,10 +186,10 @@ public final class SurveyedScenario extends ScenarioDraft {
     @Override
     ClientTarget exampleTarget() {
         var address =
-                stack.addresses().stream()
+                stack.candidateAddresses().stream()
                         .min(
-                                Comparator.comparing(
-                                        it -> !survey.ports(it.host()).contains(it.port())))
+                                Comparator.comparing(it ->
+                                        !survey.listeningPorts(it.host()).contains(it.port())))
                         .orElse(new Stack.Address("HOST", ProgramDraft.DEFAULT_PORT));
         return new ClientTarget(
                 address.host(),
@@ -202,21 +206,21 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     @Override
-    Optional<String> readyWithin() {
+    Optional<String> clientReadyTimeout() {
         return Optional.of(survey.duration())
-                .filter(it -> !targets.isEmpty() && it.compareTo(SLOW_START) > 0)
-                .map(it -> Survey.seconds(it.multipliedBy(2)));
+                .filter(it -> !targets.isEmpty() && it.compareTo(SLOW_START_THRESHOLD) > 0)
+                .map(it -> Survey.formatSeconds(it.multipliedBy(2)));
     }
 
     @Override
-    String trialReadyWithin() {
-        return Survey.seconds(survey.duration().plus(MARGIN));
+    String trialReadyTimeout() {
+        return Survey.formatSeconds(survey.duration().plus(READY_TIMEOUT_MARGIN));
     }
 
     @Override
     List<String> findings(Choice choice) {
         var lines = new ArrayList<>(stack.findings());
-        lines.addAll(documents);
+        lines.addAll(openApiFindings);
         catalog.tables().stream()
                 .collect(
                         Collectors.groupingBy(
@@ -225,7 +229,7 @@ public final class SurveyedScenario extends ScenarioDraft {
                                 Collectors.mapping(Table::name, Collectors.toList())))
                 .forEach((database, tables) ->
                         lines.add(database + " with " + abbreviateList(tables)));
-        choice.client().ifPresent(it -> lines.addAll(it.findings()));
+        choice.client().ifPresent(it -> lines.addAll(it.describeRequests()));
         return lines;
     }
 
@@ -284,7 +288,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     @Override
     List<String> todoItems(Choice choice) {
         var gaps = new ArrayList<>(stack.todoItems());
-        stack.addresses().stream()
+        stack.candidateAddresses().stream()
                 .map(Stack.Address::host)
                 .distinct()
                 .filter(it -> targets.isEmpty() && survey.listensOnUnreachableInterface(it))
@@ -296,8 +300,8 @@ public final class SurveyedScenario extends ScenarioDraft {
             gaps.add(
                     "complete the client, then uncomment clients and expect; no service publishes a"
                             + " port for HTTP, so no data is checked");
-        } else if (choice.client().get().needsAccount()) {
-            gaps.add(NEEDS_ACCOUNT);
+        } else if (choice.client().get().needsExistingAccount()) {
+            gaps.add(EXISTING_ACCOUNT_HINT);
         }
         return gaps;
     }

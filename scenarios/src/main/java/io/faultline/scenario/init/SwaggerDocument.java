@@ -57,11 +57,13 @@ final class SwaggerDocument {
             var name = parameter.path("name").asText();
             switch (parameter.path("in").asText()) {
                 case "body" ->
-                        content(operation.withObjectProperty("requestBody"), "application/json")
+                        findOrCreateContentNode(
+                                        operation.withObjectProperty("requestBody"),
+                                        "application/json")
                                 .set("schema", parameter.get("schema"));
                 case "formData" -> {
                     var form =
-                            content(
+                            findOrCreateContentNode(
                                             operation.withObjectProperty("requestBody"),
                                             OpenApiDocument.FORM_MEDIA_TYPE)
                                     .withObjectProperty("schema");
@@ -78,12 +80,13 @@ final class SwaggerDocument {
         operation.set("parameters", kept);
         for (var each : operation.path("responses")) {
             if (each instanceof ObjectNode response && response.has("schema")) {
-                content(response, "application/json").set("schema", response.remove("schema"));
+                findOrCreateContentNode(response, "application/json")
+                        .set("schema", response.remove("schema"));
             }
         }
     }
 
-    private static ObjectNode content(ObjectNode message, String mediaType) {
+    private static ObjectNode findOrCreateContentNode(ObjectNode message, String mediaType) {
         return message.withObjectProperty("content").withObjectProperty(mediaType);
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// suggest.
 final class TableCatalog implements WorkloadDraft.Stores {
 
-    private static final int MAX_CARRIERS = 2;
+    private static final int MAX_ID_CARRIERS = 2;
 
     /// A collection has no schema, so a request to it guesses its fields.
     private static final List<String> COMMON_FIELDS = List.of("name", "title", "text");
@@ -52,19 +52,19 @@ final class TableCatalog implements WorkloadDraft.Stores {
             request.idCarriers().stream()
                     .filter(it -> !request.route().headers().contains(it.name()))
                     .flatMap(carrier ->
-                            (isCollection(table)
+                            (isMongoCollection(table)
                                             ? Optional.of(
                                                     mongoFindWorkload(request, carrier, table))
                                             : sqlSelectWorkload(request, carrier, table))
                                     .stream())
-                    .limit(MAX_CARRIERS)
+                    .limit(MAX_ID_CARRIERS)
                     .forEach(drafts::add);
-            if (named.contains(table) && !isCollection(table)) {
-                WorkloadDraft.byAssignedId(
+            if (named.contains(table) && !isMongoCollection(table)) {
+                WorkloadDraft.listingAssignedIds(
                                 request,
-                                WorkloadDraft.singular(noun),
-                                reference(table),
-                                connection(table))
+                                WorkloadDraft.toSingular(noun),
+                                escapedTableReference(table),
+                                connectionSettings(table))
                         .ifPresent(drafts::add);
             }
         }
@@ -72,10 +72,10 @@ final class TableCatalog implements WorkloadDraft.Stores {
     }
 
     private List<Table> tablesNamed(String noun) {
-        var wanted = WorkloadDraft.singular(WorkloadDraft.snakeCase(noun));
+        var wanted = WorkloadDraft.toSingular(WorkloadDraft.toSnakeCase(noun));
         return tables.keySet().stream()
                 .filter(it ->
-                        ("_" + WorkloadDraft.singular(WorkloadDraft.snakeCase(it.name())))
+                        ("_" + WorkloadDraft.toSingular(WorkloadDraft.toSnakeCase(it.name())))
                                 .endsWith("_" + wanted))
                 .sorted(Comparator.comparing(it -> it.name().length()))
                 .toList();
@@ -85,17 +85,17 @@ final class TableCatalog implements WorkloadDraft.Stores {
             SampleRequest request, Carrier carrier, Table table) {
         return tables.get(table).stream()
                 .filter(it ->
-                        WorkloadDraft.snakeCase(it.name())
-                                .equals(WorkloadDraft.snakeCase(carrier.name())))
+                        WorkloadDraft.toSnakeCase(it.name())
+                                .equals(WorkloadDraft.toSnakeCase(carrier.name())))
                 .findFirst()
                 .map(column ->
                         WorkloadDraft.sqlQueryWorkload(
                                 request,
                                 carrier.format(),
                                 request.settings(Optional.of(carrier)),
-                                ProgramDraft.escaped(column.reference()),
-                                reference(table),
-                                connection(table)));
+                                ProgramDraft.escapeDollarSigns(column.reference()),
+                                escapedTableReference(table),
+                                connectionSettings(table)));
     }
 
     private WorkloadDraft mongoFindWorkload(SampleRequest request, Carrier carrier, Table table) {
@@ -103,28 +103,28 @@ final class TableCatalog implements WorkloadDraft.Stores {
                 request,
                 carrier.format(),
                 request.settings(Optional.of(carrier)),
-                ScenarioDraft.map("collection", table.name(), "ids", "$." + carrier.name()),
+                ScenarioDraft.mapOf("collection", table.name(), "ids", "$." + carrier.name()),
                 WorkloadDraft.Source.TABLE,
                 "collection " + table.name(),
-                connection(table));
+                connectionSettings(table));
     }
 
-    private static String reference(Table table) {
-        return ProgramDraft.escaped(table.reference());
+    private static String escapedTableReference(Table table) {
+        return ProgramDraft.escapeDollarSigns(table.reference());
     }
 
     /// The account stays out of the scenario: a client finds it in the server's environment.
-    private Map<String, Object> connection(Table table) {
+    private Map<String, Object> connectionSettings(Table table) {
         var settings =
-                ScenarioDraft.map("hosts", List.of(table.host()), "database", table.database());
-        return Map.of(isCollection(table) ? "mongodb" : "sql", settings);
+                ScenarioDraft.mapOf("hosts", List.of(table.host()), "database", table.database());
+        return Map.of(isMongoCollection(table) ? "mongodb" : "sql", settings);
     }
 
-    private boolean isCollection(Table table) {
-        return server(table).kind() == ServiceKind.MONGODB;
+    private boolean isMongoCollection(Table table) {
+        return databaseOf(table).kind() == ServiceKind.MONGODB;
     }
 
-    private Stack.Database server(Table table) {
+    private Stack.Database databaseOf(Table table) {
         return databases.stream()
                 .filter(it -> it.host().equals(table.host()))
                 .findFirst()
@@ -133,7 +133,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
 
     /// The routes of a path that answers and is named like a table: a GET, and a POST whose fields
     /// are the table's columns.
-    List<HttpRoute> routes(String path) {
+    List<HttpRoute> guessRoutes(String path) {
         var list =
                 new HttpRoute(
                         "GET",
@@ -150,18 +150,22 @@ final class TableCatalog implements WorkloadDraft.Stores {
                         Stream.of(
                                 list,
                                 RecordCopier.in(
-                                        list, "method", "POST", "body", Optional.of(body(table)))))
+                                        list,
+                                        "method",
+                                        "POST",
+                                        "body",
+                                        Optional.of(requestBodyType(table)))))
                 .toList();
     }
 
     /// It has the texts, and any other column that needs a value.
-    private JsonType body(Table table) {
+    private JsonType requestBodyType(Table table) {
         var fields = new LinkedHashMap<String, JsonType>();
-        if (isCollection(table)) {
+        if (isMongoCollection(table)) {
             COMMON_FIELDS.forEach(it -> fields.put(it, JsonType.of(Kind.TEXT)));
         }
         for (var column : tables.get(table)) {
-            var type = type(column);
+            var type = toJsonType(column);
             boolean isRequired = !column.isNullable() && !column.hasDefault();
             if (!column.name().equals("id")
                     && type.isScalar()
@@ -174,7 +178,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
         return JsonType.objectOf(fields);
     }
 
-    private static JsonType type(Column column) {
+    private static JsonType toJsonType(Column column) {
         return switch (column.type()) {
             case "text", "character varying", "varchar", "tinytext", "mediumtext", "longtext" ->
                     column.name().contains("email")

@@ -28,7 +28,7 @@ record WorkloadDraft(
         String description,
         Map<String, Object> connection) {
 
-    private static final List<String> PAGE_PARAMETERS =
+    private static final List<String> PAGINATION_PARAMETERS =
             List.of("page", "pageNumber", "pageNo", "pageIndex", "offset");
     private static final List<String> WRITE_SUFFIXES = List.of("add", "create", "new", "save");
     private static final List<String> LIST_SUFFIXES = List.of("", "all", "list");
@@ -51,12 +51,12 @@ record WorkloadDraft(
     }
 
     /// All drafts, the most promising first.
-    static List<WorkloadDraft> of(ServiceApi api, Stores stores) {
+    static List<WorkloadDraft> candidatesFor(ServiceApi api, Stores stores) {
         var drafts = new ArrayList<WorkloadDraft>();
         for (var route : api.routes()) {
-            if (route.isPost() && !LoginDraft.hasPassword(route)) {
+            if (route.isPost() && !LoginDraft.hasPasswordField(route)) {
                 var request = new SampleRequest(route);
-                var path = HttpRoute.join(route.path());
+                var path = HttpRoute.joinPath(route.path());
                 var collection =
                         WRITE_SUFFIXES.contains(route.noun())
                                 ? path.substring(0, path.lastIndexOf('/'))
@@ -72,11 +72,11 @@ record WorkloadDraft(
                                 .filter(list ->
                                         LIST_SUFFIXES.stream()
                                                 .anyMatch(it ->
-                                                        HttpRoute.join(collection, it)
+                                                        HttpRoute.joinPath(collection, it)
                                                                 .equals(
-                                                                        HttpRoute.join(
+                                                                        HttpRoute.joinPath(
                                                                                 list.path()))))
-                                .flatMap(list -> byRoute(request, list).stream())
+                                .flatMap(list -> listingFromRoute(request, list).stream())
                                 .toList();
                 drafts.addAll(listed);
                 drafts.addAll(
@@ -87,14 +87,14 @@ record WorkloadDraft(
         drafts.sort(
                 Comparator.comparing(WorkloadDraft::source)
                         .thenComparing(it -> !it.request.isIdempotent())
-                        .thenComparing(WorkloadDraft::hasReferences)
+                        .thenComparing(WorkloadDraft::referencesOtherEntities)
                         .thenComparing(it -> it.id != IdFormat.TEXT)
                         .thenComparing(WorkloadDraft::hasUniqueField));
         return drafts;
     }
 
     /// Such a request needs other entities, which may not exist.
-    private boolean hasReferences() {
+    private boolean referencesOtherEntities() {
         return request.route().body().stream()
                 .flatMap(it -> it.fields().entrySet().stream())
                 .anyMatch(it ->
@@ -110,8 +110,9 @@ record WorkloadDraft(
                 .anyMatch(it -> it.constraints().use() == Use.UNIQUE);
     }
 
-    private static Optional<WorkloadDraft> byRoute(SampleRequest request, HttpRoute route) {
-        var page = PAGE_PARAMETERS.stream().filter(route.options()::contains).findFirst();
+    private static Optional<WorkloadDraft> listingFromRoute(
+            SampleRequest request, HttpRoute route) {
+        var page = PAGINATION_PARAMETERS.stream().filter(route.options()::contains).findFirst();
         return request.idCarriers().stream()
                 .flatMap(carrier ->
                         idJsonPath(route.result(), carrier).stream()
@@ -166,17 +167,18 @@ record WorkloadDraft(
                 : element.fields().keySet().stream()
                         .filter(name ->
                                 name.equals(carrier.name())
-                                        || carrier.isIdempotencyKey() && SampleRequest.isKey(name))
+                                        || carrier.isIdempotencyKey()
+                                                && SampleRequest.isIdempotencyKeyName(name))
                         .findFirst()
                         .map("$[*].%s"::formatted);
     }
 
     /// Guesses the table from the path, and the column from the carrier, or takes the id that the
     /// response has.
-    static List<WorkloadDraft> byTable(
+    static List<WorkloadDraft> listingFromTable(
             SampleRequest request, String noun, Map<String, Object> connection) {
-        var plural = snakeCase(noun);
-        var singular = singular(plural);
+        var plural = toSnakeCase(noun);
+        var singular = toSingular(plural);
         var drafts = new ArrayList<WorkloadDraft>();
         for (var table : new LinkedHashSet<>(List.of(plural, singular))) {
             request.idCarriers().stream()
@@ -188,16 +190,16 @@ record WorkloadDraft(
                                             request,
                                             carrier.format(),
                                             request.settings(Optional.of(carrier)),
-                                            snakeCase(carrier.name()),
+                                            toSnakeCase(carrier.name()),
                                             table,
                                             connection)));
-            byAssignedId(request, singular, table, connection).ifPresent(drafts::add);
+            listingAssignedIds(request, singular, table, connection).ifPresent(drafts::add);
         }
         return drafts;
     }
 
     /// Reads the column `id`, if the response has the id that the service assigns.
-    static Optional<WorkloadDraft> byAssignedId(
+    static Optional<WorkloadDraft> listingAssignedIds(
             SampleRequest request, String singular, String table, Map<String, Object> connection) {
         var result = request.route().result();
         var assigned =
@@ -205,7 +207,7 @@ record WorkloadDraft(
                         ? Optional.of("$")
                         : result.fields().keySet().stream()
                                 .filter(it ->
-                                        List.of("id", singular + "_id").contains(snakeCase(it)))
+                                        List.of("id", singular + "_id").contains(toSnakeCase(it)))
                                 .findFirst()
                                 .map("$."::concat);
         return assigned.map(path -> {
@@ -232,7 +234,7 @@ record WorkloadDraft(
                 connection);
     }
 
-    static List<WorkloadDraft> byTopic(
+    static List<WorkloadDraft> listingFromTopic(
             SampleRequest request, String topic, Map<String, Object> connection) {
         return request.idCarriers().stream()
                 .filter(it -> !request.route().headers().contains(it.name()))
@@ -253,13 +255,13 @@ record WorkloadDraft(
                 .toList();
     }
 
-    static String singular(String plural) {
+    static String toSingular(String plural) {
         return plural.endsWith("ies")
                 ? plural.substring(0, plural.length() - 3) + "y"
                 : plural.substring(0, plural.length() - (plural.endsWith("s") ? 1 : 0));
     }
 
-    static String snakeCase(String name) {
+    static String toSnakeCase(String name) {
         return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])|-", "_").toLowerCase(Locale.ROOT);
     }
 

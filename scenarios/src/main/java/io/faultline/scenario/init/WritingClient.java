@@ -16,36 +16,38 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
     private static final int MAX_WORKLOADS = 6;
 
     /// Each of the first clients with every way to log in.
-    static List<ClientDraft> withLogins(Stream<WritingClient> clients) {
+    static List<ClientDraft> combineWithEachLogin(Stream<WritingClient> clients) {
         return clients.limit(MAX_WORKLOADS)
                 .flatMap(first ->
-                        IntStream.range(0, LoginDraft.of(first.target.api(), NAME).size())
+                        IntStream.range(
+                                        0,
+                                        LoginDraft.candidatesFor(first.target.api(), NAME).size())
                                 .<ClientDraft>mapToObj(login ->
                                         new WritingClient(first.target, first.workload, login)))
                 .toList();
     }
 
-    private LoginDraft login(String user) {
-        return LoginDraft.of(target.api(), user).get(loginIndex);
+    private LoginDraft loginDraft(String user) {
+        return LoginDraft.candidatesFor(target.api(), user).get(loginIndex);
     }
 
     @Override
     public Map<String, Object> settings(String name) {
-        var login = login(name);
+        var login = loginDraft(name);
         var settings =
-                ScenarioDraft.map(
+                ScenarioDraft.mapOf(
                         "http",
-                        target.settings(
+                        target.httpSettings(
                                 workload.request().isIdempotent() ? 2 : 0,
-                                login.steps().isEmpty()
+                                login.setupRequests().isEmpty()
                                         ? target.accountHeader()
                                         : login.headers()));
         settings.putAll(workload.connection());
         if (workload.id() != IdFormat.TEXT) {
             settings.put("id", workload.id());
         }
-        if (!login.steps().isEmpty()) {
-            settings.put("setup", login.steps());
+        if (!login.setupRequests().isEmpty()) {
+            settings.put("setup", login.setupRequests());
         }
         settings.put("write", workload.write());
         settings.put("list", workload.list());
@@ -55,7 +57,7 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
     /// Clients that save assigned ids must not share a write or a list. That does not matter for
     /// becoming ready, so a URL parameter and a table alias tell them apart.
     @Override
-    public Map<String, Object> sharedSettings(String name) {
+    public Map<String, Object> settingsForSharedTrial(String name) {
         var settings = settings(name);
         if (workload.list().containsKey("query")) {
             var write = new LinkedHashMap<>(workload.write());
@@ -68,14 +70,14 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
     }
 
     @Override
-    public Map<String, Object> expectations() {
+    public Map<String, Object> expectSection() {
         return Map.of("always", List.of(workload.invariantName()));
     }
 
     @Override
-    public List<String> findings() {
+    public List<String> describeRequests() {
         var login =
-                login(NAME).routes().stream()
+                loginDraft(NAME).routes().stream()
                         .map(HttpRoute::toString)
                         .collect(Collectors.joining(" and "));
         return Stream.concat(
@@ -90,17 +92,17 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
     }
 
     @Override
-    public String evidence() {
+    public String describePassedTrial() {
         return "the client's writes succeed and are all listed";
     }
 
     @Override
     public String suspectRequest(boolean hasWritten) {
-        return hasWritten ? "list" : login(NAME).steps().isEmpty() ? "write" : "setup";
+        return hasWritten ? "list" : loginDraft(NAME).setupRequests().isEmpty() ? "write" : "setup";
     }
 
     @Override
-    public boolean needsAccount() {
-        return login(NAME).needsAccount();
+    public boolean needsExistingAccount() {
+        return loginDraft(NAME).needsExistingAccount();
     }
 }

@@ -40,7 +40,7 @@ record CallSeries(
         List<Interval> lockHeldPeriods,
         List<Interval> lockOrphanedPeriods) {
 
-    static final String READ = "read";
+    static final String READ_NOUN = "read";
 
     /// Reasons for a refusal that mean that the service is unavailable.
     private static final Pattern UNAVAILABLE_REASONS =
@@ -64,9 +64,9 @@ record CallSeries(
     }
 
     /// A call, and the time for which its client waited.
-    record Attempt(ClientCall call, long from, long to, Ending ending) {
+    record Attempt(ClientCall call, long fromNanos, long toNanos, Ending ending) {
         long durationNanos() {
-            return to - from;
+            return toNanos - fromNanos;
         }
     }
 
@@ -80,7 +80,7 @@ record CallSeries(
         for (var call : calls) {
             var lock = isLockCall(call) ? reader.lockUse(call.object()) : LockUse.NONE;
             series.computeIfAbsent(
-                            key(call),
+                            seriesKey(call),
                             _ ->
                                     new CallSeries(
                                             call.client(),
@@ -89,9 +89,10 @@ record CallSeries(
                                             lock.heldPeriods(),
                                             lock.orphanedPeriods()))
                     .attempts
-                    .add(reader.attempt(call));
+                    .add(reader.toAttempt(call));
         }
-        series.values().forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::from)));
+        series.values()
+                .forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::fromNanos)));
         return List.copyOf(series.values());
     }
 
@@ -99,12 +100,13 @@ record CallSeries(
     /// once, so its locks form one series.
     ///
     /// @param isFinalRead whether a call only reads the final state, even if it is a transaction
-    static List<CallSeries> byKind(List<CallSeries> series, Predicate<Attempt> isFinalRead) {
+    static List<CallSeries> regroupByCallKind(
+            List<CallSeries> series, Predicate<Attempt> isFinalRead) {
         var groups = new LinkedHashMap<List<String>, CallSeries>();
         for (var calls : series) {
             for (var attempt : calls.attempts) {
                 var kind = isLockCall(attempt.call) ? "call on a lock" : calls.noun;
-                var noun = isFinalRead.test(attempt) ? READ : kind;
+                var noun = isFinalRead.test(attempt) ? READ_NOUN : kind;
                 groups.computeIfAbsent(
                                 List.of(calls.client, noun),
                                 _ ->
@@ -118,11 +120,12 @@ record CallSeries(
                         .add(attempt);
             }
         }
-        groups.values().forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::from)));
+        groups.values()
+                .forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::fromNanos)));
         return List.copyOf(groups.values());
     }
 
-    private static List<String> key(ClientCall call) {
+    private static List<String> seriesKey(ClientCall call) {
         return List.of(call.client(), noun(call));
     }
 
@@ -132,7 +135,7 @@ record CallSeries(
 
     private static String noun(ClientCall call) {
         return switch (call.kind()) {
-            case READ, CONTAINS, LIST, SCAN, BALANCES -> READ;
+            case READ, CONTAINS, LIST, SCAN, BALANCES -> READ_NOUN;
             case WRITE, SWAP, ADD, REMOVE, APPEND, TRANSFER, TRANSACTION -> "write";
             case TAKE -> "take";
             case ACQUIRE, RELEASE -> "call on lock " + call.object();
@@ -140,17 +143,17 @@ record CallSeries(
     }
 
     /// The time of the last response until a given time; 0 if there was none.
-    long lastResponse(long until) {
+    long lastResponseNanos(long until) {
         return attempts.stream()
-                .filter(it -> it.ending.isResponse() && it.to <= until)
-                .mapToLong(Attempt::to)
+                .filter(it -> it.ending.isResponse() && it.toNanos <= until)
+                .mapToLong(Attempt::toNanos)
                 .max()
                 .orElse(0);
     }
 
     /// Whether the calls already failed before the first fault and never worked, as for a standby.
     boolean neverWorked(long firstFault) {
-        return attempts.getFirst().to < firstFault
+        return attempts.getFirst().toNanos < firstFault
                 && attempts.stream().noneMatch(it -> it.ending.isResponse());
     }
 
@@ -162,8 +165,8 @@ record CallSeries(
                         .map(it ->
                                 it.ending == Ending.FAILED
                                         ? it
-                                        : new Attempt(it.call, it.to, it.to, it.ending))
-                        .sorted(Comparator.comparingLong(Attempt::from))
+                                        : new Attempt(it.call, it.toNanos, it.toNanos, it.ending))
+                        .sorted(Comparator.comparingLong(Attempt::fromNanos))
                         .toList();
         return new CallSeries(client, noun, kept, lockHeldPeriods, lockOrphanedPeriods);
     }
@@ -179,15 +182,17 @@ record CallSeries(
         private final long endNanos;
 
         // Trace indices by client; looked up, never iterated.
-        private final Map<String, NavigableSet<Integer>> invocations = new HashMap<>();
-        private final Map<String, NavigableSet<Integer>> exits = new HashMap<>();
-        private final Map<String, NavigableSet<Integer>> failedConnections = new HashMap<>();
+        private final Map<String, NavigableSet<Integer>> invocationIndicesByClient =
+                new HashMap<>();
+        private final Map<String, NavigableSet<Integer>> exitIndicesByHost = new HashMap<>();
+        private final Map<String, NavigableSet<Integer>> failedConnectionIndicesByHost =
+                new HashMap<>();
 
         // Also looked up only.
         private final Map<List<String>, NavigableSet<Integer>> invocationsBySeries =
                 new HashMap<>();
         private final Map<String, List<ClientCall>> callsByLock = new HashMap<>();
-        private final Map<String, LockUse> locks = new HashMap<>();
+        private final Map<String, LockUse> lockUseCache = new HashMap<>();
         private final Set<String> concurrentClients = new HashSet<>();
 
         AttemptReader(
@@ -204,25 +209,27 @@ record CallSeries(
                 var indices =
                         switch (entry.what()) {
                             case ConnectionFailed it ->
-                                    indicesFor(failedConnections, it.node().name());
-                            case NodeCrashed(var node) -> indicesFor(exits, node.name());
-                            case NodeStopped(var node) -> indicesFor(exits, node.name());
-                            default -> indicesFor(exits, entry.actor());
+                                    indicesFor(failedConnectionIndicesByHost, it.node().name());
+                            case NodeCrashed(var node) ->
+                                    indicesFor(exitIndicesByHost, node.name());
+                            case NodeStopped(var node) ->
+                                    indicesFor(exitIndicesByHost, node.name());
+                            default -> indicesFor(exitIndicesByHost, entry.actor());
                         };
                 indices.add(entry.index());
             }
             var lastEnds = new HashMap<String, Integer>();
             for (var call : calls) {
-                indicesFor(invocations, call.client()).add(call.begin());
-                indicesFor(invocationsBySeries, key(call)).add(call.begin());
+                indicesFor(invocationIndicesByClient, call.client()).add(call.invocationIndex());
+                indicesFor(invocationsBySeries, seriesKey(call)).add(call.invocationIndex());
                 if (isLockCall(call)) {
                     callsByLock.computeIfAbsent(call.object(), _ -> new ArrayList<>()).add(call);
                 }
-                if (ending(call) != Ending.UNKNOWN) {
-                    if (call.begin() < lastEnds.getOrDefault(call.client(), 0)) {
+                if (classifyEnding(call) != Ending.UNKNOWN) {
+                    if (call.invocationIndex() < lastEnds.getOrDefault(call.client(), 0)) {
                         concurrentClients.add(call.client());
                     }
-                    lastEnds.put(call.client(), call.end().orElseThrow());
+                    lastEnds.put(call.client(), call.endIndex().orElseThrow());
                 }
             }
         }
@@ -232,18 +239,18 @@ record CallSeries(
             return indices.computeIfAbsent(key, _ -> new TreeSet<>());
         }
 
-        Attempt attempt(ClientCall call) {
-            var ending = ending(call);
-            long from = time(call.begin());
-            long to = call.end().map(this::time).orElse(endNanos);
+        Attempt toAttempt(ClientCall call) {
+            var ending = classifyEnding(call);
+            long from = nanosOfEntry(call.invocationIndex());
+            long to = call.endIndex().map(this::nanosOfEntry).orElse(endNanos);
             if (ending == Ending.UNKNOWN && !declaredClients.contains(call.client())) {
                 // A client need not report that it has stopped waiting, but the calls of its
                 // other threads do not show that it has.
                 var later =
                         concurrentClients.contains(call.client())
-                                ? indicesFor(invocationsBySeries, key(call))
-                                : indicesFor(invocations, call.client());
-                to = Math.min(to, nextEntryTime(later, call.begin()));
+                                ? indicesFor(invocationsBySeries, seriesKey(call))
+                                : indicesFor(invocationIndicesByClient, call.client());
+                to = Math.min(to, nextEntryTime(later, call.invocationIndex()));
             }
             if (call.kind() == Operation.TAKE && ending != Ending.FAILED) {
                 // A take may block for as long as its queue is empty.
@@ -252,31 +259,33 @@ record CallSeries(
             return new Attempt(call, from, to, ending);
         }
 
-        private Ending ending(ClientCall call) {
+        private Ending classifyEnding(ClientCall call) {
             if (call.status() == Status.OK) {
                 return isLockCall(call) && call.result().equals("false")
                         ? Ending.DECLINED
                         : Ending.SUCCEEDED;
             }
-            if (call.end().filter(it -> !indicesFor(exits, call.client()).contains(it)).isEmpty()) {
+            if (call.endIndex()
+                    .filter(it -> !indicesFor(exitIndicesByHost, call.client()).contains(it))
+                    .isEmpty()) {
                 return Ending.UNKNOWN;
             }
-            return call.status() == Status.REFUSED && !isUnavailable(call)
+            return call.status() == Status.REFUSED && !wasRefusedAsUnavailable(call)
                     ? Ending.DECLINED
                     : Ending.FAILED;
         }
 
-        private boolean isUnavailable(ClientCall refused) {
-            int last = refused.end().orElseThrow();
-            return !indicesFor(failedConnections, refused.client())
-                            .subSet(refused.begin(), last)
+        private boolean wasRefusedAsUnavailable(ClientCall refused) {
+            int last = refused.endIndex().orElseThrow();
+            return !indicesFor(failedConnectionIndicesByHost, refused.client())
+                            .subSet(refused.invocationIndex(), last)
                             .isEmpty()
                     || trace.get(last).what() instanceof Printed(var line, _)
                             && UNAVAILABLE_REASONS.matcher(line).find();
         }
 
         LockUse lockUse(String name) {
-            return locks.computeIfAbsent(name, _ -> computeLockUse(callsByLock.get(name)));
+            return lockUseCache.computeIfAbsent(name, _ -> computeLockUse(callsByLock.get(name)));
         }
 
         /// A lock is held from each acquisition until its holder releases it or ends.
@@ -287,37 +296,39 @@ record CallSeries(
             var acquisitions = new ArrayList<ClientCall>();
             for (var call : calls) {
                 if (call.kind() == Operation.RELEASE) {
-                    indicesFor(releases, call.client()).add(call.begin());
-                    call.end().ifPresent(indicesFor(released, call.client())::add);
-                } else if (ending(call) == Ending.SUCCEEDED) {
-                    grants.add(call.end().orElseThrow());
+                    indicesFor(releases, call.client()).add(call.invocationIndex());
+                    call.endIndex().ifPresent(indicesFor(released, call.client())::add);
+                } else if (classifyEnding(call) == Ending.SUCCEEDED) {
+                    grants.add(call.endIndex().orElseThrow());
                     acquisitions.add(call);
                 }
             }
             var held = new ArrayList<Interval>();
             var orphaned = new ArrayList<Interval>();
             for (var call : acquisitions) {
-                int granted = call.end().orElseThrow();
-                var ends = indicesFor(exits, call.client());
+                int granted = call.endIndex().orElseThrow();
+                var ends = indicesFor(exitIndicesByHost, call.client());
                 long until =
                         Math.min(
                                 nextEntryTime(indicesFor(releases, call.client()), granted),
                                 nextEntryTime(ends, granted));
-                held.add(new Interval(time(granted), until));
+                held.add(new Interval(nanosOfEntry(granted), until));
                 var exit = ends.higher(granted);
                 if (exit != null
                         && indicesFor(released, call.client()).subSet(granted, exit).isEmpty()) {
-                    orphaned.add(new Interval(time(exit), nextEntryTime(grants, exit)));
+                    orphaned.add(new Interval(nanosOfEntry(exit), nextEntryTime(grants, exit)));
                 }
             }
             return new LockUse(Interval.union(held), orphaned);
         }
 
         private long nextEntryTime(NavigableSet<Integer> indices, int after) {
-            return Optional.ofNullable(indices.higher(after)).map(this::time).orElse(endNanos);
+            return Optional.ofNullable(indices.higher(after))
+                    .map(this::nanosOfEntry)
+                    .orElse(endNanos);
         }
 
-        private long time(int entry) {
+        private long nanosOfEntry(int entry) {
             return trace.get(entry).time().nanos();
         }
     }

@@ -57,7 +57,7 @@ public final class ClientProgressCheck {
     private final List<Interval> faultFreePeriods;
     private final List<CallSeries> seriesByKind;
     private final DefaultProgressBound defaultBound;
-    private final Optional<Judgement> failedWrites;
+    private final Optional<Judgement> writeAvailabilityResult;
     private final List<ClientStall> stalls = new ArrayList<>();
 
     private ClientProgressCheck(
@@ -80,17 +80,17 @@ public final class ClientProgressCheck {
         var phases = scenario.phases();
         long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
         seriesByKind =
-                CallSeries.byKind(
+                CallSeries.regroupByCallKind(
                         series,
                         it ->
                                 declaredClients.contains(it.call().client())
-                                        && it.from() >= verify
-                                        && !it.call().writes());
+                                        && it.fromNanos() >= verify
+                                        && !it.call().requestsChange());
         defaultBound = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
-        failedWrites = failedWrites(all);
+        writeAvailabilityResult = writeAvailabilityResult(all);
         for (var calls : series) {
             if (configuredBound.isPresent()
-                    || defaultBound.hasWorked()
+                    || defaultBound.hasSystemEverWorked()
                             && !calls.neverWorked(disruptions.firstFaultTime())) {
                 var due =
                         faultFreePeriods.stream()
@@ -109,13 +109,13 @@ public final class ClientProgressCheck {
     }
 
     /// The worst result of a declared client whose writes failed until the run ended.
-    private Optional<Judgement> failedWrites(List<ClientCall> calls) {
-        if (configuredBound.isEmpty() && defaultBound.isDamaged(endNanos)) {
+    private Optional<Judgement> writeAvailabilityResult(List<ClientCall> calls) {
+        if (configuredBound.isEmpty() && defaultBound.wasDataDamagedBy(endNanos)) {
             return Optional.empty();
         }
         long bound = configuredBound.orElse(defaultBound.writeBound());
         return new Interval(0, endNanos)
-                .without(disruptions.all()).stream()
+                .without(disruptions.mergedIntervals()).stream()
                         .filter(it -> it.to() == endNanos)
                         .map(period -> new WriteAvailability(trace, calls, period, bound))
                         .flatMap(check ->
@@ -128,7 +128,7 @@ public final class ClientProgressCheck {
                                                                         Stream.concat(
                                                                                         Stream.of(
                                                                                                 client),
-                                                                                        servers(
+                                                                                        serverHostsOf(
                                                                                                 client))
                                                                                 .toList()))
                                                         .stream()))
@@ -154,8 +154,8 @@ public final class ClientProgressCheck {
         if (violation.isPresent()) {
             return violation.map(this::violationResult);
         }
-        if (failedWrites.isPresent()) {
-            return failedWrites;
+        if (writeAvailabilityResult.isPresent()) {
+            return writeAvailabilityResult;
         }
         var doubt = whyRecoveryUnproven(seriesByKind);
         var held = doubt.isEmpty() && isComplete ? passResult() : Optional.<Judgement>empty();
@@ -166,7 +166,7 @@ public final class ClientProgressCheck {
         }
         return Optional.of(
                 new Judgement(
-                        CheckKind.CLIENT_PROGRESS.id(),
+                        CheckKind.CLIENT_PROGRESS.idWithoutKey(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         doubt.orElse("no call succeeded after a fault while none was active")));
@@ -183,12 +183,12 @@ public final class ClientProgressCheck {
                         baseBound,
                         baseBound / BOUND_DIVISOR);
         return undecidedStall()
-                .map(this::whyUndecided)
+                .map(this::explainUndecided)
                 .or(evidence::describeMissingEvidence)
                 .or(() ->
                         silentClients(series)
                                 .flatMap(SilentClients::firstUnusualLull)
-                                .map(ClientProgressCheck::whySilent));
+                                .map(ClientProgressCheck::explainSilence));
     }
 
     private Optional<SilentClients> silentClients(List<CallSeries> series) {
@@ -203,7 +203,7 @@ public final class ClientProgressCheck {
                                 baseBound / BOUND_DIVISOR));
     }
 
-    private static String whySilent(Lull lull) {
+    private static String explainSilence(Lull lull) {
         return ("%s had no successful %s from %s to %s; progress is undecided, because it may be"
                         + " stuck or idle; let a client exit when it has finished")
                 .formatted(
@@ -217,11 +217,13 @@ public final class ClientProgressCheck {
     public Optional<UnexpectedFinding> undecidedFinding() {
         if (configuredBound.isPresent()
                 || violatingStall().isPresent()
-                || failedWrites.isPresent()) {
+                || writeAvailabilityResult.isPresent()) {
             return Optional.empty();
         }
         return undecidedStall()
-                .map(stall -> stallFinding(stall.span(), whyUndecided(stall), witness(stall)))
+                .map(stall ->
+                        stallFinding(
+                                stall.span(), explainUndecided(stall), witnessEntryIndex(stall)))
                 .or(() ->
                         silentClients(seriesByKind)
                                 .flatMap(it -> it.lullSinceLastFault(baseBound))
@@ -230,7 +232,9 @@ public final class ClientProgressCheck {
 
     private static UnexpectedFinding stallFinding(Lull lull) {
         return stallFinding(
-                lull.span(), whySilent(lull), lull.series().attempts().getLast().call().begin());
+                lull.span(),
+                explainSilence(lull),
+                lull.series().attempts().getLast().call().invocationIndex());
     }
 
     private static UnexpectedFinding stallFinding(Interval span, String sentence, int witness) {
@@ -245,7 +249,7 @@ public final class ClientProgressCheck {
                 witness);
     }
 
-    private OptionalLong bound(ClientStall stall) {
+    private OptionalLong allowedWaitNanos(ClientStall stall) {
         if (configuredBound.isPresent()) {
             return OptionalLong.of(baseBound);
         }
@@ -254,17 +258,20 @@ public final class ClientProgressCheck {
         }
         // An acquire that fails while the lock is held may only have timed out.
         long held =
-                stall.series().lockHeldPeriods().stream().mapToLong(stall.span()::overlap).sum();
+                stall.series().lockHeldPeriods().stream()
+                        .mapToLong(stall.span()::overlapLength)
+                        .sum();
         return defaultBound.boundFor(stall).stream().map(it -> it + held).findFirst();
     }
 
     /// Why a correct system may cause this wait, however long it is.
     private Optional<String> legitimateCause(ClientStall stall) {
         if (stall.series().lockOrphanedPeriods().stream()
-                .anyMatch(it -> it.overlap(stall.span()) > 0)) {
+                .anyMatch(it -> it.overlapLength(stall.span()) > 0)) {
             return Optional.of("the lock's holder ended, and its lease may not have expired");
         }
-        return stall.ending() == Ending.UNKNOWN && disruptions.hasLostPeer(stall.span().to())
+        return stall.ending() == Ending.UNKNOWN
+                        && disruptions.hasServerFinishedBefore(stall.span().to())
                 ? Optional.of("a program that may have served the others has finished")
                 : Optional.empty();
     }
@@ -273,7 +280,7 @@ public final class ClientProgressCheck {
         return stalls.stream()
                 .filter(it ->
                         it.waitedNanos() > baseBound
-                                && it.waitedNanos() > bound(it).orElse(Long.MAX_VALUE))
+                                && it.waitedNanos() > allowedWaitNanos(it).orElse(Long.MAX_VALUE))
                 .min(Comparator.comparingLong(it -> it.span().from()));
     }
 
@@ -281,52 +288,53 @@ public final class ClientProgressCheck {
         return stalls.stream()
                 .filter(it -> it.ending() == Ending.UNKNOWN)
                 .filter(it ->
-                        it.waitedNanos() >= baseBound / BOUND_DIVISOR || lastsFromLastFault(it))
-                .filter(it -> it.series().lastResponse(endNanos) <= it.span().from())
+                        it.waitedNanos() >= baseBound / BOUND_DIVISOR
+                                || lastsFromLastFaultToEnd(it))
+                .filter(it -> it.series().lastResponseNanos(endNanos) <= it.span().from())
                 .max(Comparator.comparingLong(ClientStall::waitedNanos));
     }
 
-    private boolean lastsFromLastFault(ClientStall stall) {
+    private boolean lastsFromLastFaultToEnd(ClientStall stall) {
         return stall.faultFreePeriod().to() == endNanos
                 && stall.waitedNanos() >= ClientStall.MIN_FINAL_WAIT_NANOS
                 && endNanos - stall.span().to() <= baseBound / BOUND_DIVISOR
-                && stall.series().lastResponse(endNanos) <= stall.faultFreePeriod().from();
+                && stall.series().lastResponseNanos(endNanos) <= stall.faultFreePeriod().from();
     }
 
     private Judgement violationResult(ClientStall stall) {
         return new Judgement(
-                        CheckKind.CLIENT_PROGRESS.id(),
+                        CheckKind.CLIENT_PROGRESS.idWithoutKey(),
                         Concern.LIVENESS,
                         Answer.VIOLATED,
                         "%s (%s: %s): %s%s"
                                 .formatted(
-                                        headline(stall),
+                                        stallHeadline(stall),
                                         configuredBound.isPresent()
                                                 ? "limit"
                                                 : "default of expect.progress",
-                                        Quantity.time(bound(stall).orElseThrow()),
-                                        details(stall),
-                                        remedy(stall)),
-                        OptionalInt.of(witness(stall)))
+                                        Quantity.time(allowedWaitNanos(stall).orElseThrow()),
+                                        stallDetails(stall),
+                                        remedyHint(stall)),
+                        OptionalInt.of(witnessEntryIndex(stall)))
                 .about(
                         Stream.concat(
                                         Stream.of(stall.series().client()),
                                         Stream.concat(
-                                                servers(stall.series().client()),
+                                                serverHostsOf(stall.series().client()),
                                                 disruptions.fatalExits().stream()
                                                         .map(Trace.Entry::actor)))
                                 .toList());
     }
 
     /// The hosts to which a declared client connects.
-    private Stream<String> servers(String client) {
+    private Stream<String> serverHostsOf(String client) {
         return scenario.clients().map(it -> it.clients().get(client)).stream()
                 .flatMap(it -> it.hosts().stream())
-                .flatMap(it -> scenario.system().hostsBehind(it.name()).stream());
+                .flatMap(it -> scenario.system().resolveHosts(it.name()).stream());
     }
 
-    private String remedy(ClientStall stall) {
-        if (isBlocked(stall) || !disruptions.fatalExits().isEmpty()) {
+    private String remedyHint(ClientStall stall) {
+        if (isBlockedOnOneCall(stall) || !disruptions.fatalExits().isEmpty()) {
             return "";
         }
         return "; if such failures are correct, as on a former leader, %sset expect.progress: off"
@@ -336,12 +344,12 @@ public final class ClientProgressCheck {
                                 : "report them as refused (RefusedException) or ");
     }
 
-    private String whyUndecided(ClientStall stall) {
-        var bound = bound(stall);
+    private String explainUndecided(ClientStall stall) {
+        var bound = allowedWaitNanos(stall);
         return "%s, and none later: %s; progress is undecided, because %s"
                 .formatted(
-                        headline(stall),
-                        details(stall),
+                        stallHeadline(stall),
+                        stallDetails(stall),
                         bound.isEmpty()
                                 ? legitimateCause(stall)
                                                 .orElse("a storage fault may need an operator")
@@ -352,7 +360,7 @@ public final class ClientProgressCheck {
                                                 configuredBound.isPresent() ? "lower" : "set"));
     }
 
-    private String headline(ClientStall stall) {
+    private String stallHeadline(ClientStall stall) {
         long faultFree =
                 faultFreePeriods.stream()
                         .mapToLong(Interval::from)
@@ -368,14 +376,14 @@ public final class ClientProgressCheck {
                         formatInstant(faultFree));
     }
 
-    private String details(ClientStall stall) {
+    private String stallDetails(ClientStall stall) {
         var parts = new ArrayList<String>();
-        if (isBlocked(stall)) {
+        if (isBlockedOnOneCall(stall)) {
             parts.add(
                     "'%s' has waited since %s"
                             .formatted(
-                                    quoteEntry(stall.longestAttempt().call().begin()),
-                                    formatInstant(stall.longestAttempt().from())));
+                                    quoteEntry(stall.longestAttempt().call().invocationIndex()),
+                                    formatInstant(stall.longestAttempt().fromNanos())));
         }
         stall.lastFailure()
                 .ifPresent(last ->
@@ -384,7 +392,7 @@ public final class ClientProgressCheck {
                                         .formatted(
                                                 Quantity.count(
                                                         stall.failedAttempts().size(), "call"),
-                                                quoteEntry(last.call().end().orElseThrow()))));
+                                                quoteEntry(last.call().endIndex().orElseThrow()))));
         for (var exit : disruptions.fatalExits().stream().limit(MAX_LISTED).toList()) {
             parts.add(
                     "%s exited at %s with code %s and has no restartAfter"
@@ -397,18 +405,18 @@ public final class ClientProgressCheck {
     }
 
     /// Whether one call accounts for most of a wait.
-    private static boolean isBlocked(ClientStall stall) {
+    private static boolean isBlockedOnOneCall(ClientStall stall) {
         return stall.failedAttempts().isEmpty()
                 || stall.longestAttempt().durationNanos() > stall.span().length() / 2;
     }
 
     /// The invocation of the call that hangs, or the last failure.
-    private static int witness(ClientStall stall) {
+    private static int witnessEntryIndex(ClientStall stall) {
         return stall.lastFailure()
-                .filter(_ -> !isBlocked(stall))
+                .filter(_ -> !isBlockedOnOneCall(stall))
                 .map(Attempt::call)
-                .flatMap(it -> it.end())
-                .orElse(stall.longestAttempt().call().begin());
+                .flatMap(it -> it.endIndex())
+                .orElse(stall.longestAttempt().call().invocationIndex());
     }
 
     private Optional<Judgement> passResult() {
@@ -417,7 +425,7 @@ public final class ClientProgressCheck {
                 .max(Comparator.comparingLong(ClientStall::waitedNanos))
                 .map(slowest ->
                         new Judgement(
-                                CheckKind.CLIENT_PROGRESS.id(),
+                                CheckKind.CLIENT_PROGRESS.idWithoutKey(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
                                 "longest wait without a fault: %s (%s)%s"
@@ -437,7 +445,7 @@ public final class ClientProgressCheck {
                 .filter(_ -> whyRecoveryUnproven(tried).isEmpty())
                 .map(writes ->
                         new Judgement(
-                                CheckKind.READ_PROGRESS.id(),
+                                CheckKind.READ_PROGRESS.idWithoutKey(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
                                 "%s began no write after the last fault; end the faults within phases.chaos to check writes too%s"
@@ -446,8 +454,8 @@ public final class ClientProgressCheck {
 
     private boolean hasStoppedWriting(CallSeries calls) {
         return declaredClients.contains(calls.client())
-                && !calls.noun().equals(CallSeries.READ)
-                && calls.attempts().getLast().from() < faultFreePeriods.getLast().from();
+                && !calls.noun().equals(CallSeries.READ_NOUN)
+                && calls.attempts().getLast().fromNanos() < faultFreePeriods.getLast().from();
     }
 
     /// A remark on the final period that was not checked; empty if there is none.

@@ -45,19 +45,19 @@ record ClientStall(
         var later = new ArrayDeque<>(series.attempts());
         var current = new ArrayList<Attempt>();
         for (var period : periods) {
-            while (!later.isEmpty() && later.peek().from() <= period.to()) {
+            while (!later.isEmpty() && later.peek().fromNanos() <= period.to()) {
                 current.add(later.remove());
             }
-            current.removeIf(it -> it.to() < period.from());
+            current.removeIf(it -> it.toNanos() < period.from());
             var events = new ArrayList<Event>();
             for (var attempt : current) {
-                events.add(new Event(Math.max(attempt.from(), period.from()), attempt, true));
-                events.add(new Event(Math.min(attempt.to(), period.to()), attempt, false));
+                events.add(new Event(Math.max(attempt.fromNanos(), period.from()), attempt, true));
+                events.add(new Event(Math.min(attempt.toNanos(), period.to()), attempt, false));
             }
-            events.sort(Comparator.comparingLong(Event::time));
+            events.sort(Comparator.comparingLong(Event::timeNanos));
             var stopwatch = new Stopwatch(series, period, longestPause);
             events.forEach(stopwatch::onEvent);
-            stopwatch.stop(Ending.UNKNOWN);
+            stopwatch.endStall(Ending.UNKNOWN);
             stalls.addAll(stopwatch.stalls);
         }
         return stalls;
@@ -67,7 +67,7 @@ record ClientStall(
         return failedAttempts.isEmpty() ? Optional.empty() : Optional.of(failedAttempts.getLast());
     }
 
-    private record Event(long time, Attempt attempt, boolean isInvocation) {}
+    private record Event(long timeNanos, Attempt attempt, boolean isInvocation) {}
 
     private static final class Stopwatch {
 
@@ -79,7 +79,7 @@ record ClientStall(
         private final List<Attempt> failedAttempts = new ArrayList<>();
         private Optional<Attempt> longestAttempt = Optional.empty(); // empty between waits
         private long startNanos;
-        private long now;
+        private long nowNanos;
         private long waitedNanos;
 
         /// Counts only once a later call fails: the service may have recovered during the pause.
@@ -94,13 +94,13 @@ record ClientStall(
         void onEvent(Event event) {
             var attempt = event.attempt;
             if (longestAttempt.isEmpty()) {
-                startNanos = event.time;
+                startNanos = event.timeNanos;
             } else if (pendingAttempts.isEmpty()) {
-                pausedNanos += Math.min(event.time - now, maxPauseNanos);
+                pausedNanos += Math.min(event.timeNanos - nowNanos, maxPauseNanos);
             } else {
-                waitedNanos += event.time - now;
+                waitedNanos += event.timeNanos - nowNanos;
             }
-            now = event.time;
+            nowNanos = event.timeNanos;
             if (event.isInvocation) {
                 pendingAttempts.add(attempt);
                 longestAttempt =
@@ -109,9 +109,10 @@ record ClientStall(
                 return;
             }
             pendingAttempts.remove(attempt);
-            var ending = attempt.to() > faultFreePeriod.to() ? Ending.UNKNOWN : attempt.ending();
+            var ending =
+                    attempt.toNanos() > faultFreePeriod.to() ? Ending.UNKNOWN : attempt.ending();
             if (ending.isResponse()) {
-                stop(ending);
+                endStall(ending);
             } else if (ending == Ending.FAILED) {
                 failedAttempts.add(attempt);
                 waitedNanos += pausedNanos;
@@ -119,13 +120,13 @@ record ClientStall(
             }
         }
 
-        void stop(Ending ending) {
+        void endStall(Ending ending) {
             longestAttempt.ifPresent(call ->
                     stalls.add(
                             new ClientStall(
                                     series,
                                     faultFreePeriod,
-                                    new Interval(startNanos, now),
+                                    new Interval(startNanos, nowNanos),
                                     waitedNanos,
                                     List.copyOf(failedAttempts),
                                     call,
@@ -133,7 +134,7 @@ record ClientStall(
             longestAttempt =
                     pendingAttempts.stream().max(Comparator.comparingLong(Attempt::durationNanos));
             failedAttempts.clear();
-            startNanos = now;
+            startNanos = nowNanos;
             waitedNanos = 0;
             pausedNanos = 0;
         }

@@ -29,13 +29,13 @@ final class CoverageCheck implements Check {
         var results = new ArrayList<Judgement>();
         var scenario = run.scenario();
         boolean expectsNothing =
-                run.expect().isEmpty()
+                run.expectations().isEmpty()
                         && scenario.thresholds().isEmpty()
-                        && run.assertions().isEmpty();
+                        && run.assertionResults().isEmpty();
         if (expectsNothing && !run.hasShards()) {
             results.add(
                     vacuousResult(
-                            CheckKind.HAS_EXPECTATIONS.of(
+                            CheckKind.HAS_EXPECTATIONS.idWithKey(
                                     switch (scenario.system()) {
                                         case Model _, Adapters _ -> "actors";
                                         case Programs _ -> "programs";
@@ -49,7 +49,7 @@ final class CoverageCheck implements Check {
                 .ifPresent(stray ->
                         results.add(
                                 vacuousResult(
-                                        CheckKind.SIMULATED_THREADS.id(),
+                                        CheckKind.SIMULATED_THREADS.idWithoutKey(),
                                         stray.place()
                                                 + " starts a thread outside the simulation, which"
                                                 + " cannot be observed; write the actor as a"
@@ -60,7 +60,7 @@ final class CoverageCheck implements Check {
         } else if (expectsNothing && scenario.script().isEmpty()) {
             results.add(
                     vacuousResult(
-                            CheckKind.TESTS_SOMETHING.id(),
+                            CheckKind.TESTS_SOMETHING.idWithoutKey(),
                             "the scenario has no faults, script or expectations, so the run tests"
                                     + " nothing"));
         }
@@ -77,7 +77,7 @@ final class CoverageCheck implements Check {
                 trace.all(FaultTookEffect.class).map(FaultTookEffect::fault).distinct().count();
         boolean isPrevented = !Annotation.in(trace, PreventedFault.class).isEmpty();
         return new Judgement(
-                CheckKind.FAULT_EFFECTS.id(),
+                CheckKind.FAULT_EFFECTS.idWithoutKey(),
                 Concern.COVERAGE,
                 effective > 0 || isPrevented ? Answer.HELD : Answer.INCONCLUSIVE,
                 effective
@@ -87,7 +87,7 @@ final class CoverageCheck implements Check {
                         + LateFault.in(run).map(it -> "; " + it.description()).orElse("")
                         + (effective < planned && run.isComplete()
                                 ? new IneffectiveFaults(run.scenario(), run.omittedFaults(), trace)
-                                        .reasons()
+                                        .describeReasons()
                                 : ""));
     }
 

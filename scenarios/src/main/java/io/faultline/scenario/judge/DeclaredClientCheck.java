@@ -37,7 +37,7 @@ final class DeclaredClientCheck {
     // Both are looked up, never iterated.
     private final Map<String, Map<Status, Annotation<ClientStatus>>> latestReports =
             new HashMap<>();
-    private final Map<String, Trace.Entry> exits = new HashMap<>();
+    private final Map<String, Trace.Entry> exitByHost = new HashMap<>();
 
     DeclaredClientCheck(
             Clients clients, SystemUnderTest system, Trace trace, ClientHistory history) {
@@ -50,9 +50,9 @@ final class DeclaredClientCheck {
         }
         for (var entry : trace.only(ProgramStarted.class, ProgramExited.class)) {
             if (entry.what() instanceof ProgramExited) {
-                exits.put(entry.actor(), entry);
+                exitByHost.put(entry.actor(), entry);
             } else {
-                exits.remove(entry.actor());
+                exitByHost.remove(entry.actor());
             }
         }
     }
@@ -114,7 +114,7 @@ final class DeclaredClientCheck {
         var loaded =
                 history.calls().stream()
                         .filter(call -> call.status() == ClientCall.Status.OK)
-                        .filter(call -> call.mutates() && isAfterWarmup(call))
+                        .filter(call -> call.mayMutate() && isAfterWarmup(call))
                         .map(ClientCall::client)
                         .collect(Collectors.toSet());
         return clients.names().stream()
@@ -122,7 +122,7 @@ final class DeclaredClientCheck {
                 .findFirst()
                 .map(name ->
                         new Judgement(
-                                CheckKind.CLIENT_WRITES.id(),
+                                CheckKind.CLIENT_WRITES.idWithoutKey(),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 "%s: no write succeeded after the warm-up; hosts/%s/ has the responses"
@@ -131,7 +131,7 @@ final class DeclaredClientCheck {
 
     private boolean isAfterWarmup(ClientCall call) {
         var ready = latestReports.getOrDefault(call.client(), Map.of()).get(Status.READY);
-        return ready != null && call.begin() > ready.entry().index();
+        return ready != null && call.invocationIndex() > ready.entry().index();
     }
 
     private Optional<String> firstClientWithout(Status status) {
@@ -148,7 +148,7 @@ final class DeclaredClientCheck {
                         .orElse("it was down, or still waiting for a response");
         var exited = describeExitedServers(client);
         return new Judgement(
-                        check.id(),
+                        check.idWithoutKey(),
                         Concern.COMPLETION, // so that allowing vacuous runs does not turn it green
                         Answer.INCONCLUSIVE,
                         client
@@ -159,26 +159,28 @@ final class DeclaredClientCheck {
                                         : "; " + exited + restartAdvice(client)),
                         last.map(it -> OptionalInt.of(it.entry().index()))
                                 .orElse(OptionalInt.empty()))
-                .about(Stream.concat(Stream.of(client), servers(client)).toList());
+                .about(Stream.concat(Stream.of(client), serverHostsOf(client)).toList());
     }
 
-    private Stream<String> servers(String client) {
+    private Stream<String> serverHostsOf(String client) {
         return clients.clients().get(client).hosts().stream()
-                .flatMap(it -> system.hostsBehind(it.name()).stream())
+                .flatMap(it -> system.resolveHosts(it.name()).stream())
                 .distinct();
     }
 
     private String restartAdvice(String client) {
-        return servers(client).filter(exits::containsKey).allMatch(system::restarts)
+        return serverHostsOf(client)
+                        .filter(exitByHost::containsKey)
+                        .allMatch(system::restartsProgramOn)
                 ? ""
                 : "; restartAfter restarts a program";
     }
 
     /// Describes the client's servers that have exited.
     private String describeExitedServers(String client) {
-        return servers(client)
-                .filter(exits::containsKey)
-                .map(exits::get)
+        return serverHostsOf(client)
+                .filter(exitByHost::containsKey)
+                .map(exitByHost::get)
                 .map(exit ->
                         "%s exited at %s with exit code %s"
                                 .formatted(

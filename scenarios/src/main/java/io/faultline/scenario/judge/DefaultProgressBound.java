@@ -24,7 +24,7 @@ import java.util.Set;
 /// backoff, the system's usual slowness and the after-effects of faults.
 final class DefaultProgressBound {
 
-    static final long MIN_BOUND_NANOS = ProgramHistory.RECOVERY_BOUND.toNanos();
+    static final long MIN_BOUND_NANOS = ProgramHistory.DEFAULT_RECOVERY_BOUND.toNanos();
 
     /// Fits into the 30 s that the default phases of declared clients leave after chaos.
     private static final long MIN_WRITE_BOUND_NANOS = Duration.ofSeconds(25).toNanos();
@@ -57,7 +57,7 @@ final class DefaultProgressBound {
             List<CallSeries> series) {
         this.faults = faults;
         this.trace = trace;
-        this.disruptions = disruptions.all();
+        this.disruptions = disruptions.mergedIntervals();
         longestFaultFreeWait =
                 longestFaultFreeWait(
                         series.stream().flatMap(it -> it.attempts().stream()).toList(),
@@ -72,28 +72,29 @@ final class DefaultProgressBound {
         if (succeeded.isEmpty()) {
             return OptionalLong.empty();
         }
-        long firstCall = attempts.stream().mapToLong(Attempt::from).min().orElseThrow();
-        long firstSuccess = succeeded.stream().mapToLong(Attempt::to).min().orElseThrow();
+        long firstCall = attempts.stream().mapToLong(Attempt::fromNanos).min().orElseThrow();
+        long firstSuccess = succeeded.stream().mapToLong(Attempt::toNanos).min().orElseThrow();
         long slowestCall =
                 succeeded.stream()
-                        .filter(it -> it.to() < disruptions.firstFaultTime())
+                        .filter(it -> it.toNanos() < disruptions.firstFaultTime())
                         .filter(it -> !it.call().kind().isOfLocks())
                         .mapToLong(Attempt::durationNanos)
                         .max()
                         .orElse(0);
-        long start = Math.max(firstSuccess - firstCall, disruptions.slowestStart(firstSuccess));
+        long start =
+                Math.max(firstSuccess - firstCall, disruptions.slowestStartupNanos(firstSuccess));
         return OptionalLong.of(Math.max(start, slowestCall));
     }
 
     /// Whether the system ever worked, so that it can be expected to work again.
-    boolean hasWorked() {
+    boolean hasSystemEverWorked() {
         return longestFaultFreeWait.isPresent();
     }
 
     /// The bound for a wait in nanoseconds; empty if stored data was damaged before it.
     OptionalLong boundFor(ClientStall stall) {
         long since = stall.span().from();
-        if (isDamaged(since)) {
+        if (wasDataDamagedBy(since)) {
             return OptionalLong.empty();
         }
         long lingering = 0;
@@ -101,7 +102,7 @@ final class DefaultProgressBound {
             if (entry.time().nanos() > since) {
                 break;
             }
-            var healed = fault(((FaultHealed) entry.what()).fault());
+            var healed = faultAt(((FaultHealed) entry.what()).fault());
             lingering =
                     Math.max(lingering, entry.time().nanos() + afterEffectNanos(healed) - since);
         }
@@ -122,18 +123,18 @@ final class DefaultProgressBound {
     }
 
     /// Whether a fault had damaged stored data by a given time.
-    boolean isDamaged(long until) {
+    boolean wasDataDamagedBy(long until) {
         for (var entry : trace.only(FaultTookEffect.class)) {
             if (entry.time().nanos() <= until
                     && DATA_DAMAGING_FAULTS.contains(
-                            fault(((FaultTookEffect) entry.what()).fault()).getClass())) {
+                            faultAt(((FaultTookEffect) entry.what()).fault()).getClass())) {
                 return true;
             }
         }
         return false;
     }
 
-    private Fault fault(int number) {
+    private Fault faultAt(int number) {
         return faults.get(number).fault();
     }
 
@@ -149,7 +150,7 @@ final class DefaultProgressBound {
     /// A blocked call may be on a connection that backed off while the client used others.
     private long nextRetryDelay(ClientStall stall) {
         long since = stall.span().from();
-        long response = stall.series().lastResponse(since);
+        long response = stall.series().lastResponseNanos(since);
         boolean isBlocked = stall.longestAttempt().durationNanos() >= BLOCKED_CALL_NANOS;
         long outage = Long.MAX_VALUE;
         long retry = 0;

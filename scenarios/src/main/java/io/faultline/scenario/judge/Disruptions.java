@@ -39,11 +39,11 @@ final class Disruptions {
     // The order of these has no effect.
     private final Map<Object, Long> activeSinceByCause = new HashMap<>();
     private final Map<String, Integer> exitCounts = new HashMap<>();
-    private final Map<String, Long> firstStarts = new HashMap<>();
+    private final Map<String, Long> firstStartNanosByHost = new HashMap<>();
     private final Map<String, Long> firstPortOpenTimes = new HashMap<>();
-    private final Set<InjectionId> healed = new HashSet<>();
+    private final Set<InjectionId> healedInjections = new HashSet<>();
 
-    private final long end;
+    private final long endNanos;
     private long firstFaultTime;
 
     private record Down(String host) {}
@@ -52,10 +52,10 @@ final class Disruptions {
 
     /// @param clients the programs that make calls; they do not count as servers, even if they open
     ///   a port
-    Disruptions(SystemUnderTest system, Set<String> clients, Trace trace, long end) {
-        this.end = end;
-        firstFaultTime = end;
-        trace.all(FaultHealed.class).map(InjectionId::of).forEach(healed::add);
+    Disruptions(SystemUnderTest system, Set<String> clients, Trace trace, long endNanos) {
+        this.endNanos = endNanos;
+        firstFaultTime = endNanos;
+        trace.all(FaultHealed.class).map(InjectionId::of).forEach(healedInjections::add);
         trace.only(
                         FaultInjected.class,
                         FaultHealed.class,
@@ -68,15 +68,15 @@ final class Disruptions {
                         ProgramExited.class,
                         PortOpened.class)
                 .forEach(this::read);
-        activeSinceByCause.values().forEach(from -> intervals.add(new Interval(from, end)));
+        activeSinceByCause.values().forEach(from -> intervals.add(new Interval(from, endNanos)));
         firstPortOpenTimes.keySet().stream()
                 .filter(it -> !clients.contains(it))
-                .forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
+                .forEach(it -> intervals.add(new Interval(0, firstStartNanosByHost.get(it))));
         for (var exit : List.copyOf(exitsAwaitingRestart.values())) {
-            if (system.restarts(exit.actor(), exitCode(exit))) {
-                onProgramRestart(exit.actor(), end);
-            } else if (hasClosedPort(exit) && !clients.contains(exit.actor())) {
-                intervals.add(new Interval(exit.time().nanos(), end));
+            if (system.restartsProgramOn(exit.actor(), exitCode(exit))) {
+                onProgramRestart(exit.actor(), endNanos);
+            } else if (isCleanExitOfServer(exit) && !clients.contains(exit.actor())) {
+                intervals.add(new Interval(exit.time().nanos(), endNanos));
             }
         }
     }
@@ -86,20 +86,20 @@ final class Disruptions {
         switch (entry.what()) {
             case FaultInjected fault -> {
                 var strike = InjectionId.of(fault);
-                begin(strike, now);
+                beginDisruption(strike, now);
                 if (HostLifecycles.INSTANTANEOUS_FAULTS.contains(fault.kind())
-                        && !healed.contains(strike)) {
-                    finish(strike, now);
+                        && !healedInjections.contains(strike)) {
+                    endDisruption(strike, now);
                 }
             }
-            case FaultHealed fault -> finish(InjectionId.of(fault), now);
+            case FaultHealed fault -> endDisruption(InjectionId.of(fault), now);
             case NodeCrashed(var node) -> onHostDown(node.name(), now);
             case NodeStopped(var node) -> onHostDown(node.name(), now);
-            case NodeRestarted(var node, _) -> finish(new Down(node.name()), now);
-            case NodePaused(var node) -> begin(new Paused(node.name()), now);
-            case NodeResumed(var node) -> finish(new Paused(node.name()), now);
+            case NodeRestarted(var node, _) -> endDisruption(new Down(node.name()), now);
+            case NodePaused(var node) -> beginDisruption(new Paused(node.name()), now);
+            case NodeResumed(var node) -> endDisruption(new Paused(node.name()), now);
             case ProgramStarted _ -> {
-                firstStarts.putIfAbsent(entry.actor(), now);
+                firstStartNanosByHost.putIfAbsent(entry.actor(), now);
                 onProgramRestart(entry.actor(), now);
             }
             case ProgramExited _ -> exitsAwaitingRestart.put(entry.actor(), entry);
@@ -108,16 +108,16 @@ final class Disruptions {
     }
 
     private void onHostDown(String host, long now) {
-        finish(new Paused(host), now);
-        begin(new Down(host), now);
+        endDisruption(new Paused(host), now);
+        beginDisruption(new Down(host), now);
     }
 
-    private void begin(Object cause, long now) {
+    private void beginDisruption(Object cause, long now) {
         firstFaultTime = Math.min(firstFaultTime, now);
         activeSinceByCause.putIfAbsent(cause, now);
     }
 
-    private void finish(Object cause, long now) {
+    private void endDisruption(Object cause, long now) {
         var from = activeSinceByCause.remove(cause);
         if (from != null) {
             intervals.add(new Interval(from, now));
@@ -138,18 +138,18 @@ final class Disruptions {
         return ((ProgramExited) exit.what()).code();
     }
 
-    private boolean hasClosedPort(Trace.Entry exit) {
+    private boolean isCleanExitOfServer(Trace.Entry exit) {
         return exitCode(exit) == 0 && firstPortOpenTimes.containsKey(exit.actor());
     }
 
     /// Whether a program with a port finished before a given time. It may have served the others.
-    boolean hasLostPeer(long until) {
+    boolean hasServerFinishedBefore(long until) {
         return exitsAwaitingRestart.values().stream()
-                .anyMatch(it -> hasClosedPort(it) && it.time().nanos() < until);
+                .anyMatch(it -> isCleanExitOfServer(it) && it.time().nanos() < until);
     }
 
     /// Whether a program exited with code 0, and nothing restarts it.
-    boolean hasFinished(String program) {
+    boolean hasExitedCleanly(String program) {
         return exitsAwaitingRestart.containsKey(program)
                 && exitCode(exitsAwaitingRestart.get(program)) == 0;
     }
@@ -160,21 +160,21 @@ final class Disruptions {
     }
 
     /// The disruptions, merged and in order of time.
-    List<Interval> all() {
+    List<Interval> mergedIntervals() {
         return Interval.union(intervals);
     }
 
     /// The periods without disruption after the first fault.
     List<Interval> faultFreePeriods() {
-        return new Interval(firstFaultTime, end).without(intervals);
+        return new Interval(firstFaultTime, endNanos).without(intervals);
     }
 
     /// The longest time from a first start to the first open port, among the ports opened by a
     /// given time.
-    long slowestStart(long until) {
+    long slowestStartupNanos(long until) {
         return firstPortOpenTimes.entrySet().stream()
                 .filter(it -> it.getValue() <= until)
-                .mapToLong(it -> it.getValue() - firstStarts.get(it.getKey()))
+                .mapToLong(it -> it.getValue() - firstStartNanosByHost.get(it.getKey()))
                 .max()
                 .orElse(0);
     }

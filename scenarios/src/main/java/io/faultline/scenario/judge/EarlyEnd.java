@@ -24,32 +24,34 @@ record EarlyEnd(FinishedRun run) {
                 .map(shortage ->
                         inconclusiveResult(
                                 CheckKind.MEMORY,
-                                MemoryWatch.remedy(output.outcome(), run.scenario(), shortage)))
+                                MemoryWatch.explainShortage(
+                                        output.outcome(), run.scenario(), shortage)))
                 .orElseGet(() ->
                         inconclusiveResult(
-                                CheckKind.COMPLETION, output.flood().orElseGet(this::cause)));
+                                CheckKind.COMPLETION,
+                                output.flood().orElseGet(this::describeCause)));
     }
 
     private static Judgement inconclusiveResult(CheckKind kind, String cause) {
-        return new Judgement(kind.id(), Concern.COMPLETION, Answer.INCONCLUSIVE, cause);
+        return new Judgement(kind.idWithoutKey(), Concern.COMPLETION, Answer.INCONCLUSIVE, cause);
     }
 
-    private String cause() {
+    private String describeCause() {
         var failed = run.output().failed();
         if (!failed.isEmpty()) {
             return "aborted at %s because a threshold failed: %s"
-                    .formatted(run.end(), String.join(", ", failed));
+                    .formatted(run.endTime(), String.join(", ", failed));
         }
         var loop = CrashLoop.in(run.scenario(), run.trace());
         if (loop.isPresent()) {
             return "stopped at %s, because %s exited in the same way %s times before the first fault"
-                    .formatted(run.end(), loop.get().actor(), CrashLoop.EXITS_PER_LOOP);
+                    .formatted(run.endTime(), loop.get().actor(), CrashLoop.EXITS_PER_LOOP);
         }
         return run.output().outcome().ending() == Outcome.Ending.BUDGET
                 ? "the limit of %s was reached at %s"
                         .formatted(
                                 Quantity.count(run.scenario().limits().events(), "event"),
-                                run.end())
-                : "the run ended at " + run.end();
+                                run.endTime())
+                : "the run ended at " + run.endTime();
     }
 }

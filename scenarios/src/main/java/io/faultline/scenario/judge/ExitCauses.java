@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class ExitCauses {
 
     /// The line that begins an exception in Java, JavaScript or Python, or a panic in Go.
-    static final Pattern EXCEPTION =
+    static final Pattern EXCEPTION_LINE_PATTERN =
             Pattern.compile(
                     "(Exception in thread|Caused by:|panic:|fatal error:)"
                             + " .*|[\\w.$]*(Exception|Error)( \\[\\w+])?(:.*)?");
@@ -34,8 +34,10 @@ final class ExitCauses {
 
     /// @param error the exception, signal or error message
     /// @param lastLine the last line that is no stack frame, unless it adds nothing to the error
-    /// @param crash the trace entry of the uncaught exception or failed assertion, if there was one
-    record Cause(Optional<String> error, Optional<String> lastLine, Optional<Trace.Entry> crash) {}
+    /// @param crashEntry the trace entry of the uncaught exception or failed assertion, if there
+    ///   was one
+    record Cause(
+            Optional<String> error, Optional<String> lastLine, Optional<Trace.Entry> crashEntry) {}
 
     /// The latest lines and crashes of each host since its start; looked up, never iterated.
     private final Map<String, Deque<Trace.Entry>> recentEntriesByHost = new HashMap<>();
@@ -43,7 +45,7 @@ final class ExitCauses {
     void read(Trace.Entry entry) {
         switch (entry.what()) {
             case ProgramStarted _ -> recentEntriesByHost.remove(entry.actor());
-            case Printed(var line, _) when isSentence(line) -> addRecentEntry(entry);
+            case Printed(var line, _) when isUnindentedText(line) -> addRecentEntry(entry);
             case UncaughtException _, AssertionFailed _, ProcessCrashed _ -> addRecentEntry(entry);
             default -> {}
         }
@@ -57,7 +59,7 @@ final class ExitCauses {
         }
     }
 
-    static boolean isSentence(String line) {
+    static boolean isUnindentedText(String line) {
         return !line.isBlank() && !Character.isWhitespace(line.charAt(0));
     }
 
@@ -76,9 +78,10 @@ final class ExitCauses {
                         .findFirst();
         var error =
                 latest.stream()
-                        .flatMap(it -> exception(it).stream())
+                        .flatMap(it -> exceptionText(it).stream())
                         .findFirst()
-                        .or(() -> lines(latest).filter(LogLevel::isError).findFirst())
+                        .or(() ->
+                                printedLines(latest).filter(LogLevel::namesErrorLevel).findFirst())
                         .or(() ->
                                 latest.stream()
                                         .flatMap(it ->
@@ -98,24 +101,24 @@ final class ExitCauses {
                 all.stream()
                         .filter(it -> !(it.what() instanceof ProcessCrashed))
                         .findFirst()
-                        .flatMap(it -> lines(List.of(it)).findFirst());
+                        .flatMap(it -> printedLines(List.of(it)).findFirst());
         return new Cause(error, last.filter(it -> !error.equals(Optional.of(it))), crash);
     }
 
-    private static Stream<String> lines(List<Trace.Entry> entries) {
+    private static Stream<String> printedLines(List<Trace.Entry> entries) {
         return entries.stream()
                 .filter(it -> it.what() instanceof Printed)
                 .map(it -> ((Printed) it.what()).line());
     }
 
-    private static Optional<String> exception(Trace.Entry entry) {
+    private static Optional<String> exceptionText(Trace.Entry entry) {
         return switch (entry.what()) {
             case UncaughtException it -> Optional.of(it.exception());
             case AssertionFailed it -> Optional.of(it.exception());
             case ProcessCrashed _ -> Optional.empty();
             default ->
                     Optional.of(((Printed) entry.what()).line())
-                            .filter(EXCEPTION.asMatchPredicate());
+                            .filter(EXCEPTION_LINE_PATTERN.asMatchPredicate());
         };
     }
 }

@@ -73,12 +73,12 @@ final class FailoverCheck {
     private final FinishedRun run;
     private final ProgramHistory history;
     private final FailoverBound bound;
-    private final List<List<String>> groups;
+    private final List<List<String>> replicaGroups;
 
     /// A period in which a tolerable set of replicas was down.
     ///
-    /// @param previous the period before it, in which calls must have worked
-    private record Loss(Interval previous, Interval period, Set<String> downReplicas) {}
+    /// @param precedingPeriod the period before it, in which calls must have worked
+    private record Loss(Interval precedingPeriod, Interval period, Set<String> downReplicas) {}
 
     private record Wait(Loss loss, ClientStall stall) {}
 
@@ -86,24 +86,26 @@ final class FailoverCheck {
         this.run = run;
         this.bound = bound;
         history = run.history().programs().orElseThrow();
-        groups =
+        replicaGroups =
                 bound.nodes().isEmpty()
                         ? history.setup().replicaGroups()
                         : List.of(bound.nodes().stream().map(NodeId::name).toList());
     }
 
     static List<Judgement> judge(FinishedRun run) {
-        return run.expect().failover().map(it -> new FailoverCheck(run, it).judge()).stream()
+        return run.expectations().failover().map(it -> new FailoverCheck(run, it).judge()).stream()
                 .toList();
     }
 
     private Judgement judge() {
         var declared = run.scenario().clients().map(Clients::names).orElse(Set.of());
-        var series = CallSeries.in(run.trace(), run.clients().calls(), declared, run.end().nanos());
-        var losses = losses();
+        var series =
+                CallSeries.in(
+                        run.trace(), run.clientHistory().calls(), declared, run.endTime().nanos());
+        var losses = findTolerableLosses();
         var waits =
                 losses.stream()
-                        .map(loss -> series.stream().flatMap(it -> waits(it, loss)).toList())
+                        .map(loss -> series.stream().flatMap(it -> waitsDuring(it, loss)).toList())
                         .toList();
         var violation =
                 waits.stream()
@@ -113,13 +115,13 @@ final class FailoverCheck {
         if (violation.isPresent()) {
             return violationResult(violation.get());
         }
-        var survived = waits.stream().filter(FailoverCheck::showsSurvival).toList();
+        var survived = waits.stream().filter(FailoverCheck::showsSuccessfulFailover).toList();
         return survived.stream()
                 .flatMap(List::stream)
                 .max(Comparator.comparingLong(it -> it.stall.waitedNanos()))
                 .map(slowest ->
                         new Judgement(
-                                CheckKind.FAILOVER.id(),
+                                CheckKind.FAILOVER.idWithoutKey(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
                                 "longest wait in %s: %s (%s, without %s)"
@@ -130,13 +132,13 @@ final class FailoverCheck {
                                                 String.join(", ", slowest.loss.downReplicas))))
                 .orElseGet(() ->
                         new Judgement(
-                                CheckKind.FAILOVER.id(),
+                                CheckKind.FAILOVER.idWithoutKey(),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
-                                whyUntested(losses)));
+                                explainUntested(losses)));
     }
 
-    private String whyUntested(List<Loss> losses) {
+    private String explainUntested(List<Loss> losses) {
         return losses.isEmpty()
                 ? "there was no time when at most %s down and no other fault was active"
                         .formatted(
@@ -149,11 +151,11 @@ final class FailoverCheck {
     }
 
     /// Whether a call succeeded, and no client was still waiting when the replicas returned.
-    private static boolean showsSurvival(List<Wait> waits) {
+    private static boolean showsSuccessfulFailover(List<Wait> waits) {
         return waits.stream()
                         .anyMatch(it ->
                                 it.stall.ending().isResponse()
-                                        && it.stall.longestAttempt().from()
+                                        && it.stall.longestAttempt().fromNanos()
                                                 >= it.loss.period.from())
                 && waits.stream()
                         .noneMatch(it ->
@@ -163,13 +165,13 @@ final class FailoverCheck {
                                                 || it.stall.failedAttempts().size() > 1));
     }
 
-    private Stream<Wait> waits(CallSeries series, Loss loss) {
+    private Stream<Wait> waitsDuring(CallSeries series, Loss loss) {
         boolean hasWorked =
                 series.attempts().stream()
                         .anyMatch(it ->
                                 it.ending().isResponse()
-                                        && it.to() > loss.previous.from()
-                                        && it.to() <= loss.previous.to());
+                                        && it.toNanos() > loss.precedingPeriod.from()
+                                        && it.toNanos() <= loss.precedingPeriod.to());
         return hasWorked
                 ? ClientStall.in(
                                 series,
@@ -183,7 +185,7 @@ final class FailoverCheck {
     private Judgement violationResult(Wait wait) {
         var stall = wait.stall;
         return new Judgement(
-                        CheckKind.FAILOVER.id(),
+                        CheckKind.FAILOVER.idWithoutKey(),
                         Concern.LIVENESS,
                         Answer.VIOLATED,
                         Quantity.inMilliseconds(
@@ -198,12 +200,12 @@ final class FailoverCheck {
                                                 Quantity.time(bound.within().toNanos()))),
                         OptionalInt.of(
                                 stall.lastFailure()
-                                        .flatMap(it -> it.call().end())
-                                        .orElse(stall.longestAttempt().call().begin())))
+                                        .flatMap(it -> it.call().endIndex())
+                                        .orElse(stall.longestAttempt().call().invocationIndex())))
                 .about(List.of(stall.series().client()));
     }
 
-    private List<Loss> losses() {
+    private List<Loss> findTolerableLosses() {
         var states = new TreeMap<Long, Optional<Set<String>>>();
         for (long time : history.changeTimes()) {
             var state = tolerableDownHosts(time);
@@ -217,7 +219,7 @@ final class FailoverCheck {
             if (state.filter(it -> !it.isEmpty()).isPresent()
                     && previous != null
                     && previous.getValue().isPresent()) {
-                long to = Objects.requireNonNullElse(states.higherKey(from), run.end().nanos());
+                long to = Objects.requireNonNullElse(states.higherKey(from), run.endTime().nanos());
                 losses.add(
                         new Loss(
                                 new Interval(previous.getKey(), from),
@@ -242,7 +244,7 @@ final class FailoverCheck {
         var hosts = history.hosts();
         var down = new TreeSet<String>();
         hosts.hosts().stream()
-                .filter(it -> !hosts.isUp(it, time) && !isAbsent(it, time))
+                .filter(it -> !hosts.isUp(it, time) && !isNotStartedOrFinished(it, time))
                 .forEach(down::add);
         history.networkPartitionAt(time)
                 .ifPresent(
@@ -252,21 +254,21 @@ final class FailoverCheck {
                                 .allMatch(it ->
                                         !it.isActive(time) || OUTAGE_FAULTS.contains(it.kind()))
                         && down.stream().allMatch(this::isReplica)
-                        && groups.stream()
+                        && replicaGroups.stream()
                                 .allMatch(it ->
                                         it.stream().filter(down::contains).count() <= bound.down());
         return isTolerable ? Optional.of(down) : Optional.empty();
     }
 
     /// A client or a job that has not begun, or has finished, is not down.
-    private boolean isAbsent(String host, long time) {
+    private boolean isNotStartedOrFinished(String host, long time) {
         return !history.hosts().hasListened(host)
                 && (!history.hosts().hasStarted(host, time)
-                        || history.hosts().hasFinished(host, time));
+                        || history.hosts().hasExitedSuccessfully(host, time));
     }
 
     private boolean isReplica(String host) {
-        return groups.stream().anyMatch(it -> it.contains(host)) && !history.isClient(host);
+        return replicaGroups.stream().anyMatch(it -> it.contains(host)) && !history.isClient(host);
     }
 
     /// The side of a cut link that counts as down: the smaller one that has only replicas.

@@ -31,14 +31,14 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
     private static final int MAX_NAMES = 3;
 
     @Override
-    public String name(int number, List<NodeId> nodes) {
+    public String describeTarget(int number, List<NodeId> nodes) {
         var fault = scenario.faults().get(number).fault();
         var places = failureDomainNames(fault);
         if (!places.isEmpty()) {
             return NameRanges.abbreviate(places, MAX_NAMES);
         }
-        var selector = selector(fault).orElse(Selector.NOBODY);
-        var domain = domain(selector);
+        var selector = nodeSelector(fault).orElse(Selector.NOBODY);
+        var domain = selectedFailureDomain(selector);
         if (domain.isPresent() && !nodes.isEmpty()) {
             return NameRanges.abbreviate(
                     nodes.stream()
@@ -54,12 +54,12 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
         var ranges = NameRanges.abbreviate(names, MAX_NAMES);
         var hit = ranges.endsWith("…") ? names.size() + " nodes" : ranges;
         return selector.role()
-                .map(FaultTargets::name)
+                .map(FaultTargets::describeTarget)
                 .map(role -> hit.isEmpty() ? role : role + " " + hit)
                 .orElse(hit);
     }
 
-    private static String name(NodeRole role) {
+    private static String describeTarget(NodeRole role) {
         return role instanceof Role known ? Kind.name(known) : role.toString();
     }
 
@@ -76,7 +76,7 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
     }
 
     /// The kind of failure domain, if the selector chooses whole domains.
-    private static Optional<Domain> domain(Selector selector) {
+    private static Optional<Domain> selectedFailureDomain(Selector selector) {
         if (selector.whole().isPresent()
                 || selector.mode().filter(mode -> mode != Mode.ALL).isPresent()
                 || selector.role().isPresent()
@@ -93,7 +93,7 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
     }
 
     /// The setting `nodes` of a fault, if it has one.
-    private static Optional<Selector> selector(Fault fault) {
+    private static Optional<Selector> nodeSelector(Fault fault) {
         return Accessor.of(fault.getClass()).stream()
                 .filter(setting -> setting.name().equals("nodes"))
                 .map(setting -> setting.value(fault))

@@ -28,10 +28,10 @@ import java.util.Set;
 /// @param omittedFaults the positions of the faults that were left out
 /// @param history the run, prepared for diagnoses
 /// @param termInvariants the violations of invariants
-/// @param findings the results of the diagnoses
-/// @param clients the history of client calls
+/// @param diagnosisFindings the results of the diagnoses
+/// @param clientHistory the history of client calls
 /// @param startupFailure the first program that failed before any fault, unless that is expected
-/// @param progress empty if the progress of clients is not checked
+/// @param progressCheck empty if the progress of clients is not checked
 public record FinishedRun(
         Scenario scenario,
         Duration extraSettlingTime,
@@ -39,27 +39,27 @@ public record FinishedRun(
         SimulationOutput output,
         History history,
         TermInvariants termInvariants,
-        List<Finding> findings,
+        List<Finding> diagnosisFindings,
         Map<String, Measurement> measurements,
-        ClientHistory clients,
+        ClientHistory clientHistory,
         Optional<StartupFailure> startupFailure,
-        Optional<ClientProgressCheck> progress) {
+        Optional<ClientProgressCheck> progressCheck) {
 
     Trace trace() {
         return output.trace();
     }
 
-    Expectations expect() {
+    Expectations expectations() {
         return scenario.expect();
     }
 
-    SimTime end() {
+    SimTime endTime() {
         return output.outcome().clock();
     }
 
     /// Whether the run reached the end of its last phase.
     boolean isComplete() {
-        return !end().isBefore(scenario.phases().end());
+        return !endTime().isBefore(scenario.phases().end());
     }
 
     boolean hasShards() {
@@ -67,9 +67,9 @@ public record FinishedRun(
     }
 
     /// The results of the assertions in the code of its programs.
-    List<Judgement> assertions() {
+    List<Judgement> assertionResults() {
         return scenario.system() instanceof Programs programs
-                ? PreparedPrograms.of(programs.code()).assertions().judge(trace()).stream()
+                ? PreparedPrograms.of(programs.code()).assertions().check(trace()).stream()
                         .map(this::withJavaOnlyCaveat)
                         .toList()
                 : List.of();
@@ -78,7 +78,7 @@ public record FinishedRun(
     /// Only Java code is searched for the assertions that are never reached.
     private Judgement withJavaOnlyCaveat(Judgement result) {
         return result.is(CheckKind.OTHER_ASSERTIONS)
-                        && Observability.of(this).orElseThrow().hasCommands()
+                        && Observability.of(this).orElseThrow().hasCommandHosts()
                 ? result.withFinding(
                         result.finding()
                                 + "; those that a command neither reaches nor declares are unknown")

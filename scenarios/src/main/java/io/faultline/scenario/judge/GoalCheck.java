@@ -20,7 +20,7 @@ final class GoalCheck implements Check {
 
     @Override
     public List<Judgement> judge(FinishedRun run) {
-        return run.expect().eventually().stream()
+        return run.expectations().eventually().stream()
                 .map(goal -> withJavaOnlyCaveat(judge(goal, run), run))
                 .toList();
     }
@@ -44,7 +44,7 @@ final class GoalCheck implements Check {
         if (!run.scenario().protocol().quorum().holds(core.size(), core.total())
                 && !core.isWhole()) {
             return new Judgement(
-                    CheckKind.EVENTUALLY.of(expected.goal()),
+                    CheckKind.EVENTUALLY.idWithKey(expected.goal()),
                     Concern.LIVENESS,
                     Answer.INCONCLUSIVE,
                     "the remaining shards do not form a quorum, so the goal is not checked: "
@@ -63,7 +63,7 @@ final class GoalCheck implements Check {
             due = phases.verify();
             reasons.add("the start of the verify phase");
         }
-        return goal(expected.goal())
+        return resolveGoal(expected.goal())
                 .judge(
                         run.trace(),
                         new Aftermath(core, from, known.end(), known.offered()),
@@ -71,7 +71,7 @@ final class GoalCheck implements Check {
                         String.join("; ", reasons));
     }
 
-    private static Goal goal(String name) {
+    private static Goal resolveGoal(String name) {
         return Own.isMeant(name) ? Own.named(OwnGoal.class, name) : Goal.named(name);
     }
 }

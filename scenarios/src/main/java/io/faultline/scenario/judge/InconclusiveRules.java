@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 /// needed a feature that Faultline does not simulate.
 record InconclusiveRules(FinishedRun run) {
 
-    private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.of(new ProgramsUp().name());
+    private static final CheckId PROGRAMS_UP_CHECK =
+            CheckKind.EVENTUALLY.idWithKey(new ProgramsUp().name());
 
     /// Returns the adjusted results, with added results that give the reasons.
     List<Judgement> apply(List<Judgement> checked) {
@@ -28,7 +29,7 @@ record InconclusiveRules(FinishedRun run) {
         if (!run.isComplete()) {
             adjustForEarlyEnd(results);
         }
-        Limitation.of(run.trace(), run.output().refusal(), run.end(), results)
+        Limitation.of(run.trace(), run.output().refusal(), run.endTime(), results)
                 .ifPresent(limitation -> adjustForLimitation(limitation, results));
         return results;
     }
@@ -36,15 +37,15 @@ record InconclusiveRules(FinishedRun run) {
     /// An expected event may be missing only because its program exited. Observed violations stand.
     /// `programs-up` ignores a program that was down before the first fault.
     private void adjustForStartupFailure(StartupFailure start, List<Judgement> results) {
-        var settled = settledObservations();
+        var settled = settledObservationChecks();
         results.replaceAll(it ->
                 it.answer() == Answer.VIOLATED
                                         && it.witness().isEmpty()
                                         && !settled.contains(it.check())
-                                || it.check().equals(PROGRAMS_UP)
+                                || it.check().equals(PROGRAMS_UP_CHECK)
                         ? it.inconclusive(
                                 "not tested because %s exited early: %s"
-                                        .formatted(start.program(), it.remark()))
+                                        .formatted(start.programName(), it.remark()))
                         : it);
     }
 
@@ -53,7 +54,7 @@ record InconclusiveRules(FinishedRun run) {
         return result.anomaly()
                 .filter(_ -> result.answer() == Answer.VIOLATED)
                 .flatMap(it -> PartialList.findForAnomaly(it, run))
-                .filter(list -> !list.mayBeLoss() && !list.hasDuplicates())
+                .filter(list -> !list.mayBeDataLoss() && !list.hasDuplicates())
                 .map(list ->
                         new Judgement(
                                 result.check(),
@@ -66,18 +67,21 @@ record InconclusiveRules(FinishedRun run) {
 
     /// An observed violation stands, but whatever was not observed might still have come.
     private void adjustForEarlyEnd(List<Judgement> results) {
-        var settled = settledObservations();
-        run.output().failed().forEach(threshold -> settled.add(CheckKind.THRESHOLD.of(threshold)));
+        var settled = settledObservationChecks();
+        run.output()
+                .failed()
+                .forEach(threshold -> settled.add(CheckKind.THRESHOLD.idWithKey(threshold)));
         results.replaceAll(it ->
-                settled.contains(it.check()) || isFinal(it)
+                settled.contains(it.check()) || isFinalInPartialRun(it)
                         ? it
                         : it.inconclusive(
-                                "still undecided at %s: %s".formatted(run.end(), it.finding())));
+                                "still undecided at %s: %s"
+                                        .formatted(run.endTime(), it.finding())));
         var end = new EarlyEnd(run);
         results.add(end.hitResourceLimit() ? 0 : results.size(), end.judgement());
     }
 
-    private static boolean isFinal(Judgement result) {
+    private static boolean isFinalInPartialRun(Judgement result) {
         return switch (result.concern()) {
             case SAFETY, LIVENESS ->
                     result.answer() == Answer.VIOLATED && result.witness().isPresent();
@@ -93,14 +97,15 @@ record InconclusiveRules(FinishedRun run) {
         var leading = limitation.result();
         var excused =
                 results.stream()
-                        .filter(it -> it.answer() == Answer.VIOLATED && limitation.mayExplain(it))
+                        .filter(it ->
+                                it.answer() == Answer.VIOLATED && limitation.mayHaveCaused(it))
                         .findFirst()
                         .map(it ->
                                 leading.withFinding(
                                         "%s; afterwards, %s was violated"
                                                 .formatted(leading.finding(), it.name())));
         results.replaceAll(it ->
-                it.answer() == Answer.VIOLATED && limitation.mayExplain(it)
+                it.answer() == Answer.VIOLATED && limitation.mayHaveCaused(it)
                         ? it.inconclusive(
                                 "violated, but only after Faultline refused an unsupported request at %s: %s"
                                         .formatted(limitation.time(), it.remark()))
@@ -109,11 +114,11 @@ record InconclusiveRules(FinishedRun run) {
     }
 
     /// The expected observations whose results could not change after the last valid instant.
-    private Set<CheckId> settledObservations() {
-        var tested = run.startupFailure().map(start -> start.exit().time()).orElse(run.end());
-        return run.expect().judge(run.trace(), run.scenario().phases()).stream()
+    private Set<CheckId> settledObservationChecks() {
+        var tested = run.startupFailure().map(start -> start.exit().time()).orElse(run.endTime());
+        return run.expectations().judge(run.trace(), run.scenario().phases()).stream()
                 .filter(it -> it.isSettled(tested))
-                .map(it -> CheckKind.OBSERVATION.of(it.expected()))
+                .map(it -> CheckKind.OBSERVATION.idWithKey(it.expected()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 }

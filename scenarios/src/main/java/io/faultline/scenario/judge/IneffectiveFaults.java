@@ -29,7 +29,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, T
     private static final int MAX_EXPLAINED_FAULTS = 3;
 
     /// The reasons for the first few, each after a semicolon; empty if all took effect.
-    public String reasons() {
+    public String describeReasons() {
         var explained = new HashSet<>(omittedFaults);
         trace.all(FaultTookEffect.class).forEach(it -> explained.add(it.fault()));
         // Many random faults of a model hit nodes that are already down; that needs no explanation.
@@ -46,11 +46,11 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, T
                                 || scenario.faults().get(i).schedule() instanceof After
                                         && !injected.containsKey(i))
                 .limit(MAX_EXPLAINED_FAULTS)
-                .mapToObj(i -> reason(i, Optional.ofNullable(injected.get(i))))
+                .mapToObj(i -> describeReason(i, Optional.ofNullable(injected.get(i))))
                 .collect(Collectors.joining());
     }
 
-    private String reason(int position, Optional<Trace.Entry> injected) {
+    private String describeReason(int position, Optional<Trace.Entry> injected) {
         var planned = scenario.faults().get(position);
         return "; fault %s (%s) %s"
                 .formatted(

@@ -12,7 +12,7 @@ record Interval(long from, long to) {
     }
 
     /// The length of the part that both intervals cover.
-    long overlap(Interval other) {
+    long overlapLength(Interval other) {
         return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
     }
 

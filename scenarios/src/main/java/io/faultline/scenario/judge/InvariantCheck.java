@@ -48,7 +48,7 @@ public final class InvariantCheck implements Check {
     @Override
     public List<Judgement> judge(FinishedRun run) {
         var results = new ArrayList<Judgement>();
-        var expect = run.expect();
+        var expect = run.expectations();
         var mandates = run.termInvariants();
         int others = 0;
         for (var invariant : Invariant.all()) {
@@ -73,7 +73,7 @@ public final class InvariantCheck implements Check {
             var which = expect.promises() == Promised.ALL ? "other" : "built-in";
             results.add(
                     new Judgement(
-                            CheckKind.OTHER_INVARIANTS.id(),
+                            CheckKind.OTHER_INVARIANTS.idWithoutKey(),
                             Concern.SAFETY,
                             Answer.HELD,
                             others + " " + which + " invariants held"));

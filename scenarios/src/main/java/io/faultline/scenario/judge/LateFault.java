@@ -8,8 +8,8 @@ import java.util.Optional;
 /// The last fault of a run to heal, if it healed after the chaos phase. Liveness deadlines then
 /// count from its healing instead of from the end of chaos.
 ///
-/// @param fault its position in the scenario
-record LateFault(int fault, SimTime healedAt) {
+/// @param faultIndex its position in the scenario
+record LateFault(int faultIndex, SimTime healedAt) {
 
     static Optional<LateFault> in(FinishedRun run) {
         var chaosEnds = run.scenario().phases().parts().quiet();
@@ -23,6 +23,6 @@ record LateFault(int fault, SimTime healedAt) {
     }
 
     String description() {
-        return "fault %s lasted until %s, after the end of chaos".formatted(fault, healedAt);
+        return "fault %s lasted until %s, after the end of chaos".formatted(faultIndex, healedAt);
     }
 }

@@ -31,26 +31,26 @@ final class LaunchHints {
 
     /// In the messages of `InaccessibleObjectException`, `IllegalAccessError` and
     /// `IllegalAccessException`.
-    private static final Pattern CLOSED_PACKAGE =
+    private static final Pattern CLOSED_PACKAGE_PATTERN =
             Pattern.compile(
                     "module ([\\w.]+) does not (\"opens|\"exports|export|open) ([\\w.]+)\"? to"
                             + " unnamed module");
 
     /// The format of `Date.toString`.
-    private static final DateTimeFormatter DATE_TO_STRING =
+    private static final DateTimeFormatter DATE_TO_STRING_FORMAT =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
     private LaunchHints() {}
 
-    static void addTo(
+    static void addHints(
             List<Judgement> judgements, List<Note> notes, SystemUnderTest system, Trace trace) {
         if (system instanceof Programs programs) {
             MisplacedFiles.hint(programs, trace)
-                    .ifPresent(hint -> add(judgements, notes, "files", hint));
+                    .ifPresent(hint -> attachHint(judgements, notes, "files", hint));
         }
         closedPackageHint(judgements, trace)
-                .ifPresent(hint -> add(judgements, notes, "JVM options", hint));
-        earlyClockHint(trace).ifPresent(hint -> add(judgements, notes, "start date", hint));
+                .ifPresent(hint -> attachHint(judgements, notes, "JVM options", hint));
+        earlyClockHint(trace).ifPresent(hint -> attachHint(judgements, notes, "start date", hint));
     }
 
     /// A certificate that was made for the scenario is usually newer than the default start date.
@@ -65,17 +65,17 @@ final class LaunchHints {
             if (text.contains("CertificateNotYetValidException") || text.contains("NotBefore: ")) {
                 return Optional.of(
                         "%s has a certificate that is not valid yet on the simulated clock; set programs.startDate%s"
-                                .formatted(entry.actor(), dayAfterNotBefore(text)));
+                                .formatted(entry.actor(), suggestDateAfterNotBefore(text)));
             }
         }
         return Optional.empty();
     }
 
-    private static String dayAfterNotBefore(String text) {
+    private static String suggestDateAfterNotBefore(String text) {
         var label = "NotBefore: ";
         try {
             var position = new ParsePosition(text.indexOf(label) + label.length());
-            var date = ZonedDateTime.from(DATE_TO_STRING.parse(text, position));
+            var date = ZonedDateTime.from(DATE_TO_STRING_FORMAT.parse(text, position));
             return ": " + LocalDate.ofInstant(date.toInstant(), ZoneOffset.UTC).plusDays(1);
         } catch (DateTimeException _) {
             return " to a later date";
@@ -101,7 +101,7 @@ final class LaunchHints {
                         case Printed(var line, _) when failed.contains(entry.actor()) -> line;
                         default -> "";
                     };
-            var closed = CLOSED_PACKAGE.matcher(text);
+            var closed = CLOSED_PACKAGE_PATTERN.matcher(text);
             if (text.contains("unnamed module") && closed.find()) {
                 hint =
                         "%s needs jvmOptions: [--add-%s=%s/%s=ALL-UNNAMED]"
@@ -116,7 +116,7 @@ final class LaunchHints {
     }
 
     /// Appends a hint to the first check that does not hold, or else adds it as a note.
-    private static void add(
+    private static void attachHint(
             List<Judgement> judgements, List<Note> notes, String name, String hint) {
         IntStream.range(0, judgements.size())
                 .filter(i -> judgements.get(i).answer() != Answer.HELD)

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 /// JVM options, the limits of Java agents, and simulated or missing subprocesses.
 public record LaunchNotes(Programs programs, Trace trace) {
 
-    private static final int MAX_COMMANDS = 4;
+    private static final int MAX_LISTED_COMMANDS = 4;
     private static final int MAX_COMMAND_LENGTH = 80;
 
-    private static final String AGENT_LIMITS =
+    private static final String JAVA_AGENT_LIMITS_TEXT =
             "instrumented application classes as they were loaded, but not those of the JDK, such"
                     + " as java.net.http and executors";
 
@@ -34,7 +34,7 @@ public record LaunchNotes(Programs programs, Trace trace) {
                 programs.code().stream()
                         .flatMap(it ->
                                 programs
-                                        .launch(it.name())
+                                        .launchSpec(it.name())
                                         .ignoredOptions(it::classPathEntries)
                                         .stream())
                         .toList();
@@ -42,11 +42,11 @@ public record LaunchNotes(Programs programs, Trace trace) {
             notes.add(
                     new Note(
                             "JVM options",
-                            "without effect: " + JvmOptionSettings.describe(ignored)));
+                            "without effect: " + JvmOptionSettings.describeIgnored(ignored)));
         }
         var commands =
                 programs.programs().keySet().stream()
-                        .filter(it -> programs.resolvedSettings(it).isCommand())
+                        .filter(it -> programs.resolvedSettings(it).isCommandOrImage())
                         .toList();
         if (programs.preemptEvery().isPresent() && !commands.isEmpty()) {
             notes.add(
@@ -59,7 +59,7 @@ public record LaunchNotes(Programs programs, Trace trace) {
                 commands.stream()
                         .filter(it ->
                                 Stream.of(
-                                                Platform.SDK_VARIABLE,
+                                                Platform.ANTITHESIS_OUTPUT_VARIABLE,
                                                 CommandProgram.SDK_DIRECTORY_VARIABLE)
                                         .anyMatch(
                                                 programs.resolvedSettings(it).environment()
@@ -73,7 +73,7 @@ public record LaunchNotes(Programs programs, Trace trace) {
                                     .formatted(Observability.formatHostList(redirected))));
         }
         if (trace.has(AgentStarted.class)) {
-            notes.add(new Note("Java agents", AGENT_LIMITS));
+            notes.add(new Note("Java agents", JAVA_AGENT_LIMITS_TEXT));
         }
         if (trace.has(SubprocessExited.class) || trace.has(SubprocessNotFound.class)) {
             notes.add(new Note("subprocesses", describeSubprocesses()));
@@ -99,9 +99,9 @@ public record LaunchNotes(Programs programs, Trace trace) {
     }
 
     private static String formatCommands(Set<String> commands) {
-        int more = commands.size() - MAX_COMMANDS;
+        int more = commands.size() - MAX_LISTED_COMMANDS;
         return commands.stream()
-                .limit(MAX_COMMANDS)
+                .limit(MAX_LISTED_COMMANDS)
                 .map(it ->
                         it.length() > MAX_COMMAND_LENGTH
                                 ? it.substring(0, MAX_COMMAND_LENGTH) + "…"

@@ -49,7 +49,7 @@ record Limitation(Judgement result, SimTime time) {
                                             OptionalInt.of(entry.index()))
                                     .about(List.of(entry.actor())),
                             entry.time());
-            if (feature.fatal() || !isFatal && judgements.stream().anyMatch(found::mayExplain)) {
+            if (feature.fatal() || !isFatal && judgements.stream().anyMatch(found::mayHaveCaused)) {
                 return Optional.of(found);
             }
         }
@@ -58,7 +58,7 @@ record Limitation(Judgement result, SimTime time) {
 
     private static Judgement inconclusiveResult(String finding, OptionalInt witness) {
         return new Judgement(
-                CheckKind.SUPPORTED_FEATURES.id(),
+                CheckKind.SUPPORTED_FEATURES.idWithoutKey(),
                 Concern.COMPLETION,
                 Answer.INCONCLUSIVE,
                 finding,
@@ -70,7 +70,7 @@ record Limitation(Judgement result, SimTime time) {
     }
 
     /// Whether a check failed at this point or later.
-    boolean mayExplain(Judgement judgement) {
+    boolean mayHaveCaused(Judgement judgement) {
         return judgement.answer() != Answer.HELD
                 && judgement.witness().orElse(Integer.MAX_VALUE) >= traceIndex();
     }

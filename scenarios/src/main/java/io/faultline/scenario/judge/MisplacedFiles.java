@@ -28,7 +28,7 @@ final class MisplacedFiles {
     /// The remedy for the first such file.
     static Optional<String> hint(Programs programs, Trace trace) {
         var files = new HashMap<String, ProgramFiles>(); // looked up, never iterated
-        for (var host : programs.hosts()) {
+        for (var host : programs.expandName()) {
             var settings = programs.resolvedSettings(host);
             if (settings.command().isPresent() && settings.image().isEmpty()) {
                 settings.files().ifPresent(it -> files.put(host, it));
@@ -46,7 +46,7 @@ final class MisplacedFiles {
                                 .matcher(line)
                                 .results()
                                 .map(MatchResult::group)
-                                .filter(it -> isOnlyRelative(it, given))
+                                .filter(it -> isProvidedOnlyAsRelativePath(it, given))
                                 .findFirst();
                 if (missed.isPresent()) {
                     return missed.map(it ->
@@ -59,7 +59,7 @@ final class MisplacedFiles {
         return Optional.empty();
     }
 
-    private static boolean isOnlyRelative(String path, ProgramFiles files) {
+    private static boolean isProvidedOnlyAsRelativePath(String path, ProgramFiles files) {
         var relative = path.substring(1);
         return !files.texts().containsKey(path)
                 && (files.texts().containsKey(relative)

@@ -28,25 +28,25 @@ import java.util.stream.Stream;
 /// whether writes were late, stuck or lost.
 final class MissingWrites {
 
-    private static final Set<CheckId> CHECKS =
+    private static final Set<CheckId> DELIVERY_CHECKS =
             Stream.of(HistoryCheck.AT_LEAST_ONCE, HistoryCheck.EXACTLY_ONCE)
-                    .map(it -> CheckKind.INVARIANT.of(Kind.name(it)))
+                    .map(it -> CheckKind.INVARIANT.idWithKey(Kind.name(it)))
                     .collect(Collectors.toSet());
 
     private final FinishedRun run;
-    private final List<FinalReads> reads;
+    private final List<FinalReads> finalReads;
 
     MissingWrites(FinishedRun run) {
         this.run = run;
-        reads =
+        finalReads =
                 run.scenario()
                         .clients()
-                        .map(it -> FinalReads.in(run.clients(), it))
+                        .map(it -> FinalReads.in(run.clientHistory(), it))
                         .orElse(List.of());
     }
 
     Judgement refine(Judgement result) {
-        if (!CHECKS.contains(result.check())) {
+        if (!DELIVERY_CHECKS.contains(result.check())) {
             return result;
         }
         if (result.answer() == Answer.HELD) {
@@ -61,9 +61,9 @@ final class MissingWrites {
 
     /// Names the setting that gives writes more time, unless the loss is certain or the run has
     /// waited.
-    Optional<Note> remedy(List<Judgement> results) {
+    Optional<Note> settlingTimeHint(List<Judgement> results) {
         return results.stream()
-                .filter(it -> CHECKS.contains(it.check()) && !hasDeferredWrites())
+                .filter(it -> DELIVERY_CHECKS.contains(it.check()) && !hasDeferredWrites())
                 .flatMap(it -> incompleteReadsFor(it).stream())
                 .filter(it -> !it.hasLostStoredWrite() && isOverHttp(it))
                 .findFirst()
@@ -80,7 +80,7 @@ final class MissingWrites {
 
     /// Whether the service is known to store writes after it has acknowledged them.
     private boolean hasDeferredWrites() {
-        return !run.extraSettlingTime().isZero() || run.clients().requests().defersWrites();
+        return !run.extraSettlingTime().isZero() || run.clientHistory().requests().defersWrites();
     }
 
     /// The reads whose last list lacks the writes that a violation is about.
@@ -88,16 +88,17 @@ final class MissingWrites {
         return result.anomaly()
                 .filter(_ -> result.answer() == Answer.VIOLATED)
                 .flatMap(anomaly ->
-                        reads.stream()
+                        finalReads.stream()
                                 .filter(it ->
-                                        it.lists()
+                                        it.listResponses()
                                                 .getLast()
-                                                .end()
+                                                .endIndex()
                                                 .equals(Optional.of(anomaly.entry())))
                                 .filter(it ->
                                         it.missingWrites().stream()
                                                 .anyMatch(write ->
-                                                        anomaly.calls().contains(write.begin())))
+                                                        anomaly.calls()
+                                                                .contains(write.invocationIndex())))
                                 .findFirst());
     }
 
@@ -105,7 +106,8 @@ final class MissingWrites {
         if (lacking.hasLostStoredWrite()) {
             return result.withFinding(result.finding() + cappedListHint(lacking));
         }
-        if (reads.stream().allMatch(it -> it.missingWrites().isEmpty() || isStillArriving(it))
+        if (finalReads.stream()
+                        .allMatch(it -> it.missingWrites().isEmpty() || areWritesStillArriving(it))
                 && !hasDuplicates(result)) {
             return new Judgement(
                     result.check(),
@@ -133,9 +135,9 @@ final class MissingWrites {
     }
 
     private Optional<String> describeLateWrites() {
-        var arrivals = reads.stream().flatMap(it -> it.lateArrivals().stream()).toList();
+        var arrivals = finalReads.stream().flatMap(it -> it.lateArrivals().stream()).toList();
         return arrivals.stream()
-                .map(it -> end(it.list()).since(end(it.write())))
+                .map(it -> endTimeOf(it.firstListWithWrite()).since(endTimeOf(it.write())))
                 .max(Comparator.naturalOrder())
                 .map(longest ->
                         "%s arrived late, up to %s after the acknowledgement"
@@ -150,17 +152,19 @@ final class MissingWrites {
     }
 
     /// Whether a write arrived in the second half of the final reads.
-    private boolean isStillArriving(FinalReads lacking) {
+    private boolean areWritesStillArriving(FinalReads lacking) {
         long middle =
-                (end(lacking.lists().getFirst()).nanos() + end(lacking.lists().getLast()).nanos())
+                (endTimeOf(lacking.listResponses().getFirst()).nanos()
+                                + endTimeOf(lacking.listResponses().getLast()).nanos())
                         / 2;
         return !lacking.hasLostStoredWrite()
-                && lacking.lateArrivals().stream().anyMatch(it -> end(it.list()).nanos() > middle);
+                && lacking.lateArrivals().stream()
+                        .anyMatch(it -> endTimeOf(it.firstListWithWrite()).nanos() > middle);
     }
 
     private boolean hasDuplicates(Judgement result) {
         return result.check().key().equals(Kind.name(HistoryCheck.EXACTLY_ONCE))
-                && !HistoryCheck.AT_MOST_ONCE.check(run.clients()).anomalies().isEmpty();
+                && !HistoryCheck.AT_MOST_ONCE.check(run.clientHistory()).anomalies().isEmpty();
     }
 
     /// Whether all writes are missing that were made after the last fault, and there are some.
@@ -171,11 +175,13 @@ final class MissingWrites {
         }
         int since = lastFault;
         var later =
-                lacking.writes().stream()
+                lacking.acknowledgedWrites().stream()
                         .filter(it ->
-                                it.begin() > since
-                                        && it.end().orElseThrow()
-                                                < lacking.lists().getLast().begin())
+                                it.invocationIndex() > since
+                                        && it.endIndex().orElseThrow()
+                                                < lacking.listResponses()
+                                                        .getLast()
+                                                        .invocationIndex())
                         .toList();
         return since >= 0
                 && !later.isEmpty()
@@ -184,7 +190,7 @@ final class MissingWrites {
 
     /// Without a fault, an incomplete response is more likely than a loss.
     private String cappedListHint(FinalReads lacking) {
-        int size = lacking.lists().getLast().items().size();
+        int size = lacking.listResponses().getLast().listedItems().size();
         return !run.trace().has(FaultTookEffect.class) && isOverHttp(lacking) && size > 1
                 ? "; no fault took effect, so check whether the list is capped: it has %s ids"
                         .formatted(Quantity.count(size))
@@ -196,12 +202,12 @@ final class MissingWrites {
                 .clients()
                 .orElseThrow()
                 .clients()
-                .get(lacking.lists().getFirst().client())
+                .get(lacking.listResponses().getFirst().client())
                 .http()
                 .isPresent();
     }
 
-    private SimTime end(ClientCall call) {
-        return run.trace().get(call.end().orElseThrow()).time();
+    private SimTime endTimeOf(ClientCall call) {
+        return run.trace().get(call.endIndex().orElseThrow()).time();
     }
 }

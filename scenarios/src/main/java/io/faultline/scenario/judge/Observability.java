@@ -35,19 +35,20 @@ final class Observability {
     private final Programs programs;
     private final Trace trace;
     private final History history;
-    private final boolean hasActors;
+    private final boolean hasCustomActors;
 
     /// By host; looked up, never iterated.
-    private final Map<String, Executables> executables = new HashMap<>();
+    private final Map<String, Executables> executablesByHost = new HashMap<>();
 
     private Observability(Programs programs, FinishedRun run) {
         this.programs = programs;
         trace = run.trace();
         history = run.history();
-        hasActors = !run.scenario().protocol().actors().isEmpty();
+        hasCustomActors = !run.scenario().protocol().actors().isEmpty();
         Annotation.in(trace, Executables.class)
                 .forEach(it ->
-                        executables.merge(it.entry().actor(), it.value(), Executables::merge));
+                        executablesByHost.merge(
+                                it.entry().actor(), it.value(), Executables::merge));
     }
 
     /// Empty for a model, whose actors record everything that they do.
@@ -63,7 +64,7 @@ final class Observability {
     Optional<String> explainRecordingGap(Class<?> event, Optional<String> host) {
         if (HostKind.kindsThatRecord(event).isEmpty()) {
             return Optional.of("%s is not recorded for programs".formatted(Kind.name(event)))
-                    .filter(_ -> !hasActors);
+                    .filter(_ -> !hasCustomActors);
         }
         var blind = hostsNotRecording(event, host);
         if (!blind.isEmpty()) {
@@ -75,7 +76,7 @@ final class Observability {
                                     .formatted(Kind.name(event), describeHosts(blind)));
         }
         return event == AssertionFailed.class
-                ? assertionGap(relevantHosts(host))
+                ? whyAssertionsAreUnobservable(relevantHosts(host))
                 : Optional.empty();
     }
 
@@ -109,11 +110,11 @@ final class Observability {
     }
 
     /// Whether a host runs a command, whose code is not searched for SDK assertions.
-    boolean hasCommands() {
-        return programs.hosts().stream()
+    boolean hasCommandHosts() {
+        return programs.expandName().stream()
                 .anyMatch(it ->
-                        programs.resolvedSettings(it).isCommand()
-                                && !kinds(it).contains(HostKind.SERVER));
+                        programs.resolvedSettings(it).isCommandOrImage()
+                                && !hostKinds(it).contains(HostKind.SERVER));
     }
 
     private static boolean isJavaOnlyEvent(Class<?> event) {
@@ -122,41 +123,42 @@ final class Observability {
 
     private List<String> hostsNotRecording(Class<?> event, Optional<String> host) {
         return relevantHosts(host).stream()
-                .filter(it -> !HostKind.kindsThatRecord(event).containsAll(kinds(it)))
+                .filter(it -> !HostKind.kindsThatRecord(event).containsAll(hostKinds(it)))
                 .toList();
     }
 
     /// Expectations concern the user's own programs, unless there are only servers.
     private List<String> relevantHosts(Optional<String> host) {
         if (host.isPresent()) {
-            return programs.hosts(host.get());
+            return programs.expandName(host.get());
         }
         var own =
-                programs.hosts().stream()
-                        .filter(it -> !kinds(it).contains(HostKind.SERVER))
+                programs.expandName().stream()
+                        .filter(it -> !hostKinds(it).contains(HostKind.SERVER))
                         .toList();
-        return own.isEmpty() ? programs.hosts() : own;
+        return own.isEmpty() ? programs.expandName() : own;
     }
 
     /// A command may run processes of several kinds.
-    private Set<HostKind> kinds(String host) {
+    private Set<HostKind> hostKinds(String host) {
         var settings = programs.resolvedSettings(host);
-        if (!settings.isCommand()
+        if (!settings.isCommandOrImage()
                 || settings.image().flatMap(ImageSettings::impliedServiceKind).isPresent()) {
             return Set.of(settings.isNative() ? HostKind.SERVER : HostKind.JAVA);
         }
-        var ran = executables.getOrDefault(host, Executables.NONE);
+        var ran = executablesByHost.getOrDefault(host, Executables.NONE);
         return ran.runtimes().isEmpty() || !ran.unrecognised().isEmpty()
                 ? Set.of(HostKind.OTHER_COMMAND)
                 : ran.runtimes().stream().map(HostKind::of).collect(Collectors.toSet());
     }
 
-    private Optional<String> assertionGap(List<String> hosts) {
+    private Optional<String> whyAssertionsAreUnobservable(List<String> hosts) {
         var disabled = hostsWithoutAssertions(hosts);
         var java =
                 hosts.stream()
                         .filter(it ->
-                                kinds(it).contains(HostKind.JAVA) && programs.service(it).isEmpty())
+                                hostKinds(it).contains(HostKind.JAVA)
+                                        && programs.serviceKind(it).isEmpty())
                         .toList();
         // Enabling them in some Java programs selects the code to check.
         if (!java.isEmpty() && disabled.containsAll(java)
@@ -172,7 +174,8 @@ final class Observability {
                             .formatted(formatHostList(optimised)));
         }
         return StreamSupport.stream(trace.only(UncaughtException.class).spliterator(), false)
-                .filter(it -> hosts.contains(it.actor()) && kinds(it.actor()).contains(HostKind.GO))
+                .filter(it ->
+                        hosts.contains(it.actor()) && hostKinds(it.actor()).contains(HostKind.GO))
                 .findFirst()
                 .map(it ->
                         "Go has no assert statement, and %s panicked at %s; forbid uncaught-exception too"
@@ -180,21 +183,21 @@ final class Observability {
     }
 
     private boolean isJavaService(String host) {
-        return kinds(host).contains(HostKind.JAVA) && programs.service(host).isPresent();
+        return hostKinds(host).contains(HostKind.JAVA) && programs.serviceKind(host).isPresent();
     }
 
     private List<String> hostsWithoutAssertions(List<String> hosts) {
         return hosts.stream()
-                .filter(it -> programs.service(it).isEmpty())
+                .filter(it -> programs.serviceKind(it).isEmpty())
                 .filter(it ->
-                        kinds(it).contains(HostKind.JAVA)
-                                ? !programs.launch(it).options().assertions().enablesAny()
-                                : kinds(it).contains(HostKind.PYTHON)
-                                        && isOptimised(programs.resolvedSettings(it)))
+                        hostKinds(it).contains(HostKind.JAVA)
+                                ? !programs.launchSpec(it).options().assertions().enablesAny()
+                                : hostKinds(it).contains(HostKind.PYTHON)
+                                        && disablesPythonAssertions(programs.resolvedSettings(it)))
                 .toList();
     }
 
-    private static boolean isOptimised(ProgramSettings settings) {
+    private static boolean disablesPythonAssertions(ProgramSettings settings) {
         var level =
                 Optional.ofNullable(settings.environment().get("PYTHONOPTIMIZE"))
                         .map(Literal::text)
@@ -221,7 +224,9 @@ final class Observability {
                 hosts.stream()
                         .map(host -> {
                             var names =
-                                    executables.getOrDefault(host, Executables.NONE).unrecognised();
+                                    executablesByHost
+                                            .getOrDefault(host, Executables.NONE)
+                                            .unrecognised();
                             return names.isEmpty()
                                     ? host
                                     : "%s (%s)".formatted(host, String.join(", ", names));

@@ -18,15 +18,16 @@ final class ObservationCheck implements Check {
 
     @Override
     public List<Judgement> judge(FinishedRun run) {
-        var findings = run.expect().judge(run.trace(), run.scenario().phases());
+        var findings = run.expectations().judge(run.trace(), run.scenario().phases());
         var observability = Observability.of(run);
         var results = new ArrayList<Judgement>();
         for (var finding : findings) {
             int position = results.size();
-            var result = judgement(finding, concern(finding, run), run.trace());
+            var result = toJudgement(finding, classifyConcern(finding, run), run.trace());
             results.add(
                     observability
-                            .flatMap(it -> explainRecordingGap(finding, position, run.expect(), it))
+                            .flatMap(it ->
+                                    explainRecordingGap(finding, position, run.expectations(), it))
                             .map(gap ->
                                     new Judgement(
                                             result.check(),
@@ -60,11 +61,11 @@ final class ObservationCheck implements Check {
 
     /// A program that fails to do something within a period, such as after a fault, violates
     /// liveness.
-    private static Concern concern(Finding finding, FinishedRun run) {
+    private static Concern classifyConcern(Finding finding, FinishedRun run) {
         boolean isMissed =
                 !finding.held()
                         && run.scenario().system().isBlackBox()
-                        && run.expect().observed().stream()
+                        && run.expectations().observed().stream()
                                 .filter(it -> it.between().isPresent() && it.count().isEmpty())
                                 .anyMatch(it ->
                                         it.name(run.scenario().phases())
@@ -72,9 +73,9 @@ final class ObservationCheck implements Check {
         return isMissed ? Concern.LIVENESS : Concern.SAFETY;
     }
 
-    private static Judgement judgement(Finding finding, Concern concern, Trace trace) {
+    private static Judgement toJudgement(Finding finding, Concern concern, Trace trace) {
         return new Judgement(
-                        CheckKind.OBSERVATION.of(finding.expected()),
+                        CheckKind.OBSERVATION.idWithKey(finding.expected()),
                         concern,
                         finding.held() ? Answer.HELD : Answer.VIOLATED,
                         finding.text(),

@@ -19,12 +19,12 @@ import java.util.Optional;
 /// a run, and that the ones under `expect.sometimes` did.
 final class OccurrenceCheck implements Check {
 
-    private static final CheckId NO_OUTAGE = CheckKind.NEVER.of(new Outage().name());
+    private static final CheckId NO_OUTAGE_CHECK = CheckKind.NEVER.idWithKey(new Outage().name());
 
     @Override
     public List<Judgement> judge(FinishedRun run) {
         var results = new ArrayList<Judgement>();
-        var forbidden = run.expect().never();
+        var forbidden = run.expectations().never();
         if (forbidden.contains(Judge.ANYTHING)) {
             results.addAll(checkNeverAnything(run));
         }
@@ -32,14 +32,15 @@ final class OccurrenceCheck implements Check {
             if (!label.equals(Judge.ANYTHING)) {
                 results.add(
                         Diagnosis.named(label)
-                                .map(kind -> kind.never(label, run.findings(), run.history()))
+                                .map(kind ->
+                                        kind.never(label, run.diagnosisFindings(), run.history()))
                                 .orElseGet(() -> checkNever(Occurrence.named(label), run)));
             }
         }
-        for (var label : run.expect().sometimes()) {
+        for (var label : run.expectations().sometimes()) {
             results.add(
                     Diagnosis.named(label)
-                            .map(kind -> kind.sometimes(label, run.findings()))
+                            .map(kind -> kind.sometimes(label, run.diagnosisFindings()))
                             .orElseGet(() -> checkSometimes(Occurrence.named(label), run)));
         }
         return results;
@@ -53,7 +54,7 @@ final class OccurrenceCheck implements Check {
                                 .flatMap(it -> it.resultIfForbidden().stream())
                                 .toList();
         // An outage is the symptom of whatever else was found, and that names the failure.
-        var causes = all.stream().filter(it -> !it.check().equals(NO_OUTAGE)).toList();
+        var causes = all.stream().filter(it -> !it.check().equals(NO_OUTAGE_CHECK)).toList();
         var found = causes.isEmpty() ? all : causes;
         var suspected = checkSuspectedProblems(run);
         if (found.isEmpty() && !suspected.isEmpty()) {
@@ -62,7 +63,7 @@ final class OccurrenceCheck implements Check {
         return found.isEmpty()
                 ? List.of(
                         new Judgement(
-                                CheckKind.NEVER.of(Judge.ANYTHING),
+                                CheckKind.NEVER.idWithKey(Judge.ANYTHING),
                                 Concern.SAFETY,
                                 Answer.HELD,
                                 "nothing was found"
@@ -79,16 +80,17 @@ final class OccurrenceCheck implements Check {
     /// A run of programs that may end in a collapse or a livelock has not shown that nothing is
     /// wrong.
     private static List<Judgement> checkSuspectedProblems(FinishedRun run) {
-        return run.findings().stream()
+        return run.diagnosisFindings().stream()
                 .filter(it -> run.history().programs().isPresent() && !it.isCertain())
                 .filter(it ->
-                        !run.expect().names(it.diagnosis()) && !run.expect().names(it.label()))
+                        !run.expectations().names(it.diagnosis())
+                                && !run.expectations().names(it.label()))
                 .map(Finding::diagnosis)
                 .distinct()
                 .map(name ->
                         Diagnosis.named(name)
                                 .orElseThrow()
-                                .never(name, run.findings(), run.history()))
+                                .never(name, run.diagnosisFindings(), run.history()))
                 .toList();
     }
 
@@ -108,7 +110,8 @@ final class OccurrenceCheck implements Check {
                         && occurrence.takesNotice()
                         && new Supervision(scenario).detectsFailures()
                 ? UndetectedOutage.in(run.trace())
-                        .map(it -> it.judgement(judgement.check(), scenario.phases().end()))
+                        .map(it ->
+                                it.toInconclusiveResult(judgement.check(), scenario.phases().end()))
                         .orElse(judgement)
                 : judgement;
     }

@@ -19,7 +19,7 @@ final class OrchestrationNotes {
     static List<Note> of(Programs programs, FinishedRun run) {
         var notes = new ArrayList<Note>();
         for (var program : programs.programs().keySet()) {
-            var hosts = programs.hosts(program);
+            var hosts = programs.expandName(program);
             var usages =
                     run.output().cpu().stream().filter(it -> hosts.contains(it.host())).toList();
             usages.stream()

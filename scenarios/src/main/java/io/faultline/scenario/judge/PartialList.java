@@ -15,17 +15,18 @@ import java.util.stream.Collectors;
 /// the newest of the acknowledged writes. [InconclusiveRules] uses it to avoid reporting the
 /// missing writes as data loss.
 ///
-/// @param size the number of the client's ids in the response
-/// @param mayBeLoss whether a fault explains the response at least as well as a page limit
-record PartialList(ClientCall read, int size, boolean hasOldestWrites, boolean mayBeLoss) {
+/// @param listedIdCount the number of the client's ids in the response
+/// @param mayBeDataLoss whether a fault explains the response at least as well as a page limit
+record PartialList(
+        ClientCall read, int listedIdCount, boolean hasOldestWrites, boolean mayBeDataLoss) {
 
     /// The shortest list that counts as a page. Most page sizes are its multiples or powers of two.
     private static final int MIN_PAGE_SIZE = 5;
 
     /// The list behind an anomaly, if it is of this kind.
     static Optional<PartialList> findForAnomaly(Anomaly anomaly, FinishedRun run) {
-        return run.clients().calls().stream()
-                .filter(it -> it.end().equals(Optional.of(anomaly.entry())))
+        return run.clientHistory().calls().stream()
+                .filter(it -> it.endIndex().equals(Optional.of(anomaly.entry())))
                 .filter(it -> it.kind() == Operation.LIST || it.kind() == Operation.SCAN)
                 .filter(it -> isOverHttp(it, run))
                 .findFirst()
@@ -42,21 +43,21 @@ record PartialList(ClientCall read, int size, boolean hasOldestWrites, boolean m
     }
 
     private static Optional<PartialList> of(ClientCall read, Anomaly anomaly, FinishedRun run) {
-        var items = Set.copyOf(read.items());
+        var items = Set.copyOf(read.listedItems());
         var writes =
-                run.clients().calls().stream()
+                run.clientHistory().calls().stream()
                         .filter(it ->
                                 it.client().equals(read.client()) && it.kind() == Operation.ADD)
                         .filter(it ->
                                 it.status() == ClientCall.Status.OK
-                                        && it.end().orElseThrow() < read.begin())
+                                        && it.endIndex().orElseThrow() < read.invocationIndex())
                         .collect(
                                 Collectors.partitioningBy(it ->
                                         it.writtenValue().filter(items::contains).isPresent()));
         var listed = writes.get(true);
         var missing = writes.get(false);
         boolean isAboutMissing =
-                missing.stream().anyMatch(it -> anomaly.calls().contains(it.begin()));
+                missing.stream().anyMatch(it -> anomaly.calls().contains(it.invocationIndex()));
         if (listed.size() < MIN_PAGE_SIZE || !isAboutMissing) {
             return Optional.empty();
         }
@@ -68,50 +69,53 @@ record PartialList(ClientCall read, int size, boolean hasOldestWrites, boolean m
         var after = isOldest ? missing : listed;
         var boundary =
                 new Interval(
-                        run.trace().get(before.getLast().begin()).time().nanos(),
-                        run.trace().get(after.getFirst().end().orElseThrow()).time().nanos());
+                        run.trace().get(before.getLast().invocationIndex()).time().nanos(),
+                        run.trace().get(after.getFirst().endIndex().orElseThrow()).time().nanos());
         var faults =
                 new Disruptions(
                         run.scenario().system(),
                         Set.of(read.client()),
                         run.trace(),
-                        run.end().nanos());
+                        run.endTime().nanos());
         boolean isAtFault =
-                faults.all().stream()
+                faults.mergedIntervals().stream()
                         .anyMatch(it ->
                                 it.from() <= boundary.to()
                                         && it.to() >= boundary.from()
                                         && it.from() > 0);
         boolean isPageSize =
                 items.size() % MIN_PAGE_SIZE == 0 || Integer.bitCount(items.size()) == 1;
-        boolean hasFaults = faults.firstFaultTime() < run.end().nanos();
+        boolean hasFaults = faults.firstFaultTime() < run.endTime().nanos();
         return Optional.of(
                 new PartialList(
                         read,
                         items.size(),
                         isOldest,
-                        isAtFault || hasFaults && !isPageSize || hasLongerList(read, run)));
+                        isAtFault
+                                || hasFaults && !isPageSize
+                                || hasClientSeenLongerList(read, run)));
     }
 
     /// All servers of a client get the same request, so they would have the same limit.
-    private static boolean hasLongerList(ClientCall read, FinishedRun run) {
-        return run.clients().calls().stream()
+    private static boolean hasClientSeenLongerList(ClientCall read, FinishedRun run) {
+        return run.clientHistory().calls().stream()
                 .filter(it -> it.client().equals(read.client()) && it.kind() == read.kind())
-                .anyMatch(it -> it.items().size() > read.items().size());
+                .anyMatch(it -> it.listedItems().size() > read.listedItems().size());
     }
 
     /// Whether no call of the second group returned before one of the first began.
     private static boolean mayAllPrecede(List<ClientCall> first, List<ClientCall> second) {
-        return second.stream().allMatch(it -> it.end().orElseThrow() > first.getLast().begin());
+        return second.stream()
+                .allMatch(it -> it.endIndex().orElseThrow() > first.getLast().invocationIndex());
     }
 
     /// A duplicate is a violation even in a partial list.
     boolean hasDuplicates() {
-        return read.items().size() > size;
+        return read.listedItems().size() > listedIdCount;
     }
 
     String description() {
         return "the response has exactly the %s %s ids, so it may be paginated or truncated; if so, request all items"
-                .formatted(hasOldestWrites ? "first" : "last", Quantity.count(size));
+                .formatted(hasOldestWrites ? "first" : "last", Quantity.count(listedIdCount));
     }
 }

@@ -93,11 +93,11 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                 started.add(entry.actor());
             }
         }
-        return programs.hosts().stream()
+        return programs.expandName().stream()
                 .filter(name -> !started.contains(name))
                 .map(name ->
                         new Judgement(
-                                CheckKind.HOST_STARTS.of(name),
+                                CheckKind.HOST_STARTS.idWithKey(name),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 programs.lateStartReason(name, scenario.phases())

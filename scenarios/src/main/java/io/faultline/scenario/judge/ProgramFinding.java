@@ -13,7 +13,7 @@ import io.faultline.kernel.Trace;
 
 record ProgramFinding(
         Trace.Entry witness,
-        Object subject,
+        Object deduplicationKey,
         String description,
         boolean isProblem,
-        boolean isCovered) {}
+        boolean isReportedElsewhere) {}

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// All [ProgramFinding]s of one kind in a run. They are a check result if the scenario names their
 /// kind under `never` or `sometimes`, and otherwise an unexpected finding. Those that neither of
 /// these shows become notes, so that the summary has every one.
-record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations expect) {
+record ProgramFindings(Occurrence kind, List<ProgramFinding> findings, Expectations expectations) {
 
     /// The most that one sentence lists.
     private static final int MAX_LISTED_FINDINGS = 20;
@@ -32,11 +32,13 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
         return run.scenario().system().isBlackBox()
                 ? List.of(
                         new ProgramFindings(
-                                Occurrence.UNPLANNED_EXIT, UnplannedExits.in(run), run.expect()),
+                                Occurrence.UNPLANNED_EXIT,
+                                UnplannedExits.in(run),
+                                run.expectations()),
                         new ProgramFindings(
                                 Occurrence.UNREACHED_ADDRESS,
                                 UnreachedAddresses.in(run),
-                                run.expect()))
+                                run.expectations()))
                 : List.of();
     }
 
@@ -48,11 +50,11 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
     }
 
     private List<ProgramFinding> problems() {
-        return all.stream().filter(ProgramFinding::isProblem).toList();
+        return findings.stream().filter(ProgramFinding::isProblem).toList();
     }
 
     Judgement checkNever() {
-        var check = CheckKind.NEVER.of(kind.label());
+        var check = CheckKind.NEVER.idWithKey(kind.label());
         var found = problems();
         if (found.isEmpty()) {
             return new Judgement(check, Concern.SAFETY, Answer.HELD, "did not occur");
@@ -82,20 +84,20 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
                                 first.witness().time(),
                                 first.witness().time(),
                                 describe(found),
-                                Optional.of(CheckKind.NEVER.of(kind.label())),
+                                Optional.of(CheckKind.NEVER.idWithKey(kind.label())),
                                 "tolerates: [" + kind.label() + "]",
                                 first.witness().index()));
     }
 
     private List<ProgramFinding> unexpectedFindings() {
-        return expect.names(kind.label())
+        return expectations.names(kind.label())
                 ? List.of()
-                : problems().stream().filter(it -> !it.isCovered()).toList();
+                : problems().stream().filter(it -> !it.isReportedElsewhere()).toList();
     }
 
     Optional<Note> note() {
-        var rest = new LinkedHashSet<>(all);
-        (expect.never().contains(kind.label()) ? problems() : unexpectedFindings())
+        var rest = new LinkedHashSet<>(findings);
+        (expectations.never().contains(kind.label()) ? problems() : unexpectedFindings())
                 .forEach(rest::remove);
         return Optional.of(List.copyOf(rest))
                 .filter(it -> !it.isEmpty())
@@ -110,7 +112,7 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
                 findings.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        ProgramFinding::subject,
+                                        ProgramFinding::deduplicationKey,
                                         LinkedHashMap::new,
                                         Collectors.toList()))
                         .values();

@@ -14,16 +14,16 @@ import java.util.Optional;
 /// fault, and no call left hanging. The absence of a long wait is not enough for the liveness
 /// check, since a client may be stuck between calls, or be refused every time.
 ///
-/// @param periods the fault-free periods; not empty if there are series
-/// @param series grouped [by kind][CallSeries#byKind]
-/// @param bound the allowed wait
+/// @param faultFreePeriods the fault-free periods; not empty if there are series
+/// @param series grouped [by kind][CallSeries#regroupByCallKind]
+/// @param allowedWaitNanos the allowed wait
 /// @param maxPendingNanos how long a call may be pending when the run ends
 record RecoveryEvidence(
         Trace trace,
         Disruptions disruptions,
-        List<Interval> periods,
+        List<Interval> faultFreePeriods,
         List<CallSeries> series,
-        long bound,
+        long allowedWaitNanos,
         long maxPendingNanos) {
 
     /// Describes the missing evidence; empty if every client has recovered.
@@ -36,7 +36,7 @@ record RecoveryEvidence(
             return Optional.of("no call succeeded after the last fault");
         }
         return series.stream()
-                .filter(it -> !hasRecovered(it.attempts()) && !hasFinished(it.attempts()))
+                .filter(it -> !hasRecovered(it.attempts()) && !hasCompletedWork(it.attempts()))
                 .map(it ->
                         "%s had no successful %s after the last fault, or was only refused later"
                                 .formatted(it.client(), it.noun()))
@@ -44,23 +44,24 @@ record RecoveryEvidence(
     }
 
     private boolean hasRecovered(List<Attempt> attempts) {
-        var last = periods.getLast();
+        var last = faultFreePeriods.getLast();
         long success =
                 attempts.stream()
                         .filter(it -> it.ending() == Ending.SUCCEEDED)
-                        .mapToLong(Attempt::to)
+                        .mapToLong(Attempt::toNanos)
                         .max()
                         .orElse(-1);
         return success >= last.from()
                 && attempts.stream()
-                        .filter(it -> it.ending() == Ending.DECLINED && it.to() <= last.to())
-                        .noneMatch(it -> it.to() - success > bound);
+                        .filter(it -> it.ending() == Ending.DECLINED && it.toNanos() <= last.to())
+                        .noneMatch(it -> it.toNanos() - success > allowedWaitNanos);
     }
 
     /// Whether the client completed its work, as opposed to giving up.
-    private boolean hasFinished(List<Attempt> attempts) {
+    private boolean hasCompletedWork(List<Attempt> attempts) {
         var last = attempts.getLast();
-        return last.ending() == Ending.SUCCEEDED && disruptions.hasFinished(last.call().client());
+        return last.ending() == Ending.SUCCEEDED
+                && disruptions.hasExitedCleanly(last.call().client());
     }
 
     private Optional<String> describeHangingCall() {
@@ -68,22 +69,27 @@ record RecoveryEvidence(
                 .flatMap(it -> it.attempts().stream())
                 .filter(it -> it.ending() == Ending.UNKNOWN)
                 .map(Attempt::call)
-                .filter(this::mayHang)
+                .filter(this::mayBeHanging)
                 .map(it -> "%s reported no outcome of '%s'".formatted(it.client(), it))
                 .findFirst();
     }
 
-    private boolean mayHang(ClientCall call) {
-        long end = periods.getLast().to();
-        var open = new Interval(time(call.begin()), call.end().map(this::time).orElse(end));
-        long longest = periods.stream().mapToLong(open::overlap).max().orElseThrow();
-        boolean isPending = call.end().isEmpty();
+    private boolean mayBeHanging(ClientCall call) {
+        long end = faultFreePeriods.getLast().to();
+        var open =
+                new Interval(
+                        nanosOfEntry(call.invocationIndex()),
+                        call.endIndex().map(this::nanosOfEntry).orElse(end));
+        long longest = faultFreePeriods.stream().mapToLong(open::overlapLength).max().orElseThrow();
+        boolean isPending = call.endIndex().isEmpty();
         if (call.kind() == Operation.TAKE) {
-            return isPending && longest > bound && hasBacklog(call.object(), end - bound);
+            return isPending
+                    && longest > allowedWaitNanos
+                    && hasBacklog(call.object(), end - allowedWaitNanos);
         }
         return call.kind() == Operation.ACQUIRE
-                ? isPending && longest > bound
-                : longest > (isPending ? maxPendingNanos : bound);
+                ? isPending && longest > allowedWaitNanos
+                : longest > (isPending ? maxPendingNanos : allowedWaitNanos);
     }
 
     /// Whether a queue acknowledged more items before a given time than can have been taken.
@@ -96,7 +102,7 @@ record RecoveryEvidence(
         long added =
                 attempts.stream()
                         .filter(it -> it.call().kind() == Operation.ADD)
-                        .filter(it -> it.ending() == Ending.SUCCEEDED && it.to() < until)
+                        .filter(it -> it.ending() == Ending.SUCCEEDED && it.toNanos() < until)
                         .count();
         return added
                 > attempts.stream()
@@ -109,10 +115,10 @@ record RecoveryEvidence(
         return call.kind() == Operation.TAKE
                 && (call.status() == Status.OK
                         ? !call.result().isEmpty()
-                        : call.status() == Status.NO_RESPONSE && call.end().isPresent());
+                        : call.status() == Status.NO_RESPONSE && call.endIndex().isPresent());
     }
 
-    private long time(int entry) {
+    private long nanosOfEntry(int entry) {
         return trace.get(entry).time().nanos();
     }
 }

@@ -25,7 +25,7 @@ public final class RunChecks {
                                                             it,
                                                             run.scenario().system(),
                                                             run.trace(),
-                                                            run.clients())
+                                                            run.clientHistory())
                                                     .judge(run.isComplete()))
                                     .orElse(List.of()),
                     new ObservationCheck(),
@@ -33,39 +33,39 @@ public final class RunChecks {
                     new GoalCheck(),
                     new ThresholdCheck(),
                     new InvariantCheck(),
-                    FinishedRun::assertions,
+                    FinishedRun::assertionResults,
                     ProgramCheck::judge,
                     run ->
-                            run.progress().flatMap(it -> it.judge(run.isComplete())).stream()
+                            run.progressCheck().flatMap(it -> it.judge(run.isComplete())).stream()
                                     .toList(),
                     FailoverCheck::judge,
-                    RunChecks::severeFindings,
+                    RunChecks::judgeSevereFindings,
                     new CoverageCheck(),
-                    run -> SubstituteChecks.of(run.trace()));
+                    run -> SubstituteChecks.judgeRefusedRequests(run.trace()));
 
     private RunChecks() {}
 
-    public static Verdict verdict(FinishedRun run) {
+    public static Verdict computeVerdict(FinishedRun run) {
         var results = new ArrayList<Judgement>();
         CHECKS.forEach(check -> results.addAll(check.judge(run)));
-        var notes = notes(run);
-        LaunchHints.addTo(results, notes, run.scenario().system(), run.trace());
+        var notes = collectNotes(run);
+        LaunchHints.addHints(results, notes, run.scenario().system(), run.trace());
         var missing = new MissingWrites(run);
         var decided =
                 new InconclusiveRules(run).apply(results).stream().map(missing::refine).toList();
-        missing.remedy(decided).ifPresent(notes::add);
+        missing.settlingTimeHint(decided).ifPresent(notes::add);
         return new Verdict(decided, notes);
     }
 
     /// Programs have the progress check instead.
-    private static List<Judgement> severeFindings(FinishedRun run) {
+    private static List<Judgement> judgeSevereFindings(FinishedRun run) {
         return run.history().programs().isPresent()
                 ? List.of()
                 : new SevereFindingCheck(run.scenario(), run.measurements())
-                        .judge(Finding.grave(run.findings(), run.end()));
+                        .judge(Finding.grave(run.diagnosisFindings(), run.endTime()));
     }
 
-    private static List<Note> notes(FinishedRun run) {
+    private static List<Note> collectNotes(FinishedRun run) {
         var system = run.scenario().system();
         var notes = new ArrayList<>(SubstituteChecks.notes(run.trace(), system));
         if (system instanceof Programs programs) {
@@ -77,7 +77,7 @@ public final class RunChecks {
             notes.addAll(OrchestrationNotes.of(programs, run));
         }
         ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));
-        var servers = run.clients().ignoredServers();
+        var servers = run.clientHistory().ignoredServers();
         if (!servers.isEmpty()) {
             notes.add(
                     new Note(

@@ -24,7 +24,7 @@ final class ServerNotes {
     static List<Note> of(Programs programs, Trace trace) {
         var notes = new ArrayList<Note>();
         for (var name : programs.programs().keySet()) {
-            ServerChoice.real(programs.resolvedSettings(name))
+            ServerChoice.realServerOf(programs.resolvedSettings(name))
                     .ifPresent(real ->
                             notes.add(
                                     new Note(

@@ -78,7 +78,7 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
         return unexpected.values().stream()
                 .map(finding ->
                         new Judgement(
-                                CheckKind.SEVERE_FINDING.of(finding.label()),
+                                CheckKind.SEVERE_FINDING.idWithKey(finding.label()),
                                 Concern.LIVENESS,
                                 Answer.INCONCLUSIVE,
                                 "no expectation covers this finding: %s; list it under never, sometimes or tolerates, or add a goal under eventually"
@@ -97,8 +97,8 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
                 || Stream.concat(expect.never().stream(), expect.sometimes().stream())
                         .flatMap(label -> Diagnosis.named(label).stream())
                         .anyMatch(kind -> isRelatedDiagnosis(kind.name(), finding))
-                || isTroubleObserved()
-                || isTroubleCounted();
+                || expectsTroubleEvent()
+                || hasThresholdOnTroubleCount();
     }
 
     /// If the scenario checks anything at all, an abandoned shard is assumed to be intended.
@@ -113,7 +113,7 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
                 || RELATED_DIAGNOSES.getOrDefault(finding.label(), Set.of()).contains(kind);
     }
 
-    private boolean isTroubleObserved() {
+    private boolean expectsTroubleEvent() {
         var expect = scenario.expect();
         return Stream.concat(
                         expect.observed().stream()
@@ -124,7 +124,7 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
     }
 
     /// Whether a threshold bounds a nonzero count of escalations, deferrals or quorum losses.
-    private boolean isTroubleCounted() {
+    private boolean hasThresholdOnTroubleCount() {
         return scenario.thresholds().keySet().stream()
                 .filter(measured -> TROUBLE_METRICS.contains(Judge.part(measured).metric().key()))
                 .map(measured -> measurements.get(Judge.part(measured).name()))

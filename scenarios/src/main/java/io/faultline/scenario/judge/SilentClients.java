@@ -20,8 +20,8 @@ final class SilentClients {
 
     private final List<CallSeries> series;
     private final Disruptions disruptions;
-    private final List<Interval> disrupted;
-    private final Interval period;
+    private final List<Interval> disruptedPeriods;
+    private final Interval lastFaultFreePeriod;
     private final Set<String> declaredClients;
     private final long suspiciousSilenceNanos;
 
@@ -31,20 +31,20 @@ final class SilentClients {
     /// The time after the last response to a series.
     record Lull(CallSeries series, Interval span) {}
 
-    /// @param period the last fault-free period
+    /// @param lastFaultFreePeriod the last fault-free period
     /// @param suspiciousSilenceNanos the silence that is tolerated of a client that has worked for
     ///   as long
     SilentClients(
             Scenario scenario,
             List<CallSeries> series,
             Disruptions disruptions,
-            Interval period,
+            Interval lastFaultFreePeriod,
             long suspiciousSilenceNanos) {
         this.series = series;
         this.disruptions = disruptions;
-        this.period = period;
+        this.lastFaultFreePeriod = lastFaultFreePeriod;
         this.suspiciousSilenceNanos = suspiciousSilenceNanos;
-        disrupted = disruptions.all();
+        disruptedPeriods = disruptions.mergedIntervals();
         declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
         var phases = scenario.phases();
         steadyLoadSince =
@@ -56,25 +56,26 @@ final class SilentClients {
 
     /// The first series that got no response for unusually long, until the period ended.
     Optional<Lull> firstUnusualLull() {
-        return lulls().findFirst();
+        return findSilences().findFirst();
     }
 
     /// A running client that stopped all its calls during the last fault or soon after it, which
     /// suggests that the fault is the cause. Lock calls do not count: they often depend on a role.
     Optional<Lull> lullSinceLastFault(long within) {
         long fault =
-                disrupted.stream()
-                        .filter(it -> it.to() <= period.from())
+                disruptedPeriods.stream()
+                        .filter(it -> it.to() <= lastFaultFreePeriod.from())
                         .mapToLong(Interval::from)
                         .max()
-                        .orElse(period.from());
-        return lulls().filter(it -> it.span.from() >= fault)
-                .filter(it -> it.span.from() - period.from() <= within)
+                        .orElse(lastFaultFreePeriod.from());
+        return findSilences()
+                .filter(it -> it.span.from() >= fault)
+                .filter(it -> it.span.from() - lastFaultFreePeriod.from() <= within)
                 .filter(it ->
-                        it.span.to() - Math.max(period.from(), steadyLoadSince)
+                        it.span.to() - Math.max(lastFaultFreePeriod.from(), steadyLoadSince)
                                 >= suspiciousSilenceNanos)
                 .filter(it -> it.span.length() >= suspiciousSilenceNanos)
-                .filter(it -> it.series.attempts().getFirst().from() < fault)
+                .filter(it -> it.series.attempts().getFirst().fromNanos() < fault)
                 .filter(it -> !it.series.attempts().getLast().call().kind().isOfLocks())
                 .filter(it ->
                         seriesOf(it.series.client())
@@ -85,17 +86,17 @@ final class SilentClients {
                 .findFirst();
     }
 
-    private Stream<Lull> lulls() {
+    private Stream<Lull> findSilences() {
         return series.stream()
-                .filter(it -> !mayBlock(it) && !holdsLock(it))
-                .map(this::lull)
-                .filter(this::isUnusual);
+                .filter(it -> !hasBlockingCalls(it) && !holdsLock(it))
+                .map(this::silenceAfterLastResponse)
+                .filter(this::isUnusuallyLong);
     }
 
     /// Whether a series waits for an item or a lock; [RecoveryEvidence] decides such calls.
-    private static boolean mayBlock(CallSeries calls) {
+    private static boolean hasBlockingCalls(CallSeries calls) {
         var last = calls.attempts().getLast().call();
-        return last.end().isEmpty()
+        return last.endIndex().isEmpty()
                 && (last.kind() == Operation.TAKE || last.kind() == Operation.ACQUIRE);
     }
 
@@ -105,39 +106,45 @@ final class SilentClients {
         return last.call().kind() == Operation.ACQUIRE && last.ending() == Ending.SUCCEEDED;
     }
 
-    private Lull lull(CallSeries calls) {
+    private Lull silenceAfterLastResponse(CallSeries calls) {
         boolean isDone =
                 declaredClients.contains(calls.client())
-                        || disruptions.hasFinished(calls.client())
+                        || disruptions.hasExitedCleanly(calls.client())
                         || seriesOf(calls.client())
-                                .anyMatch(it -> follows(it, calls) || mayBlock(it));
-        long until = isDone ? Math.min(lastCallTime(calls), period.to()) : period.to();
-        return new Lull(calls, new Interval(calls.lastResponse(period.to()), until));
+                                .anyMatch(it -> takesOverFrom(it, calls) || hasBlockingCalls(it));
+        long until =
+                isDone
+                        ? Math.min(lastCallTime(calls), lastFaultFreePeriod.to())
+                        : lastFaultFreePeriod.to();
+        return new Lull(
+                calls, new Interval(calls.lastResponseNanos(lastFaultFreePeriod.to()), until));
     }
 
     /// Whether a client moved on from one series to another, as from writing to verifying. If their
     /// calls alternated, they may come from two threads, of which one is stuck.
-    private static boolean follows(CallSeries next, CallSeries previous) {
-        long first = previous.attempts().getFirst().from();
+    private static boolean takesOverFrom(CallSeries next, CallSeries previous) {
+        long first = previous.attempts().getFirst().fromNanos();
         return next.attempts().stream()
-                .filter(it -> it.from() > first)
+                .filter(it -> it.fromNanos() > first)
                 .findFirst()
-                .filter(it -> it.from() > lastCallTime(previous))
+                .filter(it -> it.fromNanos() > lastCallTime(previous))
                 .isPresent();
     }
 
-    private boolean isUnusual(Lull lull) {
+    private boolean isUnusuallyLong(Lull lull) {
         long recovery =
                 lull.series.attempts().stream()
-                        .filter(it -> it.ending().isResponse() && it.to() >= period.from())
-                        .mapToLong(Attempt::to)
+                        .filter(it ->
+                                it.ending().isResponse()
+                                        && it.toNanos() >= lastFaultFreePeriod.from())
+                        .mapToLong(Attempt::toNanos)
                         .min()
-                        .orElse(period.to());
+                        .orElse(lastFaultFreePeriod.to());
         long tolerated =
                 Math.min(
                         suspiciousSilenceNanos,
                         Math.max(ClientStall.MIN_FINAL_WAIT_NANOS, lull.span.from() - recovery));
-        return lull.span.overlap(period)
+        return lull.span.overlapLength(lastFaultFreePeriod)
                 > Math.max(tolerated, USUAL_PAUSE_FACTOR * usualSilenceNanos(lull.series));
     }
 
@@ -147,16 +154,16 @@ final class SilentClients {
         long slowest = 0;
         Attempt latest = calls.attempts().getFirst();
         for (var attempt : calls.attempts()) {
-            if (latest.ending().isResponse() && latest.to() >= steadyLoadSince) {
-                var between = new Interval(latest.to(), attempt.from());
-                long excused = disrupted.stream().mapToLong(between::overlap).sum();
+            if (latest.ending().isResponse() && latest.toNanos() >= steadyLoadSince) {
+                var between = new Interval(latest.toNanos(), attempt.fromNanos());
+                long excused = disruptedPeriods.stream().mapToLong(between::overlapLength).sum();
                 pause = Math.max(pause, between.length() - excused);
             }
             if (attempt.ending() == Ending.SUCCEEDED
-                    && attempt.to() < disruptions.firstFaultTime()) {
+                    && attempt.toNanos() < disruptions.firstFaultTime()) {
                 slowest = Math.max(slowest, attempt.durationNanos());
             }
-            latest = attempt.to() >= latest.to() ? attempt : latest;
+            latest = attempt.toNanos() >= latest.toNanos() ? attempt : latest;
         }
         return pause + slowest;
     }
@@ -166,6 +173,6 @@ final class SilentClients {
     }
 
     private static long lastCallTime(CallSeries calls) {
-        return calls.attempts().stream().mapToLong(Attempt::to).max().orElseThrow();
+        return calls.attempts().stream().mapToLong(Attempt::toNanos).max().orElseThrow();
     }
 }

@@ -43,7 +43,7 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
     public static StartupFailure ofCleanExit(Trace trace, Trace.Entry exit) {
         for (var entry : trace.only(Printed.class)) {
             var line = ((Printed) entry.what()).line();
-            if (entry.actor().equals(exit.actor()) && ExitCauses.isSentence(line)) {
+            if (entry.actor().equals(exit.actor()) && ExitCauses.isUnindentedText(line)) {
                 return new StartupFailure(exit, List.of(line));
             }
         }
@@ -59,7 +59,7 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
 
     private boolean isExpectedBy(ExpectedObservation expected) {
         return expected.pattern().kind().equals(ProgramExited.class)
-                && expected.by().map(program()::equals).orElse(true);
+                && expected.by().map(programName()::equals).orElse(true);
     }
 
     /// All start-up failures in order, without programs that worked after a restart.
@@ -108,7 +108,7 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
             var line = ((Printed) entry.what()).line();
             if (entry.index() < before
                     && hosts.test(entry.actor())
-                    && ExitCauses.EXCEPTION.matcher(line).matches()) {
+                    && ExitCauses.EXCEPTION_LINE_PATTERN.matcher(line).matches()) {
                 last = Optional.of(Printable.sanitize(line));
             }
         }
@@ -116,7 +116,7 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
     }
 
     /// The name of the program.
-    public String program() {
+    public String programName() {
         return exit.actor();
     }
 
@@ -125,7 +125,7 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
         int code = ((ProgramExited) exit.what()).code();
         return "%s exited at %s with exit code %s%s%s"
                 .formatted(
-                        program(),
+                        programName(),
                         exit.time(),
                         code,
                         code == 0 ? " before it listened on a port (check its 'arguments')" : "",
@@ -136,11 +136,11 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
 
     public Judgement judgement() {
         return new Judgement(
-                        CheckKind.STARTUP.id(),
+                        CheckKind.STARTUP.idWithoutKey(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         description(),
                         OptionalInt.of(exit.index()))
-                .about(List.of(program()));
+                .about(List.of(programName()));
     }
 }

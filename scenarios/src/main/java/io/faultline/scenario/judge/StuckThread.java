@@ -44,7 +44,7 @@ record StuckThread(Trace.Entry entry) {
     Judgement judgement() {
         var thread = (ThreadStuck) entry.what();
         return new Judgement(
-                        CheckKind.THREAD_PROGRESS.id(),
+                        CheckKind.THREAD_PROGRESS.idWithoutKey(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         "thread '%s' of %s %s, until the run ends"

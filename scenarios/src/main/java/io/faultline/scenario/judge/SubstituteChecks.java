@@ -28,29 +28,35 @@ public final class SubstituteChecks {
 
     /// A substitute on a host, and the first request that it refused.
     private record Use(
-            String host, Substitute substitute, Optional<Annotation<RequestUnsupported>> refusal) {}
+            String host,
+            Substitute substitute,
+            Optional<Annotation<RequestUnsupported>> firstRefusal) {}
 
     /// Returns an inconclusive result for each substitute that refused a request.
-    public static List<Judgement> of(Trace trace) {
-        return uses(trace).stream()
-                .flatMap(use -> use.refusal.map(it -> unsupported(use, it)).stream())
+    public static List<Judgement> judgeRefusedRequests(Trace trace) {
+        return findUses(trace).stream()
+                .flatMap(use -> use.firstRefusal.map(it -> inconclusiveResultFor(use, it)).stream())
                 .toList();
     }
 
     static List<Note> notes(Trace trace, SystemUnderTest system) {
-        return uses(trace).stream()
+        return findUses(trace).stream()
                 .map(it ->
                         ServerNotes.whySubstituted(system, it.host)
                                 .map(why ->
                                         new Note(
                                                 Note.FALLBACK_TOPIC,
-                                                it.substitute.notice(it.host) + ": " + why))
+                                                it.substitute.substitutionNotice(it.host)
+                                                        + ": "
+                                                        + why))
                                 .orElseGet(() ->
-                                        new Note("substitute", it.substitute.notice(it.host))))
+                                        new Note(
+                                                "substitute",
+                                                it.substitute.substitutionNotice(it.host))))
                 .toList();
     }
 
-    private static Collection<Use> uses(Trace trace) {
+    private static Collection<Use> findUses(Trace trace) {
         var refusals = Annotation.in(trace, RequestUnsupported.class);
         var uses = new LinkedHashMap<String, Use>();
         for (var start : Annotation.in(trace, SubstituteStarted.class)) {
@@ -63,18 +69,19 @@ public final class SubstituteChecks {
     }
 
     static Optional<Limitation> firstRefusal(Trace trace) {
-        return of(trace).stream()
+        return judgeRefusedRequests(trace).stream()
                 .min(Comparator.comparingInt(check -> check.witness().getAsInt()))
                 .map(check -> new Limitation(check, trace.get(check.witness().getAsInt()).time()));
     }
 
-    private static Judgement unsupported(Use use, Annotation<RequestUnsupported> refusal) {
+    private static Judgement inconclusiveResultFor(
+            Use use, Annotation<RequestUnsupported> refusal) {
         var kind =
                 use.substitute == Substitute.ROCKSDB
                         ? CheckKind.SUPPORTED_ROCKSDB_CALLS
                         : CheckKind.SUPPORTED_REQUESTS;
         return new Judgement(
-                kind.of(use.host),
+                kind.idWithKey(use.host),
                 Concern.COMPLETION,
                 Answer.INCONCLUSIVE,
                 refusal.value().message() + " (a limitation of Faultline)",

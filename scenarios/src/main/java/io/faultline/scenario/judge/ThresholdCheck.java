@@ -18,7 +18,7 @@ public final class ThresholdCheck implements Check {
 
     /// The error rate that goes with a count of programs' failed calls. It is empty in a run in
     /// which no call ended.
-    public static Optional<Part> errorRate(Part part, Frame frame) {
+    public static Optional<Part> matchingErrorRateMetric(Part part, Frame frame) {
         return part.metric() == Metrics.REQUESTS_FAILED && frame.ofPrograms()
                 ? Optional.of(new Part(ProgramMetrics.ERROR_RATE, part.tags()))
                 : Optional.empty();
@@ -32,7 +32,7 @@ public final class ThresholdCheck implements Check {
             var part = Judge.part(threshold.getKey());
             // That no call failed proves nothing if there were no calls.
             var measurement =
-                    errorRate(part, Judge.frame(run.scenario()))
+                    matchingErrorRateMetric(part, Judge.frame(run.scenario()))
                             .map(rate -> measurements.get(rate.name()))
                             .filter(Measurement::isEmpty)
                             .orElse(measurements.get(part.name()));

@@ -41,7 +41,7 @@ public record UndetectedOutage(PartitionId partition, SimTime since) {
     }
 
     /// The inconclusive result that replaces a passed `never` check.
-    public Judgement judgement(CheckId expected, SimTime end) {
+    public Judgement toInconclusiveResult(CheckId expected, SimTime end) {
         return new Judgement(
                 expected,
                 Concern.COVERAGE,

@@ -27,8 +27,8 @@ public record UnexpectedFindings(FinishedRun run) {
     /// The findings to report beside the verdict, the worst first.
     public List<UnexpectedFinding> findingsToReport() {
         var found = new ArrayList<>(findingsNotInScenario());
-        run.progress().flatMap(ClientProgressCheck::undecidedFinding).ifPresent(found::add);
-        return run.expect().never().contains(Judge.ANYTHING)
+        run.progressCheck().flatMap(ClientProgressCheck::undecidedFinding).ifPresent(found::add);
+        return run.expectations().never().contains(Judge.ANYTHING)
                 ? found.stream().filter(it -> it.check().isEmpty()).toList()
                 : List.copyOf(found);
     }
@@ -39,7 +39,7 @@ public record UnexpectedFindings(FinishedRun run) {
         var breaches = new ArrayList<UnexpectedFinding>();
         for (var promise : Invariant.promises()) {
             if (promise.isImplied()
-                    && !InvariantCheck.isRequired(promise, run.expect())
+                    && !InvariantCheck.isRequired(promise, run.expectations())
                     && !isNamedInScenario(promise)
                     && !mandates.holds(promise)) {
                 breaches.add(
@@ -47,20 +47,21 @@ public record UnexpectedFindings(FinishedRun run) {
                                 promise.key(),
                                 promise.harm().orElseThrow(),
                                 promise.judge(mandates),
-                                mandates.trace()));
+                                mandates.controllerTrace()));
             }
         }
-        new ProgramCheck(run.scenario(), mandates.trace())
+        new ProgramCheck(run.scenario(), mandates.controllerTrace())
                 .uncaughtExceptions()
                 .ifPresent(breaches::add);
         ProgramFindings.in(run).forEach(it -> it.asUnexpectedFinding().ifPresent(breaches::add));
-        lostAppends().ifPresent(breaches::add);
-        return UnexpectedFinding.of(run.findings(), this::isNamedInScenario, breaches, run.end());
+        findLostAppends().ifPresent(breaches::add);
+        return UnexpectedFinding.of(
+                run.diagnosisFindings(), this::isNamedInScenario, breaches, run.endTime());
     }
 
     /// Isolation levels that ignore real time allow a database to end without committed data.
-    private Optional<UnexpectedFinding> lostAppends() {
-        var expect = run.expect();
+    private Optional<UnexpectedFinding> findLostAppends() {
+        var expect = run.expectations();
         var durable =
                 Stream.of(
                                 HistoryCheck.AT_LEAST_ONCE,
@@ -73,8 +74,8 @@ public record UnexpectedFindings(FinishedRun run) {
                 .anyMatch(durable::contains)) {
             return Optional.empty();
         }
-        var check = CheckKind.INVARIANT.of(durable.getFirst());
-        return IsolationLevel.lostAppends(run.clients()).stream()
+        var check = CheckKind.INVARIANT.idWithKey(durable.getFirst());
+        return IsolationLevel.findLostAppends(run.clientHistory()).stream()
                 .findFirst()
                 .map(loss ->
                         new Judgement(
@@ -87,12 +88,12 @@ public record UnexpectedFindings(FinishedRun run) {
     }
 
     private boolean isNamedInScenario(Invariant promise) {
-        return run.expect().breaks().contains(promise.key())
-                || run.expect().tolerates().contains(promise.key());
+        return run.expectations().breaks().contains(promise.key())
+                || run.expectations().tolerates().contains(promise.key());
     }
 
     private boolean isNamedInScenario(Finding finding) {
-        var expect = run.expect();
+        var expect = run.expectations();
         return Stream.of(expect.never(), expect.sometimes(), expect.tolerates())
                 .flatMap(List::stream)
                 .anyMatch(finding::is);

@@ -22,7 +22,7 @@ import java.util.Set;
 final class UnplannedExits {
 
     private static final int MAX_QUOTE_LENGTH = 300;
-    private static final Duration WRAPPER_DELAY = Duration.ofMillis(100);
+    private static final Duration MAX_WRAPPER_EXIT_DELAY = Duration.ofMillis(100);
 
     private final FinishedRun run;
     private final ExitCauses causes = new ExitCauses();
@@ -51,7 +51,7 @@ final class UnplannedExits {
 
     private void read(Trace.Entry entry) {
         if (entry.what() instanceof ProcessCrashed(var executable, var cause)) {
-            add(entry, "had a process of %s crash with %s".formatted(executable, cause));
+            addFinding(entry, "had a process of %s crash with %s".formatted(executable, cause));
         } else if (healthRestartsByIndex.containsKey(entry.index())) {
             var sentence =
                     "at %s: %s was stopped by its health check: %s"
@@ -65,11 +65,11 @@ final class UnplannedExits {
                             List.of(entry.actor(), HealthRestart.class),
                             sentence,
                             true,
-                            isDiagnosed(entry)));
+                            isPartOfRestartLoopOrCascade(entry)));
         } else if (entry.what() instanceof ProgramExited(int code)
                 && isUnplanned(entry, code)
-                && !followsCrash(entry)) {
-            add(entry, "exited with code " + code);
+                && !isWrapperExitAfterCrash(entry)) {
+            addFinding(entry, "exited with code " + code);
         }
         causes.read(entry);
     }
@@ -80,17 +80,17 @@ final class UnplannedExits {
     }
 
     /// A wrapper such as `npm` or a shell exits right after its child.
-    private boolean followsCrash(Trace.Entry exit) {
+    private boolean isWrapperExitAfterCrash(Trace.Entry exit) {
         if (findings.isEmpty()) {
             return false;
         }
         var last = findings.getLast().witness();
         return last.what() instanceof ProcessCrashed
                 && last.actor().equals(exit.actor())
-                && exit.time().since(last.time()).compareTo(WRAPPER_DELAY) <= 0;
+                && exit.time().since(last.time()).compareTo(MAX_WRAPPER_EXIT_DELAY) <= 0;
     }
 
-    private void add(Trace.Entry entry, String what) {
+    private void addFinding(Trace.Entry entry, String what) {
         var cause = causes.causeOf(entry);
         var detail =
                 cause.error()
@@ -102,13 +102,15 @@ final class UnplannedExits {
                                                         + excerpt(it)))
                         .orElse(", without any output");
         boolean isExpected =
-                run.expect().observed().stream()
+                run.expectations().observed().stream()
                         .anyMatch(it ->
                                 it.count().orElse(1) > 0
                                         && it.pattern()
                                                 .matches(entry.what(), entry.actor(), it.by()));
         boolean isFalseStart =
-                run.startupFailure().filter(it -> it.program().equals(entry.actor())).isPresent();
+                run.startupFailure()
+                        .filter(it -> it.programName().equals(entry.actor()))
+                        .isPresent();
         if (!isExpected) {
             findings.add(
                     new ProgramFinding(
@@ -119,13 +121,15 @@ final class UnplannedExits {
                                     cause.error().map(it -> it.split(":", 2)[0])),
                             "at %s: %s %s%s".formatted(entry.time(), entry.actor(), what, detail),
                             true,
-                            cause.crash().isPresent() || isFalseStart || isDiagnosed(entry)));
+                            cause.crashEntry().isPresent()
+                                    || isFalseStart
+                                    || isPartOfRestartLoopOrCascade(entry)));
         }
     }
 
     /// Whether an exit is part of a restart loop or of a cascade, which then names the failure.
-    private boolean isDiagnosed(Trace.Entry exit) {
-        return run.findings().stream()
+    private boolean isPartOfRestartLoopOrCascade(Trace.Entry exit) {
+        return run.diagnosisFindings().stream()
                 .filter(it ->
                         it.isCertain()
                                 && !exit.time().isBefore(it.from())

@@ -26,22 +26,23 @@ public final class UnreachedAddresses {
     private UnreachedAddresses() {}
 
     /// Clients report their own failures, and the settings of services are Faultline's.
-    private static Stream<UnreachedAddress> ofPrograms(
+    private static Stream<UnreachedAddress> unreachedByUserPrograms(
             SystemUnderTest system, SimulationOutput output) {
         return output.unreached().stream()
                 .filter(it ->
-                        system.hosts().contains(it.host()) && system.service(it.host()).isEmpty());
+                        system.expandName().contains(it.host())
+                                && system.serviceKind(it.host()).isEmpty());
     }
 
     /// One sentence for each address, in the order of their first attempts.
     public static List<String> descriptions(SystemUnderTest system, SimulationOutput output) {
-        return ofPrograms(system, output).map(it -> describe(it, system)).toList();
+        return unreachedByUserPrograms(system, output).map(it -> describe(it, system)).toList();
     }
 
     static List<ProgramFinding> in(FinishedRun run) {
-        return ofPrograms(run.scenario().system(), run.output())
+        return unreachedByUserPrograms(run.scenario().system(), run.output())
                 .flatMap(it ->
-                        witness(it, run.trace()).stream()
+                        findWitnessEntry(it, run.trace()).stream()
                                 .map(entry ->
                                         new ProgramFinding(
                                                 entry,
@@ -53,7 +54,7 @@ public final class UnreachedAddresses {
     }
 
     /// The line with which the program reacts to its first attempt, or else its start.
-    private static Optional<Trace.Entry> witness(UnreachedAddress address, Trace trace) {
+    private static Optional<Trace.Entry> findWitnessEntry(UnreachedAddress address, Trace trace) {
         var last = address.first().plus(MAX_REPORT_DELAY);
         for (int i = address.entry(); i < trace.size() && !trace.get(i).time().isAfter(last); i++) {
             if (trace.get(i).what() instanceof Printed
@@ -89,10 +90,10 @@ public final class UnreachedAddresses {
                                                 .formatted(
                                                         Observability.formatHostList(others),
                                                         others.size() == 1 ? "listens" : "listen",
-                                                        forwardHint(address, system))));
+                                                        forwardSettingHint(address, system))));
     }
 
-    private static String forwardHint(UnreachedAddress address, SystemUnderTest system) {
+    private static String forwardSettingHint(UnreachedAddress address, SystemUnderTest system) {
         if (address.reason() != Reason.NO_LISTENER || !(system instanceof Programs programs)) {
             return "";
         }

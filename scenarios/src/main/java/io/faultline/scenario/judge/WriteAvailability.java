@@ -18,9 +18,13 @@ import java.util.OptionalInt;
 /// These clients keep writing after chaos until they succeed, so a run that ends with failed writes
 /// has not shown a recovery.
 ///
-/// @param period the last fault-free period, which lasts until the end of the run
-/// @param bound for how long writes may fail while reads succeed
-record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, long bound) {
+/// @param lastFaultFreePeriod the last fault-free period, which lasts until the end of the run
+/// @param maxWriteOutageNanos for how long writes may fail while reads succeed
+record WriteAvailability(
+        Trace trace,
+        List<ClientCall> calls,
+        Interval lastFaultFreePeriod,
+        long maxWriteOutageNanos) {
 
     private static final int MAX_QUOTE_LENGTH = 160;
 
@@ -28,30 +32,35 @@ record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, l
     Optional<Judgement> judge(String client) {
         var own =
                 calls.stream()
-                        .filter(it -> it.client().equals(client) && it.end().isPresent())
+                        .filter(it -> it.client().equals(client) && it.endIndex().isPresent())
                         .toList();
         var success =
                 own.stream()
-                        .filter(it -> it.writes() && it.status() == Status.OK)
-                        .mapToLong(this::end)
+                        .filter(it -> it.requestsChange() && it.status() == Status.OK)
+                        .mapToLong(this::endNanosOf)
                         .max();
-        long from = Math.max(period.from(), success.orElse(Long.MAX_VALUE));
-        var later = own.stream().filter(it -> trace.get(it.begin()).time().nanos() > from).toList();
-        var failed = later.stream().filter(ClientCall::writes).toList();
+        long from = Math.max(lastFaultFreePeriod.from(), success.orElse(Long.MAX_VALUE));
+        var later =
+                own.stream()
+                        .filter(it -> trace.get(it.invocationIndex()).time().nanos() > from)
+                        .toList();
+        var failed = later.stream().filter(ClientCall::requestsChange).toList();
         if (failed.size() < 2) {
             return Optional.empty();
         }
         var last = failed.getLast();
-        int witness = last.end().orElseThrow();
+        int witness = last.endIndex().orElseThrow();
         boolean isReadable =
-                later.stream().anyMatch(it -> it.status() == Status.OK && end(it) < end(last));
-        boolean isViolated = isReadable && end(last) - from >= bound;
+                later.stream()
+                        .anyMatch(it ->
+                                it.status() == Status.OK && endNanosOf(it) < endNanosOf(last));
+        boolean isViolated = isReadable && endNanosOf(last) - from >= maxWriteOutageNanos;
         var finding =
                 "%s had no successful write from %s to %s, with no fault active: %s failed, the last with '%s'; %s"
                         .formatted(
                                 client,
                                 new SimTime(from),
-                                new SimTime(end(last)),
+                                new SimTime(endNanosOf(last)),
                                 Quantity.count(failed.size(), "write"),
                                 excerpt(witness),
                                 isViolated
@@ -61,15 +70,15 @@ record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, l
                                                 + " phases.quiet");
         return Optional.of(
                 new Judgement(
-                        CheckKind.CLIENT_PROGRESS.id(),
+                        CheckKind.CLIENT_PROGRESS.idWithoutKey(),
                         Concern.LIVENESS,
                         isViolated ? Answer.VIOLATED : Answer.INCONCLUSIVE,
                         finding,
                         OptionalInt.of(witness)));
     }
 
-    private long end(ClientCall call) {
-        return trace.get(call.end().orElseThrow()).time().nanos();
+    private long endNanosOf(ClientCall call) {
+        return trace.get(call.endIndex().orElseThrow()).time().nanos();
     }
 
     private String excerpt(int entry) {

@@ -42,7 +42,7 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
                         .read(Source.of(file), Map.of())
-                        .build()
+                        .buildPrograms()
                         .scenario();
         var given = context.getConfigurationParameter(SEEDS_PARAMETER).orElse(test.seeds());
         var seeds = given.isBlank() ? Seeds.from(scenario.seed(), 1) : Seeds.parse(given);

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 /// One seed of a scenario file. It runs as `faultline run` does, so the verdict and the results are
 /// the same as on the command line.
 ///
-/// @param results the directory for the results, which are kept only if the run fails
-record SeedRun(Path file, long seed, Path results) {
+/// @param resultsDirectory the directory for the results, which are kept only if the run fails
+record SeedRun(Path scenarioFile, long seed, Path resultsDirectory) {
 
     /// @throws AssertionError unless all expectations held
     void assertExpectationsHold() throws IOException {
@@ -26,9 +26,9 @@ record SeedRun(Path file, long seed, Path results) {
                         writer,
                         writer,
                         "run",
-                        file.toAbsolutePath().toString(),
+                        scenarioFile.toAbsolutePath().toString(),
                         "--seed=" + seed,
-                        "--out=" + results,
+                        "--out=" + resultsDirectory,
                         "--quiet",
                         "--no-color");
         if (code != 0) {
@@ -38,22 +38,22 @@ record SeedRun(Path file, long seed, Path results) {
     }
 
     private void deleteResults() throws IOException {
-        if (Files.isDirectory(results)) {
-            FileTree.createOrClear(results);
-            Files.delete(results);
+        if (Files.isDirectory(resultsDirectory)) {
+            FileTree.createOrClear(resultsDirectory);
+            Files.delete(resultsDirectory);
         }
     }
 
     /// The user's project has no `./faultline`, so commands start with a [TestLauncher].
     private String failureMessage(String output) throws IOException {
-        var launcher = TestLauncher.write(results);
+        var launcher = TestLauncher.prepareLaunchCommand(resultsDirectory);
         var text =
                 "seed %s of %s: %s\n"
                         .formatted(
                                 seed,
-                                file,
+                                scenarioFile,
                                 output.strip().replace(": ./faultline ", ": " + launcher + " "));
-        var directory = results.toAbsolutePath();
+        var directory = resultsDirectory.toAbsolutePath();
         var report = directory.resolve("report.html");
         return Files.exists(report)
                 ? text

@@ -22,7 +22,7 @@ final class TestLauncher {
 
     /// Writes the argument file into a directory, and returns the command, which works in any
     /// working directory.
-    static String write(Path directory) throws IOException {
+    static String prepareLaunchCommand(Path directory) throws IOException {
         var file = Files.createDirectories(directory).toAbsolutePath().resolve("faultline.args");
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var command = ShellWords.quoted(java.toString()) + " " + ShellWords.quoted("@" + file);
@@ -37,7 +37,10 @@ final class TestLauncher {
                         Main.class.getName());
         // The launcher reads the file as it reads its command line, in the system's encoding.
         var charset = Charset.forName(System.getProperty("native.encoding"));
-        var text = arguments.map(TestLauncher::quoted).collect(Collectors.joining("\n", "", "\n"));
+        var text =
+                arguments
+                        .map(TestLauncher::quoteArgument)
+                        .collect(Collectors.joining("\n", "", "\n"));
         Files.write(file, text.getBytes(charset));
         return command;
     }
@@ -48,7 +51,7 @@ final class TestLauncher {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static String quoted(String argument) {
+    private static String quoteArgument(String argument) {
         return '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

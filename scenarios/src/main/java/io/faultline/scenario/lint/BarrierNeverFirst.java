@@ -71,7 +71,7 @@ public record BarrierNeverFirst() implements LintRule {
                 Setting.of(written, SETTINGS_PREFIX + "strikes"),
                 Setting.of(written, SETTINGS_PREFIX + "confirm"),
                 Setting.of(written, "protocol.barrier.timeout"),
-                detector.setting(written, "suspect"),
-                detector.setting(written, "check"));
+                detector.settingOrEffectiveTimeout(written, "suspect"),
+                detector.settingOrEffectiveTimeout(written, "check"));
     }
 }

@@ -20,7 +20,7 @@ public record CheckpointsTimeOut() implements LintRule {
     public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().recovery().strategy()
                         instanceof Restore(var checkpoints, _)
-                ? checkpoints.deadline().stream()
+                ? checkpoints.abortTimeout().stream()
                         .filter(deadline -> checkpoints.fullWriteTime().compareTo(deadline) > 0)
                         .flatMap(deadline -> report(written, checkpoints, deadline))
                 : Stream.empty();

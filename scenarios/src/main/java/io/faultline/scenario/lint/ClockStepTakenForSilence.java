@@ -62,17 +62,18 @@ public record ClockStepTakenForSilence() implements LintRule {
                 "a step of %s + %s %s > %s %s"
                         .formatted(
                                 RoundedDurations.formatRounded(step),
-                                detector.name(written, "heartbeat"),
+                                detector.settingDisplayName(written, "heartbeat"),
                                 RoundedDurations.formatRounded(detector.heartbeatPeriod()),
-                                detector.name(written, key),
+                                detector.settingDisplayName(written, key),
                                 RoundedDurations.formatRounded(detector.maxToleratedSilence(key))),
-                detector.remediesToTolerate("suspect", longest.plus(margin(written, detector))),
-                detector.setting(written, key),
+                detector.remediesToTolerate(
+                        "suspect", longest.plus(probeResponseMargin(written, detector))),
+                detector.settingOrEffectiveTimeout(written, key),
                 Setting.of(written, path));
     }
 
     /// The clock can step while a probe is in flight, so its response needs time as well.
-    private static Duration margin(ParsedScenario written, DetectorTimeouts detector) {
+    private static Duration probeResponseMargin(ParsedScenario written, DetectorTimeouts detector) {
         var gap = Margins.maxHeartbeatGap(written.scenario(), detector.heartbeatPeriod());
         return detector.detector() instanceof Probe
                 ? gap.plus(Margins.maxRoundTrip(written.scenario()))

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 /// A lint finding: scenario settings that conflict under a [LintRule], with the consequence and the
 /// suggested fixes.
 ///
-/// @param rule the name of the violated rule
+/// @param ruleName the name of the violated rule
 /// @param consequence the effect on a run
-/// @param inequality the offending relation between the settings, with their values
+/// @param offendingRelation the offending relation between the settings, with their values
 /// @param settings the settings involved, the most relevant first
 /// @param remedies alternative fixes, the best first
 public record Contradiction(
-        String rule,
+        String ruleName,
         String consequence,
-        String inequality,
+        String offendingRelation,
         List<Setting> settings,
         List<Remedy> remedies) {
 
@@ -41,7 +41,7 @@ public record Contradiction(
     /// preset derives from them.
     Contradiction withVerifiedRemedies(ParsedScenario written, List<Remedy> verified) {
         var shown = settings.stream().flatMap(it -> it.sourceSettings(written)).distinct().toList();
-        return new Contradiction(rule, consequence, inequality, shown, verified);
+        return new Contradiction(ruleName, consequence, offendingRelation, shown, verified);
     }
 
     /// A setting that is involved in a contradiction.
@@ -70,15 +70,15 @@ public record Contradiction(
 
         /// The real system's name for a setting if a preset has one, or else the last key of its
         /// path.
-        static String name(ParsedScenario written, String path) {
-            return written.system()
-                    .flatMap(system -> system.nameOf(path))
+        static String displayName(ParsedScenario written, String path) {
+            return written.presetSettings()
+                    .flatMap(system -> system.systemNameOf(path))
                     .orElse(path.substring(path.lastIndexOf('.') + 1));
         }
 
         /// The system's settings behind this one; then this one, unless it only mirrors one.
         private Stream<Setting> sourceSettings(ParsedScenario written) {
-            if (!(written.system().orElse(null) instanceof SystemSettings system)) {
+            if (!(written.presetSettings().orElse(null) instanceof SystemSettings system)) {
                 return Stream.of(this);
             }
             var sources =
@@ -87,11 +87,11 @@ public record Contradiction(
                                 var given = written.locateSystemSetting(name);
                                 return new Setting(
                                         RemedyVerifier.qualifiedName(written, name),
-                                        system.text(name, system.value(name)),
+                                        system.formatValue(name, system.value(name)),
                                         given.orElse(place),
                                         given.isPresent());
                             });
-            return system.nameOf(path).isPresent()
+            return system.systemNameOf(path).isPresent()
                     ? sources
                     : Stream.concat(sources, Stream.of(this));
         }

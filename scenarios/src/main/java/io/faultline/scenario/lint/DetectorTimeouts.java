@@ -79,7 +79,7 @@ record DetectorTimeouts(HeartbeatDetector detector, String settingsPath) {
     }
 
     /// A setting of the detector, or its effective timeout if it has no setting of that name.
-    Setting setting(ParsedScenario written, String key) {
+    Setting settingOrEffectiveTimeout(ParsedScenario written, String key) {
         boolean isMeant = key.equals("suspect") || key.equals("failure");
         return !isMeant || detector instanceof HeartbeatTimeout
                 ? Setting.of(written, settingsPath + "." + key)
@@ -96,11 +96,11 @@ record DetectorTimeouts(HeartbeatDetector detector, String settingsPath) {
     }
 
     /// The name of a setting in messages: the real system's name, if a preset has one.
-    String name(ParsedScenario written, String key) {
+    String settingDisplayName(ParsedScenario written, String key) {
         boolean isTimeout = detector instanceof Session && !key.equals("heartbeat");
-        return written.system()
-                .flatMap(
-                        system -> system.nameOf(settingsPath + "." + (isTimeout ? "timeout" : key)))
+        return written.presetSettings()
+                .flatMap(system ->
+                        system.systemNameOf(settingsPath + "." + (isTimeout ? "timeout" : key)))
                 .filter(_ -> !isTimeout || key.equals("failure"))
                 .orElse(key);
     }
@@ -164,7 +164,7 @@ record DetectorTimeouts(HeartbeatDetector detector, String settingsPath) {
     /// @param gap the longest time between two heartbeats that arrive
     List<Remedy> remediesForNetwork(Duration gap, Duration roundTrip) {
         if (detector instanceof Probe probe && probe.timeout().compareTo(roundTrip) < 0) {
-            var timeout = RoundedDurations.roundedUp(roundTrip);
+            var timeout = RoundedDurations.roundUpToTwoDigits(roundTrip);
             var period = timeout.multipliedBy(probe.helpers() == 0 ? 1 : 2);
             boolean overlaps =
                     probe.pace() == Pace.AFTER_QUESTION && period.compareTo(heartbeatPeriod()) > 0;
@@ -191,7 +191,7 @@ record DetectorTimeouts(HeartbeatDetector detector, String settingsPath) {
             return Remedy.atLeast(settingsPath + ".failure", silence);
         }
         var suspect = Remedy.atLeast(settingsPath + ".suspect", silence);
-        var least = RoundedDurations.roundedUp(silence);
+        var least = RoundedDurations.roundUpToTwoDigits(silence);
         return timeouts.failure().compareTo(least) >= 0
                 ? suspect
                 : suspect.and(Remedy.atLeast(settingsPath + ".failure", least.plus(between)));

@@ -142,12 +142,12 @@ public record GoalOutOfReach() implements LintRule {
                 least,
                 "detecting a crash takes at least %s %s - %s %s = %s"
                         .formatted(
-                                detector.name(written, key),
+                                detector.settingDisplayName(written, key),
                                 RoundedDurations.formatRounded(limit),
-                                detector.name(written, "heartbeat"),
+                                detector.settingDisplayName(written, "heartbeat"),
                                 RoundedDurations.formatRounded(detector.heartbeatPeriod()),
                                 RoundedDurations.formatRounded(least)),
-                detector.setting(written, key),
+                detector.settingOrEffectiveTimeout(written, key),
                 limit.plus(delay),
                 goal -> detector.remediesToShorten(key, goal.minus(delay)));
     }
@@ -206,7 +206,8 @@ public record GoalOutOfReach() implements LintRule {
                                                         "detection",
                                                         monitor.limits().detection(),
                                                         detector.failureTimeout(),
-                                                        detector.setting(written, "failure"))),
+                                                        detector.settingOrEffectiveTimeout(
+                                                                written, "failure"))),
                                 Stream.of(recoveryFloor(written))
                                         .filter(_ -> isLimitExplicit(written, "recovery"))
                                         .filter(floor ->
@@ -290,12 +291,12 @@ public record GoalOutOfReach() implements LintRule {
                                                 RoundedDurations.formatRounded(within)),
                                 extendDeadline(scenario, path),
                                 Setting.of(written, path),
-                                detector.setting(written, "failure")));
+                                detector.settingOrEffectiveTimeout(written, "failure")));
     }
 
     /// The run must also last until the new deadline.
     private static Remedy extendDeadline(Scenario scenario, String path) {
-        var within = RoundedDurations.roundedUp(Margins.maxRecoveryTime(scenario));
+        var within = RoundedDurations.roundUpToTwoDigits(Margins.maxRecoveryTime(scenario));
         var remedy = Remedy.atLeast(path, within);
         return scenario.phases().quiet().compareTo(within) < 0
                 ? remedy.and(Remedy.atLeast("phases.quiet", within))

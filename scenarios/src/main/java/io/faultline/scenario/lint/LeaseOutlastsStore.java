@@ -26,7 +26,7 @@ public record LeaseOutlastsStore() implements LintRule {
                 "valid %s > %s %s"
                         .formatted(
                                 RoundedDurations.formatRounded(valid),
-                                Setting.name(written, "protocol.leadership.lasts"),
+                                Setting.displayName(written, "protocol.leadership.lasts"),
                                 RoundedDurations.formatRounded(lease.lasts())),
                 Remedy.atMost("protocol.leadership.valid", lease.lasts().minus(margin)),
                 Setting.of(written, "protocol.leadership.valid"),

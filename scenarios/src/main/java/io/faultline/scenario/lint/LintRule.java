@@ -47,7 +47,7 @@ public sealed interface LintRule
                             Comparator.comparing(Place::file)
                                     .thenComparingInt(Place::line)
                                     .thenComparingInt(Place::column))
-                    .thenComparing(Contradiction::rule);
+                    .thenComparing(Contradiction::ruleName);
 
     /// The contradictions of a scenario.
     Stream<Contradiction> check(ParsedScenario written);

@@ -42,7 +42,7 @@ public record MajorityLostForGood() implements LintRule {
                 "%s members - %s that crash = %s < %s needed for a majority"
                         .formatted(members, loss.count(), members - loss.count(), needed),
                 PermanentLosses.growCluster(written.scenario().topology(), 2 * loss.count() + 1),
-                Setting.of(written, loss.path(), loss.count() + " members"),
+                Setting.of(written, loss.settingPath(), loss.count() + " members"),
                 Setting.of(written, "protocol.leadership"),
                 Setting.of(
                         written,

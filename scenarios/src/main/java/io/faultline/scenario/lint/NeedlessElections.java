@@ -69,7 +69,7 @@ public record NeedlessElections() implements LintRule {
                         .formatted(Quantity.count(Math.round(needless), "time")),
                 "the shortest %s %s < %s, the longest gap between received heartbeats"
                         .formatted(
-                                Setting.name(written, at + "timeout"),
+                                Setting.displayName(written, at + "timeout"),
                                 RoundedDurations.formatRounded(
                                         RoundedDurations.minimum(election.timeout())),
                                 RoundedDurations.formatRounded(arrivals.longestGap())),

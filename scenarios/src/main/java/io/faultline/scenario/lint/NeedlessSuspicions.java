@@ -67,12 +67,12 @@ public record NeedlessSuspicions() implements LintRule {
                                 Quantity.count(Math.round(needless), "time")),
                 "%s %s < %s, the longest gap between received heartbeats"
                         .formatted(
-                                detector.name(written, "suspect"),
+                                detector.settingDisplayName(written, "suspect"),
                                 RoundedDurations.formatRounded(detector.suspicionTimeout()),
                                 RoundedDurations.formatRounded(longest)),
                 detector.remediesForNetwork(longest, Margins.maxRoundTrip(scenario)),
-                detector.setting(written, "suspect"),
-                detector.setting(written, "heartbeat"),
+                detector.settingOrEffectiveTimeout(written, "suspect"),
+                detector.settingOrEffectiveTimeout(written, "heartbeat"),
                 Setting.of(written, "topology.network.latency"),
                 Setting.of(written, "topology.network.jitter"),
                 Setting.of(written, "topology.network.loss"));

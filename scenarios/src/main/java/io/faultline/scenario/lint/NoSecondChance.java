@@ -42,9 +42,9 @@ public record NoSecondChance() implements LintRule {
                                                             written.scenario(),
                                                             detector.heartbeatPeriod()))
                                             .plus(detector.checkPeriod())),
-                            detector.setting(written, "failure"),
-                            detector.setting(written, "suspect"),
-                            detector.setting(written, "heartbeat"));
+                            detector.settingOrEffectiveTimeout(written, "failure"),
+                            detector.settingOrEffectiveTimeout(written, "suspect"),
+                            detector.settingOrEffectiveTimeout(written, "heartbeat"));
                 });
     }
 

@@ -41,20 +41,20 @@ import java.util.stream.Stream;
                 + " `memory-pressure`, because other pauses may be meant to be detected")
 public record PauseTakenForDeath() implements LintRule {
 
-    private static final String LEADERSHIP = "protocol.leadership.";
+    private static final String LEADERSHIP_PATH_PREFIX = "protocol.leadership.";
 
     /// A timeout that a pause can exceed. The last heartbeat may be a whole period old when the
     /// pause begins.
     ///
-    /// @param remedies how to tolerate a given silence
+    /// @param remediesForSilence how to tolerate a given silence
     private record Patience(
-            String name,
+            String timeoutName,
             Setting setting,
             Duration timeout,
-            String heartbeatName,
-            Duration heartbeat,
+            String heartbeatSettingName,
+            Duration heartbeatInterval,
             String consequence,
-            Function<Duration, List<Remedy>> remedies) {}
+            Function<Duration, List<Remedy>> remediesForSilence) {}
 
     /// A planned pause at its longest.
     private record Stall(Duration length, Setting setting) {}
@@ -98,22 +98,26 @@ public record PauseTakenForDeath() implements LintRule {
         var longest =
                 stalls.stream().map(Stall::length).reduce(Duration.ZERO, RoundedDurations::max);
         var needed =
-                longest.plus(Margins.maxHeartbeatGap(written.scenario(), patience.heartbeat()));
+                longest.plus(
+                        Margins.maxHeartbeatGap(written.scenario(), patience.heartbeatInterval()));
         return stalls.stream()
                 .filter(stall ->
-                        stall.length().plus(patience.heartbeat()).compareTo(patience.timeout()) > 0)
+                        stall.length()
+                                        .plus(patience.heartbeatInterval())
+                                        .compareTo(patience.timeout())
+                                > 0)
                 .flatMap(stall ->
                         report(
                                 patience.consequence(),
                                 "a pause of %s + %s %s > %s %s"
                                         .formatted(
                                                 RoundedDurations.formatRounded(stall.length()),
-                                                patience.heartbeatName(),
+                                                patience.heartbeatSettingName(),
                                                 RoundedDurations.formatRounded(
-                                                        patience.heartbeat()),
-                                                patience.name(),
+                                                        patience.heartbeatInterval()),
+                                                patience.timeoutName(),
                                                 RoundedDurations.formatRounded(patience.timeout())),
-                                patience.remedies().apply(needed),
+                                patience.remediesForSilence().apply(needed),
                                 patience.setting(),
                                 stall.setting()));
     }
@@ -153,10 +157,10 @@ public record PauseTakenForDeath() implements LintRule {
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .map(detector ->
                         new Patience(
-                                detector.name(written, "failure"),
-                                detector.setting(written, "failure"),
+                                detector.settingDisplayName(written, "failure"),
+                                detector.settingOrEffectiveTimeout(written, "failure"),
                                 detector.maxToleratedSilence("failure"),
-                                detector.name(written, "heartbeat"),
+                                detector.settingDisplayName(written, "heartbeat"),
                                 detector.heartbeatPeriod(),
                                 consequence,
                                 silence -> detector.remediesToTolerate("failure", silence)));
@@ -197,7 +201,7 @@ public record PauseTakenForDeath() implements LintRule {
                 presence.timeout(),
                 "presence.heartbeat",
                 presence.heartbeat(),
-                silence -> Remedy.atLeast(LEADERSHIP + "presence.timeout", silence));
+                silence -> Remedy.atLeast(LEADERSHIP_PATH_PREFIX + "presence.timeout", silence));
     }
 
     private static Stream<Patience> leaderTimeout(
@@ -209,10 +213,10 @@ public record PauseTakenForDeath() implements LintRule {
             Function<Duration, Remedy> remedy) {
         return Stream.of(
                 new Patience(
-                        Setting.name(written, LEADERSHIP + key),
-                        Setting.of(written, LEADERSHIP + key),
+                        Setting.displayName(written, LEADERSHIP_PATH_PREFIX + key),
+                        Setting.of(written, LEADERSHIP_PATH_PREFIX + key),
                         span,
-                        Setting.name(written, LEADERSHIP + heartbeatKey),
+                        Setting.displayName(written, LEADERSHIP_PATH_PREFIX + heartbeatKey),
                         heartbeat,
                         "the leader is deposed during a GC pause",
                         remedy.andThen(List::of)));
@@ -223,9 +227,10 @@ public record PauseTakenForDeath() implements LintRule {
         var least = silence.plus(election.tick().orElse(Duration.ZERO));
         return election.resign().stream()
                 .filter(resign -> resign.compareTo(least) < 0)
-                .map(_ -> Remedy.atLeast(LEADERSHIP + "resign", least))
+                .map(_ -> Remedy.atLeast(LEADERSHIP_PATH_PREFIX + "resign", least))
                 .reduce(
-                        Remedy.atLeast(LEADERSHIP + "timeout", least, election.timeout()),
+                        Remedy.atLeast(
+                                LEADERSHIP_PATH_PREFIX + "timeout", least, election.timeout()),
                         Remedy::and);
     }
 
@@ -235,11 +240,11 @@ public record PauseTakenForDeath() implements LintRule {
                 RoundedDurations.max(
                         Duration.ZERO, lease.lasts().minus(lease.valid().orElse(lease.lasts())));
         return lease.valid()
-                .map(_ -> Remedy.atLeast(LEADERSHIP + "valid", silence))
+                .map(_ -> Remedy.atLeast(LEADERSHIP_PATH_PREFIX + "valid", silence))
                 .orElse(Remedy.NONE)
                 .and(
                         Remedy.atLeast(
-                                LEADERSHIP + "lasts",
-                                RoundedDurations.roundedUp(silence).plus(early)));
+                                LEADERSHIP_PATH_PREFIX + "lasts",
+                                RoundedDurations.roundUpToTwoDigits(silence).plus(early)));
     }
 }

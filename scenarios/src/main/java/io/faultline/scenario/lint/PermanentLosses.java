@@ -27,11 +27,11 @@ final class PermanentLosses {
 
     /// A number of nodes or shards that are lost at one time.
     ///
-    /// @param path the path of the fault or action, as in `--set`
-    record Loss(Duration at, int count, String path) {
+    /// @param settingPath the path of the fault or action, as in `--set`
+    record Loss(Duration at, int count, String settingPath) {
 
-        Loss times(int each) {
-            return new Loss(at, count * each, path);
+        Loss multipliedBy(int each) {
+            return new Loss(at, count * each, settingPath);
         }
     }
 
@@ -55,7 +55,7 @@ final class PermanentLosses {
 
     /// Whether a crash has no end, or gets its node declared failed and only a recovery heals that.
     private static boolean isPermanent(PlannedFault planned, Scenario scenario) {
-        var length = length(planned);
+        var length = minFaultDuration(planned);
         return length.isEmpty()
                 || scenario.protocol().suspicion().healing() == Healing.BY_RECOVERY
                         && DetectorTimeouts.ofHeartbeatOnly(scenario.protocol())
@@ -75,7 +75,7 @@ final class PermanentLosses {
         };
     }
 
-    private static Optional<Duration> length(PlannedFault planned) {
+    private static Optional<Duration> minFaultDuration(PlannedFault planned) {
         return planned.schedule() instanceof During(var span)
                 ? Optional.of(span.to().minus(span.from()))
                 : planned.length()
@@ -135,7 +135,7 @@ final class PermanentLosses {
                     return new Loss(
                             first,
                             those.stream().mapToInt(Loss::count).sum(),
-                            those.getLast().path());
+                            those.getLast().settingPath());
                 });
     }
 

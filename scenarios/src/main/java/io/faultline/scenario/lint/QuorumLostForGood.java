@@ -62,10 +62,10 @@ public record QuorumLostForGood() implements LintRule {
                         topology,
                         Math.ceilDiv(
                                 shardsNeededToSurvive(written.scenario(), loss.count()),
-                                Math.max(1, partitionsOnNode(topology)))),
+                                Math.max(1, shardsPerNode(topology)))),
                 Setting.of(written, "topology.partitions"),
                 Setting.of(written, "protocol.quorum"),
-                Setting.of(written, loss.path(), loss.count() + " shards"));
+                Setting.of(written, loss.settingPath(), loss.count() + " shards"));
     }
 
     private static int shardsNeededToSurvive(Scenario scenario, int lost) {
@@ -84,10 +84,10 @@ public record QuorumLostForGood() implements LintRule {
                         PermanentLosses.mergeWithin(
                                 PermanentLosses.ofCrashes(scenario),
                                 detector.failureTimeout().minus(detector.heartbeatPeriod())))
-                .map(loss -> loss.times(partitionsOnNode(scenario.topology())));
+                .map(loss -> loss.multipliedBy(shardsPerNode(scenario.topology())));
     }
 
-    private static int partitionsOnNode(Topology topology) {
+    private static int shardsPerNode(Topology topology) {
         return topology.partitions() / topology.nodeIds().size();
     }
 

@@ -60,7 +60,7 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
                                 share,
                                 heirs,
                                 RoundedDurations.formatRounded(work),
-                                detector.name(written, "failure"),
+                                detector.settingDisplayName(written, "failure"),
                                 RoundedDurations.formatRounded(detector.failureTimeout())),
                 detector.remediesToTolerate(
                         "failure",
@@ -68,7 +68,7 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
                                 .plus(
                                         Margins.maxHeartbeatGap(
                                                 written.scenario(), detector.heartbeatPeriod()))),
-                detector.setting(written, "failure"),
+                detector.settingOrEffectiveTimeout(written, "failure"),
                 Setting.of(written, "protocol.recovery.transfer.ingest"),
                 Setting.of(written, "protocol.recovery.spread", heirs + " receiving shards"),
                 Setting.of(written, "topology.entities"));
@@ -125,11 +125,11 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
                                         RoundedDurations.mean(asked.service())),
                                 RoundedDurations.formatRounded(detector.heartbeatPeriod()),
                                 RoundedDurations.formatRounded(silence),
-                                detector.name(written, "failure"),
+                                detector.settingDisplayName(written, "failure"),
                                 RoundedDurations.formatRounded(detector.failureTimeout())),
                 detector.remediesToTolerate("failure", silence.multipliedBy(2)),
-                detector.setting(written, "failure"),
-                detector.setting(written, "heartbeat"),
+                detector.settingOrEffectiveTimeout(written, "failure"),
+                detector.settingOrEffectiveTimeout(written, "heartbeat"),
                 Setting.of(written, "workload.rate"),
                 Setting.of(written, "workload.service"));
     }

@@ -41,20 +41,20 @@ public record Remedy(List<Change> changes) {
     }
 
     static Remedy atLeast(String path, long count) {
-        return bounded(path, String.valueOf(count), new Bound(count, true));
+        return setWithBound(path, String.valueOf(count), new Bound(count, true));
     }
 
     static Remedy atLeast(String path, Duration least) {
-        return bounded(
+        return setWithBound(
                 path, RoundedDurations.formatRoundedUp(least), new Bound(least.toNanos(), true));
     }
 
     /// A random timeout that begins at a minimum, and is as wide in proportion as the current one.
     static Remedy atLeast(String path, Duration least, Distribution current) {
         double width = current.max() / current.min();
-        var begin = RoundedDurations.roundedUp(least);
+        var begin = RoundedDurations.roundUpToTwoDigits(least);
         var end = Duration.ofNanos(Math.round(begin.toNanos() * (width < 10 ? width : 2)));
-        return bounded(
+        return setWithBound(
                 path,
                 Durations.print(begin)
                         + (end.equals(begin) ? "" : ".." + RoundedDurations.formatRoundedUp(end)),
@@ -62,11 +62,11 @@ public record Remedy(List<Change> changes) {
     }
 
     static Remedy atMost(String path, Duration most) {
-        return bounded(
+        return setWithBound(
                 path, RoundedDurations.formatRoundedDown(most), new Bound(most.toNanos(), false));
     }
 
-    private static Remedy bounded(String path, String value, Bound bound) {
+    private static Remedy setWithBound(String path, String value, Bound bound) {
         return new Remedy(List.of(new Change(path, Optional.of(value), Optional.of(bound))));
     }
 
@@ -74,14 +74,14 @@ public record Remedy(List<Change> changes) {
         return new Remedy(Stream.concat(changes.stream(), other.changes.stream()).toList());
     }
 
-    boolean lowersAnything() {
+    boolean lowersAnySetting() {
         return changes.stream()
                 .flatMap(change -> change.bound().stream())
                 .anyMatch(bound -> !bound.isMinimum());
     }
 
     /// The new values by path; of two for one path, the later counts.
-    public SequencedMap<String, Optional<String>> values() {
+    public SequencedMap<String, Optional<String>> newValuesByPath() {
         var values = new LinkedHashMap<String, Optional<String>>();
         changes.forEach(change -> values.put(change.path(), change.value()));
         return values;
@@ -89,7 +89,7 @@ public record Remedy(List<Change> changes) {
 
     /// As in `set protocol.detector.failure to 12s and remove protocol.suspicion.strikes`.
     public String description() {
-        return values().entrySet().stream()
+        return newValuesByPath().entrySet().stream()
                 .map(change ->
                         change.getValue()
                                 .map(value -> "set " + change.getKey() + " to " + value)

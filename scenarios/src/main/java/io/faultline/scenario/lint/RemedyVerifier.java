@@ -21,23 +21,23 @@ final class RemedyVerifier {
     /// A timeout that lengthens its own heartbeat settles in about five rounds.
     private static final int MAX_ROUNDS = 10;
 
-    private record Proposal(String subject, Remedy remedy) {}
+    private record Proposal(String contradictionKey, Remedy remedy) {}
 
-    private final ParsedScenario written;
+    private final ParsedScenario parsedScenario;
     private final Set<String> existingSubjects;
     private final Map<Proposal, Optional<Remedy>> verifiedByProposal =
             new HashMap<>(); // never iterated
 
     /// @param found all contradictions of the file
-    RemedyVerifier(ParsedScenario written, List<Contradiction> found) {
-        this.written = written;
+    RemedyVerifier(ParsedScenario parsedScenario, List<Contradiction> found) {
+        this.parsedScenario = parsedScenario;
         this.existingSubjects =
-                found.stream().map(RemedyVerifier::subject).collect(Collectors.toSet());
+                found.stream().map(RemedyVerifier::contradictionKey).collect(Collectors.toSet());
     }
 
     List<Remedy> verifiedRemedies(Contradiction found) {
         return found.remedies().stream()
-                .map(remedy -> new Proposal(subject(found), remedy))
+                .map(remedy -> new Proposal(contradictionKey(found), remedy))
                 .flatMap(proposal ->
                         verifiedByProposal.computeIfAbsent(proposal, this::verify).stream())
                 .distinct()
@@ -45,16 +45,16 @@ final class RemedyVerifier {
     }
 
     /// Identifies a contradiction while its numbers change.
-    private static String subject(Contradiction found) {
-        return found.rule() + " " + found.settings().getFirst().path();
+    private static String contradictionKey(Contradiction found) {
+        return found.ruleName() + " " + found.settings().getFirst().path();
     }
 
     private Optional<Remedy> verify(Proposal proposal) {
         var all = Remedy.NONE;
-        var step = toSourceSettings(proposal.remedy(), written);
+        var step = toSourceSettings(proposal.remedy(), parsedScenario);
         for (int round = 0; round < MAX_ROUNDS && step.isPresent(); round++) {
             all = all.and(step.get());
-            for (var parameter : written.unusedParametersAfter(all.values())) {
+            for (var parameter : parsedScenario.unusedParametersAfter(all.newValuesByPath())) {
                 all = all.and(Remedy.remove(parameter));
             }
             var changed = applyRemedy(all);
@@ -64,8 +64,8 @@ final class RemedyVerifier {
             var open =
                     LintRule.unverifiedContradictions(changed.get()).stream()
                             .filter(found ->
-                                    subject(found).equals(proposal.subject())
-                                            || !existingSubjects.contains(subject(found)))
+                                    contradictionKey(found).equals(proposal.contradictionKey())
+                                            || !existingSubjects.contains(contradictionKey(found)))
                             .findFirst();
             if (open.isEmpty()) {
                 return Optional.of(all);
@@ -73,7 +73,7 @@ final class RemedyVerifier {
             // Further remedies would raise again what this one lowers.
             step =
                     open.get().remedies().stream()
-                            .filter(_ -> !proposal.remedy().lowersAnything())
+                            .filter(_ -> !proposal.remedy().lowersAnySetting())
                             .flatMap(next -> toSourceSettings(next, changed.get()).stream())
                             .findFirst();
         }
@@ -82,7 +82,7 @@ final class RemedyVerifier {
 
     private Optional<ParsedScenario> applyRemedy(Remedy remedy) {
         try {
-            return Optional.of(written.withChanges(remedy.values()));
+            return Optional.of(parsedScenario.withChanges(remedy.newValuesByPath()));
         } catch (ScenarioException _) {
             return Optional.empty();
         }
@@ -91,14 +91,16 @@ final class RemedyVerifier {
     /// The same changes, made to the system's settings or the parameters that the model's settings
     /// come from. Empty if the system has no such configuration.
     private static Optional<Remedy> toSourceSettings(Remedy remedy, ParsedScenario written) {
-        var system = written.system();
+        var system = written.presetSettings();
         Map<String, ParameterValue> solved = Map.of();
         var own = Remedy.NONE;
         for (var change : remedy.changes()) {
             var path = change.path();
-            if (change.bound().isPresent() && system.filter(it -> it.derives(path)).isPresent()) {
+            if (change.bound().isPresent()
+                    && system.filter(it -> it.derivesModelSetting(path)).isPresent()) {
                 var bound = change.bound().get();
-                var solution = system.get().solve(path, bound.value(), bound.isMinimum(), solved);
+                var solution =
+                        system.get().solveForBound(path, bound.value(), bound.isMinimum(), solved);
                 if (solution.isEmpty()) {
                     return Optional.empty();
                 }
@@ -109,7 +111,8 @@ final class RemedyVerifier {
                                 change.value()
                                         .map(it ->
                                                 Remedy.set(
-                                                        written.parameter(path).orElse(path), it))
+                                                        written.parameterNameAt(path).orElse(path),
+                                                        it))
                                         .orElse(Remedy.remove(path)));
             }
         }
@@ -120,13 +123,13 @@ final class RemedyVerifier {
                     all.and(
                             Remedy.set(
                                     qualifiedName(written, name),
-                                    system.get().text(name, setting.getValue())));
+                                    system.get().formatValue(name, setting.getValue())));
         }
         return Optional.of(all.and(own)).filter(it -> !it.changes().isEmpty());
     }
 
     /// The name of a setting of the system, qualified if a parameter of the scenario hides it.
     static String qualifiedName(ParsedScenario written, String name) {
-        return written.systemSetting(name).isPresent() ? name : "protocol.preset." + name;
+        return written.resolvePresetSetting(name).isPresent() ? name : "protocol.preset." + name;
     }
 }

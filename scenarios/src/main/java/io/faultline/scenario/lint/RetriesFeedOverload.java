@@ -37,10 +37,10 @@ public record RetriesFeedOverload() implements LintRule {
 
     /// The offered load while all requests time out.
     ///
-    /// @param load the load as a fraction of the workers' capacity
+    /// @param fractionOfCapacity the load as a fraction of the workers' capacity
     /// @param triggerDelay the queue delay that triggers the storm
     /// @param description the formula of the load, for the message
-    private record Storm(double load, Duration triggerDelay, String description) {}
+    private record Storm(double fractionOfCapacity, Duration triggerDelay, String description) {}
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -57,7 +57,7 @@ public record RetriesFeedOverload() implements LintRule {
             ParsedScenario written, Workload asked, Workers workers, ClientSettings clients) {
         double service = asked.service().mean() / workers.count();
         double busy = asked.rate().perSecond() * service / NANOS_PER_SECOND;
-        if (busy >= 1 || isBounded(service, workers, clients)) {
+        if (busy >= 1 || preventsRetryStorm(service, workers, clients)) {
             return Stream.empty();
         }
         var storm =
@@ -65,7 +65,12 @@ public record RetriesFeedOverload() implements LintRule {
                         ? Optional.of(
                                 closedLoopStorm(clients.users().get(), asked, clients, service))
                         : openLoopStorm(written, busy, clients);
-        if (storm.filter(it -> Math.min(it.load(), maxBulkheadLoad(asked, clients, service)) >= 1)
+        if (storm.filter(
+                        it ->
+                                Math.min(
+                                                it.fractionOfCapacity(),
+                                                maxBulkheadLoad(asked, clients, service))
+                                        >= 1)
                 .isEmpty()) {
             return Stream.empty();
         }
@@ -83,14 +88,16 @@ public record RetriesFeedOverload() implements LintRule {
                 "once a backlog exceeds %s, clients retry the queued requests and it never drains"
                         .formatted(RoundedDurations.formatRounded(storm.get().triggerDelay())),
                 "%s = %s %% of the workers' capacity"
-                        .formatted(storm.get().description(), Math.round(100 * storm.get().load())),
-                remedies(written, workers, busy, service, clients),
+                        .formatted(
+                                storm.get().description(),
+                                Math.round(100 * storm.get().fractionOfCapacity())),
+                suggestRemedies(written, workers, busy, service, clients),
                 settings.stream().map(path -> Setting.of(written, path)).toArray(Setting[]::new));
     }
 
     /// A short queue rejects requests, and a rejected client retries at once unless it has a
     /// backoff. With very many retries, that is another storm.
-    private static List<Remedy> remedies(
+    private static List<Remedy> suggestRemedies(
             ParsedScenario written,
             Workers workers,
             double busy,
@@ -98,7 +105,7 @@ public record RetriesFeedOverload() implements LintRule {
             ClientSettings clients) {
         long length = Math.max(1, Math.round(clients.timeout().toNanos() / service / 2));
         var queue =
-                written.places().node("workload.workers").orElse(null) instanceof Yaml.Scalar
+                written.places().nodeAt("workload.workers").orElse(null) instanceof Yaml.Scalar
                         ? Remedy.set(
                                 "workload.workers",
                                 "{ count: %s, queue: %s }".formatted(workers.count(), length))
@@ -113,7 +120,8 @@ public record RetriesFeedOverload() implements LintRule {
     }
 
     /// Whether queued requests cannot outlive the client timeout, or a breaker stops the retries.
-    private static boolean isBounded(double service, Workers workers, ClientSettings clients) {
+    private static boolean preventsRetryStorm(
+            double service, Workers workers, ClientSettings clients) {
         return workers.dropExpired()
                 || workers.shedAfter()
                         .filter(limit -> limit.compareTo(clients.timeout()) < 0)
@@ -196,6 +204,6 @@ public record RetriesFeedOverload() implements LintRule {
     /// The time that a client without responses takes to send a number of retries.
     private static double timeForRetries(ClientSettings clients, int retries) {
         return retries * (double) clients.timeout().toNanos()
-                + clients.backoff().map(backoff -> backoff.totalNanos(retries)).orElse(0.0);
+                + clients.backoff().map(backoff -> backoff.totalDelayNanos(retries)).orElse(0.0);
     }
 }

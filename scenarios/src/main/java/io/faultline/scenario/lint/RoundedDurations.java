@@ -16,28 +16,28 @@ final class RoundedDurations {
 
     /// With three significant digits: `1.27s`.
     static String formatRounded(Duration span) {
-        return Durations.print(rounded(span, 3, RoundingMode.HALF_UP));
+        return Durations.print(roundToSignificantDigits(span, 3, RoundingMode.HALF_UP));
     }
 
     /// Rounded up to two significant digits: `1.3s`.
     static String formatRoundedUp(Duration span) {
-        return Durations.print(roundedUp(span));
+        return Durations.print(roundUpToTwoDigits(span));
     }
 
     /// Rounded down to two significant digits.
     static String formatRoundedDown(Duration span) {
-        return Durations.print(rounded(span, 2, RoundingMode.DOWN));
+        return Durations.print(roundToSignificantDigits(span, 2, RoundingMode.DOWN));
     }
 
-    static Duration roundedUp(Duration span) {
-        return rounded(span, 2, RoundingMode.UP);
+    static Duration roundUpToTwoDigits(Duration span) {
+        return roundToSignificantDigits(span, 2, RoundingMode.UP);
     }
 
     static Duration max(Duration one, Duration other) {
         return one.compareTo(other) >= 0 ? one : other;
     }
 
-    private static Duration rounded(Duration span, int digits, RoundingMode mode) {
+    private static Duration roundToSignificantDigits(Duration span, int digits, RoundingMode mode) {
         long nanos =
                 BigDecimal.valueOf(span.toNanos())
                         .round(new MathContext(digits, mode))

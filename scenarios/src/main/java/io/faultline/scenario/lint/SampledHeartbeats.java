@@ -18,35 +18,35 @@ import java.util.function.Supplier;
 /// scenario's network latency, jitter and loss. Lint rules use it to estimate the rate of false
 /// suspicions without running a simulation.
 ///
-/// @param period the heartbeat interval, in nanoseconds
+/// @param intervalNanos the heartbeat interval, in nanoseconds
 /// @param beatsBySender the heartbeats of each sender, in order of arrival
-record SampledHeartbeats(long period, List<List<Beat>> beatsBySender) {
+record SampledHeartbeats(long intervalNanos, List<List<Beat>> beatsBySender) {
 
     /// Heartbeats per sender: enough in total to see events with a rate of one in several thousand.
     private static final int HEARTBEATS_PER_SENDER = 1000;
 
-    private static final int SENDERS = 50;
+    private static final int SENDER_COUNT = 50;
 
     /// One heartbeat. Heartbeats are sent at multiples of the period from the sender's start, and
     /// the detector's checks may be in phase with them.
     ///
-    /// @param number the sequence number, from 0
+    /// @param sequenceNumber the sequence number, from 0
     /// @param sentAt the send time, in nanoseconds
     /// @param arrivedAt the arrival time
-    record Beat(int number, long sentAt, long arrivedAt) {}
+    record Beat(int sequenceNumber, long sentAt, long arrivedAt) {}
 
     /// @param from the senders' node
     /// @param to the receiver's node
     static SampledHeartbeats of(Duration period, Topology topology, NodeId from, NodeId to) {
         var network = topology.network();
-        var latency = latency(topology, from, to);
+        var latency = oneWayLatency(topology, from, to);
         var streams = new RandomStreams(0);
         var begin = streams.stream("begin");
         var onTheWay = streams.stream("latency");
         var later = streams.stream("jitter");
         var fate = streams.stream("loss");
         var senders = new ArrayList<List<Beat>>();
-        for (int sender = 0; sender < SENDERS; sender++) {
+        for (int sender = 0; sender < SENDER_COUNT; sender++) {
             double phase = topology.inStep() ? 0 : begin.nextUniform();
             long start =
                     topology.startJitter().sampleNanos(begin) + (long) (phase * period.toNanos());
@@ -65,7 +65,7 @@ record SampledHeartbeats(long period, List<List<Beat>> beatsBySender) {
     }
 
     /// The one-way latency between two nodes, without jitter.
-    static Distribution latency(Topology topology, NodeId from, NodeId to) {
+    static Distribution oneWayLatency(Topology topology, NodeId from, NodeId to) {
         var network = topology.network();
         var here = topology.location(from).region();
         var there = topology.location(to).region();
@@ -84,7 +84,7 @@ record SampledHeartbeats(long period, List<List<Beat>> beatsBySender) {
         return beatsBySender.stream()
                         .mapToInt(beats -> countSuspicions(beats, tolerance.get(), check.toNanos()))
                         .sum()
-                / (double) (SENDERS * HEARTBEATS_PER_SENDER);
+                / (double) (SENDER_COUNT * HEARTBEATS_PER_SENDER);
     }
 
     private static int countSuspicions(List<Beat> beats, Tolerance tolerance, long check) {
@@ -95,7 +95,7 @@ record SampledHeartbeats(long period, List<List<Beat>> beatsBySender) {
             long suspicious = last + tolerance.suspicion();
             long noticed = check == 0 ? suspicious : Math.ceilDiv(suspicious, check) * check;
             suspicions += noticed < beat.arrivedAt() ? 1 : 0;
-            tolerance.heard(beat.arrivedAt(), beat.number(), beat.sentAt());
+            tolerance.heard(beat.arrivedAt(), beat.sequenceNumber(), beat.sentAt());
             last = beat.arrivedAt();
         }
         return suspicions;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 @Definition("every program starts before the run ends")
 public record StartsAfterEnd() implements LintRule {
 
-    private static final Duration TIME_TO_RUN = Duration.ofSeconds(30);
+    private static final Duration SUGGESTED_TIME_AFTER_START = Duration.ofSeconds(30);
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -34,7 +34,7 @@ public record StartsAfterEnd() implements LintRule {
                                         programs.startDelay(name)
                                                 .orElseThrow()
                                                 .minus(scenario.phases().chaos())
-                                                .plus(TIME_TO_RUN)),
+                                                .plus(SUGGESTED_TIME_AFTER_START)),
                                 Setting.of(written, "programs." + name + ".starts")));
     }
 }

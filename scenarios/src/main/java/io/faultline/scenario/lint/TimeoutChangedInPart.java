@@ -22,11 +22,11 @@ import java.util.stream.Stream;
                 + " value")
 public record TimeoutChangedInPart() implements LintRule {
 
-    private static final String PROTOCOL = "protocol.";
+    private static final String PROTOCOL_PATH_PREFIX = "protocol.";
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
-        return written.places().preset().stream()
+        return written.places().presetName().stream()
                 .flatMap(preset ->
                         Presets.parameters(preset).keySet().stream()
                                 .flatMap(timeout -> check(written, preset, timeout)));
@@ -34,32 +34,33 @@ public record TimeoutChangedInPart() implements LintRule {
 
     /// @param parameter the timeout of the real system
     private Stream<Contradiction> check(ParsedScenario written, String preset, String parameter) {
-        var following = new LinkedHashMap<>(Presets.formulas(preset));
+        var following = new LinkedHashMap<>(Presets.formulasByPath(preset));
         following.values().removeIf(formula -> !formula.refersTo(parameter));
         var itself =
                 following.keySet().stream()
-                        .filter(path -> slope(following.get(path), preset, parameter) == 1)
+                        .filter(path ->
+                                growthPerTimeout(following.get(path), preset, parameter) == 1)
                         .findFirst();
         var changed = itself.filter(path -> !comesFromPreset(written, path));
-        var value = changed.flatMap(path -> value(written, path));
+        var value = changed.flatMap(path -> durationOrRangeStart(written, path));
         if (value.isEmpty()) {
             return Stream.empty();
         }
         var timeout =
                 impliedTimeout(
                         following.get(changed.get()),
-                        Presets.withDefaults(preset, written.settings()),
+                        Presets.parametersWithDefaults(preset, written.settings()),
                         parameter,
                         value.get());
         var given = new LinkedHashMap<>(written.settings());
         given.put(parameter, timeout);
-        var parameters = Presets.withDefaults(preset, given);
+        var parameters = Presets.parametersWithDefaults(preset, given);
         var left =
                 following.keySet().stream()
                         .filter(path -> comesFromPreset(written, path))
                         .filter(path ->
                                 !written.places()
-                                        .value(PROTOCOL + path)
+                                        .value(PROTOCOL_PATH_PREFIX + path)
                                         .equals(
                                                 Optional.of(
                                                         following
@@ -74,35 +75,39 @@ public record TimeoutChangedInPart() implements LintRule {
                         "%s %s, implied by %s, gives %s %s, not %s"
                                 .formatted(
                                         parameter,
-                                        timeout.text(),
+                                        timeout.toScenarioText(),
                                         changed.get(),
                                         left.getFirst(),
                                         following.get(left.getFirst()).evaluateToText(parameters),
-                                        Setting.of(written, PROTOCOL + left.getFirst()).value()),
+                                        Setting.of(written, PROTOCOL_PATH_PREFIX + left.getFirst())
+                                                .value()),
                         following.keySet().stream()
-                                .filter(path -> written.places().of(PROTOCOL + path).isPresent())
+                                .filter(path ->
+                                        written.places()
+                                                .of(PROTOCOL_PATH_PREFIX + path)
+                                                .isPresent())
                                 .filter(path -> !comesFromPreset(written, path))
-                                .map(path -> Remedy.remove(PROTOCOL + path))
+                                .map(path -> Remedy.remove(PROTOCOL_PATH_PREFIX + path))
                                 .reduce(
                                         Remedy.set(
                                                 RemedyVerifier.qualifiedName(written, parameter),
-                                                written.system()
+                                                written.presetSettings()
                                                         .orElseThrow()
-                                                        .text(parameter, timeout)),
+                                                        .formatValue(parameter, timeout)),
                                         Remedy::and),
                         Stream.concat(Stream.of(changed.get()), left.stream())
-                                .map(path -> Setting.of(written, PROTOCOL + path))
+                                .map(path -> Setting.of(written, PROTOCOL_PATH_PREFIX + path))
                                 .toArray(Setting[]::new));
     }
 
     private static Map<String, ParameterValue> parametersWith(
             String preset, String parameter, ParameterValue value) {
-        return Presets.withDefaults(preset, Map.of(parameter, value));
+        return Presets.parametersWithDefaults(preset, Map.of(parameter, value));
     }
 
     /// How much the setting grows with the timeout.
-    private static double slope(Formula formula, String preset, String parameter) {
-        var usual = Presets.defaults(preset);
+    private static double growthPerTimeout(Formula formula, String preset, String parameter) {
+        var usual = Presets.parameterDefaults(preset);
         var today = usual.get(parameter);
         var twice = new ParameterValue(2 * today.value(), today.isTime());
         return (formula.evaluateLowerBound(parametersWith(preset, parameter, twice)).value()
@@ -122,16 +127,16 @@ public record TimeoutChangedInPart() implements LintRule {
 
     private static boolean comesFromPreset(ParsedScenario written, String path) {
         return written.places()
-                .of(PROTOCOL + path)
+                .of(PROTOCOL_PATH_PREFIX + path)
                 .filter(place -> place.preset().isPresent())
                 .isPresent();
     }
 
     /// A time, or the beginning of a range; nothing if it is neither.
-    private static Optional<Duration> value(ParsedScenario written, String path) {
+    private static Optional<Duration> durationOrRangeStart(ParsedScenario written, String path) {
         try {
             return written.places()
-                    .value(PROTOCOL + path)
+                    .value(PROTOCOL_PATH_PREFIX + path)
                     .map(text -> Durations.parse(text.replaceFirst("\\.\\..*", "")));
         } catch (IllegalArgumentException e) {
             return Optional.empty();

@@ -39,7 +39,7 @@ public record VotesComeTooLate() implements LintRule {
                 "no member is ever elected: each starts a new election before its votes arrive",
                 "the longest %s %s < %s, the round trip to the nearest majority"
                         .formatted(
-                                Setting.name(written, "protocol.leadership." + key),
+                                Setting.displayName(written, "protocol.leadership." + key),
                                 RoundedDurations.formatRounded(patience),
                                 RoundedDurations.formatRounded(shortest)),
                 Remedy.atLeast(
@@ -59,7 +59,7 @@ public record VotesComeTooLate() implements LintRule {
         int others = topology.nodeIds().size() / 2;
         return topology.nodeIds().stream()
                 .filter(voter -> !voter.equals(candidate))
-                .map(voter -> SampledHeartbeats.latency(topology, candidate, voter))
+                .map(voter -> SampledHeartbeats.oneWayLatency(topology, candidate, voter))
                 .map(way -> RoundedDurations.minimum(way).multipliedBy(2))
                 .sorted()
                 .skip(Math.max(0, others - 1))

@@ -40,7 +40,7 @@ public record WithoutEffect() implements LintRule {
                     new Idle(
                             "protocol.suspicion.",
                             List.of("policy", "strikes", "confirm", "poll"),
-                            WithoutEffect::isNobodyReported,
+                            WithoutEffect::neverReportsSuspects,
                             "it applies to reports of missed rounds and synchronisations, and this"
                                     + " scenario produces none"),
                     new Idle(
@@ -63,7 +63,7 @@ public record WithoutEffect() implements LintRule {
                     new Idle(
                             "protocol.recovery.",
                             List.of("spread", "transfer", "rebalancingPerRound"),
-                            WithoutEffect::isNothingMoved,
+                            WithoutEffect::neverMovesEntities,
                             "this strategy moves no entities"),
                     new Idle(
                             "protocol.recovery.",
@@ -73,7 +73,7 @@ public record WithoutEffect() implements LintRule {
                     new Idle(
                             "protocol.",
                             List.of("barrier"),
-                            WithoutEffect::isNoRoundOpened,
+                            WithoutEffect::neverOpensBarrierRound,
                             "no shard ever reaches the barrier, so no round starts; set"
                                     + " barrier.work or add an arrive action to the script"),
                     new Idle(
@@ -115,7 +115,7 @@ public record WithoutEffect() implements LintRule {
                                                 Setting.of(written, path))));
     }
 
-    private static boolean isNobodyReported(Scenario scenario) {
+    private static boolean neverReportsSuspects(Scenario scenario) {
         var protocol = scenario.protocol();
         return protocol.suspicion().policy() == SuspicionPolicy.CONFIRMING
                 && protocol.barrier().filter(b -> b.onDeadline() == OnDeadline.BREAK).isEmpty()
@@ -125,13 +125,13 @@ public record WithoutEffect() implements LintRule {
                 && scenario.script().stream().noneMatch(a -> a.action() instanceof Report);
     }
 
-    private static boolean isNothingMoved(Scenario scenario) {
+    private static boolean neverMovesEntities(Scenario scenario) {
         var recovery = scenario.protocol().recovery();
         return !(recovery.strategy() instanceof OwnStrategy)
                 && recovery.strategy().levels(recovery).stream().noneMatch(l -> l.movesEntities());
     }
 
-    private static boolean isNoRoundOpened(Scenario scenario) {
+    private static boolean neverOpensBarrierRound(Scenario scenario) {
         return scenario.protocol().actors().isEmpty()
                 && scenario.script().stream().noneMatch(a -> a.action() instanceof Arrive)
                 && scenario.protocol()

@@ -19,7 +19,7 @@ public final class FoldedLog {
     }
 
     /// Forwards a line, or buffers the line if it is a stack frame.
-    public void add(HostLine line, Part part) {
+    public void forwardOrBuffer(HostLine line, Part part) {
         if (part == Part.FRAME && firstFrame != null && firstFrame.host().equals(line.host())) {
             omittedFrames++;
             return;

@@ -35,14 +35,14 @@ public final class HostLogs implements Closeable {
                     "(merged\\.log|start-\\d+\\.std(out|err)|crash-\\d+\\.txt)(\\..*\\.part)?");
 
     private final Path hostsDirectory;
-    private final LogFile merged;
+    private final LogFile mergedLog;
     private final Map<String, Start> currentStarts = new TreeMap<>();
 
-    private record Start(int number, LogFile out, LogFile err) {}
+    private record Start(int startNumber, LogFile stdout, LogFile stderr) {}
 
     private HostLogs(Path hostsDirectory) throws IOException {
         this.hostsDirectory = Files.createDirectories(hostsDirectory);
-        merged = new LogFile(hostsDirectory.resolve("merged.log"));
+        mergedLog = new LogFile(hostsDirectory.resolve("merged.log"));
     }
 
     /// Writes the logs, replacing those of an earlier run. A run without real programs has no logs.
@@ -55,12 +55,14 @@ public final class HostLogs implements Closeable {
             return hosts;
         }
         try (var logs = new HostLogs(hosts)) {
-            MergedLog.read(trace, logs::add);
+            MergedLog.forEachLine(trace, logs::appendLine);
             for (var loss : losses) {
                 var name = "crash-" + loss.crash() + ".txt";
-                WholeFile.write(logs.directory(loss.host()).resolve(name), text(loss));
+                WholeFile.write(
+                        logs.createHostDirectory(loss.host()).resolve(name),
+                        describeDiskLoss(loss));
             }
-            logs.finish();
+            logs.finishAllFiles();
         }
         return hosts;
     }
@@ -103,35 +105,35 @@ public final class HostLogs implements Closeable {
 
     /// Creates a host's directory, escaping the name to a single path element. Only adapters can
     /// have names that need escaping.
-    private Path directory(String host) throws IOException {
+    private Path createHostDirectory(String host) throws IOException {
         var dot = "%" + HexFormat.of().withUpperCase().toHexDigits((byte) '.');
         var name = URLEncoder.encode(host, StandardCharsets.UTF_8).replace(".", dot);
         return Files.createDirectories(hostsDirectory.resolve(name));
     }
 
-    private void add(HostLine line) {
+    private void appendLine(HostLine line) {
         try {
-            merged.add(line.toString());
-            var start = line.start() == 0 ? null : start(line.host(), line.start());
+            mergedLog.appendLine(line.toString());
+            var start = line.start() == 0 ? null : openLogsOfStart(line.host(), line.start());
             if (line.origin() != Origin.EVENT) {
-                var file = line.origin() == Origin.STDERR ? start.err : start.out;
-                file.add(HostLine.formatTimestamp(line.time()) + " " + line.text());
+                var file = line.origin() == Origin.STDERR ? start.stderr : start.stdout;
+                file.appendLine(HostLine.formatTimestamp(line.time()) + " " + line.text());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Start start(String host, int number) throws IOException {
+    private Start openLogsOfStart(String host, int number) throws IOException {
         var start = currentStarts.get(host);
-        if (start != null && start.number == number) {
+        if (start != null && start.startNumber == number) {
             return start;
         }
         if (start != null) {
-            start.out.finish();
-            start.err.finish();
+            start.stdout.closeAndRename();
+            start.stderr.closeAndRename();
         }
-        var directory = directory(host);
+        var directory = createHostDirectory(host);
         start =
                 new Start(
                         number,
@@ -141,25 +143,25 @@ public final class HostLogs implements Closeable {
         return start;
     }
 
-    private void finish() throws IOException {
+    private void finishAllFiles() throws IOException {
         for (var start : currentStarts.values()) {
-            start.out.finish();
-            start.err.finish();
+            start.stdout.closeAndRename();
+            start.stderr.closeAndRename();
         }
-        merged.finish();
+        mergedLog.closeAndRename();
     }
 
     @Override
     public void close() throws IOException {
         for (var start : currentStarts.values()) {
-            start.out.close();
-            start.err.close();
+            start.stdout.close();
+            start.stderr.close();
         }
-        merged.close();
+        mergedLog.close();
     }
 
     /// Lists the unsynced changes that a crash discarded, as the text of `crash-N.txt`.
-    public static String text(DiskLoss loss) {
+    public static String describeDiskLoss(DiskLoss loss) {
         long count = loss.changes().size() + loss.omitted();
         var text = new StringBuilder();
         text.append(

@@ -28,7 +28,7 @@ final class LogFile implements Closeable {
         buffer = new BufferedOutputStream(fileStream);
     }
 
-    void add(String line) throws IOException {
+    void appendLine(String line) throws IOException {
         try {
             buffer.write(line.getBytes(StandardCharsets.UTF_8));
             buffer.write('\n');
@@ -37,7 +37,7 @@ final class LogFile implements Closeable {
         }
     }
 
-    void finish() throws IOException {
+    void closeAndRename() throws IOException {
         try {
             buffer.close();
         } catch (IOException e) {
@@ -46,7 +46,7 @@ final class LogFile implements Closeable {
         Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /// Discards the file unless [#finish] was called.
+    /// Discards the file unless [#closeAndRename] was called.
     @Override
     public void close() throws IOException {
         fileStream.close();

@@ -33,10 +33,10 @@ public final class RecordedLog {
     private static final Map<String, Class<? extends Record>> EVENT_TYPES =
             MergedLog.LOGGED_KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
 
-    private final Path file;
+    private final Path eventsFile;
 
-    private RecordedLog(Path file) {
-        this.file = file;
+    private RecordedLog(Path eventsFile) {
+        this.eventsFile = eventsFile;
     }
 
     /// Finds the event file in a run's results directory; empty if there is none.
@@ -49,21 +49,21 @@ public final class RecordedLog {
     }
 
     /// @throws DamagedResults if the file cannot be read as events
-    public void read(Consumer<HostLine> reader) throws IOException {
+    public void forEachLine(Consumer<HostLine> reader) throws IOException {
         var log = new MergedLog(reader);
-        try (var stored = Files.newInputStream(file);
+        try (var stored = Files.newInputStream(eventsFile);
                 var bytes =
-                        file.toString().endsWith(".gz")
+                        eventsFile.toString().endsWith(".gz")
                                 ? new GZIPInputStream(stored, 1 << 16)
                                 : stored;
                 var lines =
                         new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
             long number = 1;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                parseEvent(number++, line).ifPresent(log::add);
+                parseEvent(number++, line).ifPresent(log::addEntry);
             }
         } catch (EOFException | ZipException _) {
-            throw new DamagedResults(file, "it cannot be decompressed");
+            throw new DamagedResults(eventsFile, "it cannot be decompressed");
         }
     }
 
@@ -81,7 +81,7 @@ public final class RecordedLog {
                                             expandAbbreviations(event.fields("what")).as(kind),
                                     Trace.NO_CAUSE));
         } catch (IllegalArgumentException _) {
-            throw new DamagedResults(file, "line " + number + " is not an event");
+            throw new DamagedResults(eventsFile, "line " + number + " is not an event");
         }
     }
 

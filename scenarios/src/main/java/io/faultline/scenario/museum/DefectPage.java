@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public record DefectPage(Defect defect) {
 
     /// The page as Markdown.
-    public String text() {
+    public String toMarkdown() {
         var file = defect.file();
         return """
         # %s
@@ -67,7 +67,7 @@ public record DefectPage(Defect defect) {
                         defect.release(),
                         defect.date().orElse("no known report"),
                         defect.sources().stream()
-                                .map(IncidentPage::link)
+                                .map(IncidentPage::markdownLink)
                                 .collect(Collectors.joining(", ")),
                         defect.verdict(),
                         defect.told().strip(),

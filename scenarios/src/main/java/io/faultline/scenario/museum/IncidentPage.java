@@ -35,11 +35,11 @@ public record IncidentPage(IncidentReproduction reproduction) {
 
     private static final int MAX_STEPS = 15;
     private static final String NOT_STATED = "not stated";
-    private static final Pattern THREAD =
+    private static final Pattern GITHUB_ISSUE_URL_PATTERN =
             Pattern.compile("https://github\\.com/([^/]+/[^/]+)/(?:issues|pull)/(\\d+)");
 
     /// The page as Markdown.
-    public String text() {
+    public String runAndRenderMarkdown() {
         var incident = reproduction.incident();
         var broken = reproduction.failingScenarioWith(Map.of());
         var scenario = broken.scenario();
@@ -48,7 +48,7 @@ public record IncidentPage(IncidentReproduction reproduction) {
         var lines = new ArrayList<String>();
         lines.add("# " + incident.title());
         lines.add("");
-        lines.addAll(facts(incident, result));
+        lines.addAll(factsTable(incident, result));
         lines.add("");
         lines.add(incident.told().strip());
         addSection("Simulated run", lines);
@@ -58,10 +58,10 @@ public record IncidentPage(IncidentReproduction reproduction) {
                         + "`: "
                         + scenario.about().orElse("")
                         + ".");
-        addBlock(judgements(result, Answer.VIOLATED), lines);
+        addBlock(formatCheckResults(result, Answer.VIOLATED), lines);
         addSection("Causal chain", lines);
         addBlock(
-                subject(scenario, result)
+                findSubjectToExplain(scenario, result)
                         .flatMap(subject -> Explanation.of(scenario, run, subject).chain())
                         .map(chain -> chain.lines(MAX_STEPS))
                         .orElse(List.of("the violation has no corresponding observation")),
@@ -73,21 +73,21 @@ public record IncidentPage(IncidentReproduction reproduction) {
         lines.add("");
         lines.add("Result with these settings, using the same faults and seed:");
         addBlock(
-                judgements(
+                formatCheckResults(
                         Run.of(reproduction.fixedScenario().scenario(), "", "").result(),
                         Answer.HELD,
                         Answer.INCONCLUSIVE,
                         Answer.VIOLATED),
                 lines);
-        incident.advice().ifPresent(advice -> lines.addAll(advice(advice, broken)));
+        incident.advice().ifPresent(advice -> lines.addAll(adviceSection(advice, broken)));
         addSection("Simplifications", lines);
         incident.simplified().forEach(text -> lines.add("- " + text));
         addSection("Try it", lines);
-        lines.addAll(commands());
+        lines.addAll(commandsTable());
         return String.join("\n", lines) + "\n";
     }
 
-    private Optional<Subject> subject(Scenario scenario, Result result) {
+    private Optional<Subject> findSubjectToExplain(Scenario scenario, Result result) {
         return reproduction
                 .incident()
                 .explained()
@@ -110,26 +110,26 @@ public record IncidentPage(IncidentReproduction reproduction) {
                 .or(() -> Subject.of(scenario, result));
     }
 
-    private List<String> facts(Incident incident, Result result) {
+    private List<String> factsTable(Incident incident, Result result) {
         return List.of(
                 "| | |",
                 "|---|---|",
-                row("System", incident.system()),
-                row("Version", incident.version().orElse(NOT_STATED)),
-                row("Date", incident.date().orElse(NOT_STATED)),
-                row(
+                tableRow("System", incident.system()),
+                tableRow("Version", incident.version().orElse(NOT_STATED)),
+                tableRow("Date", incident.date().orElse(NOT_STATED)),
+                tableRow(
                         "Sources",
                         incident.sources().stream()
-                                .map(IncidentPage::link)
+                                .map(IncidentPage::markdownLink)
                                 .collect(Collectors.joining(", "))),
-                row(
+                tableRow(
                         "Verdict",
                         "`%s`, exit code %s"
                                 .formatted(incident.verdict(), result.verdict().exitCode())));
     }
 
-    static String link(String address) {
-        var thread = THREAD.matcher(address);
+    static String markdownLink(String address) {
+        var thread = GITHUB_ISSUE_URL_PATTERN.matcher(address);
         var text =
                 thread.matches()
                         ? thread.group(1) + "#" + thread.group(2)
@@ -145,7 +145,7 @@ public record IncidentPage(IncidentReproduction reproduction) {
                         Stream.of("| Setting | In the incident | Fixed version |", "|---|---|---|"),
                         changes.entrySet().stream()
                                 .map(change ->
-                                        row(
+                                        tableRow(
                                                 "`" + change.getKey() + "`",
                                                 before.value(change.getKey())
                                                         .or(() ->
@@ -158,7 +158,7 @@ public record IncidentPage(IncidentReproduction reproduction) {
                 .toList();
     }
 
-    private List<String> advice(Incident.Advice advice, ParsedScenario broken) {
+    private List<String> adviceSection(Incident.Advice advice, ParsedScenario broken) {
         var lines = new ArrayList<String>();
         lines.add("");
         lines.add(
@@ -170,8 +170,8 @@ public record IncidentPage(IncidentReproduction reproduction) {
                         ? LintRule.checkAll(broken).stream()
                                 .flatMap(found ->
                                         Stream.of(
-                                                found.consequence() + " [" + found.rule() + "]",
-                                                "    " + found.inequality(),
+                                                found.consequence() + " [" + found.ruleName() + "]",
+                                                "    " + found.offendingRelation(),
                                                 "    remedy: " + found.describeRemedies()))
                                 .toList()
                         : List.of(advice.says()),
@@ -179,27 +179,27 @@ public record IncidentPage(IncidentReproduction reproduction) {
         return lines;
     }
 
-    private List<String> commands() {
+    private List<String> commandsTable() {
         return List.of(
                 "| Command | Effect |",
                 "|---|---|",
-                row(
+                tableRow(
                         "`./faultline run " + reproduction.failingScenarioName() + "`",
                         "runs the incident and writes an HTML report"),
-                row(
+                tableRow(
                         "`./faultline run " + reproduction.fixedScenarioName() + "`",
                         "runs the fixed version"),
-                row(
+                tableRow(
                         "`./faultline scenario show " + reproduction.failingScenarioName() + "`",
                         "prints the scenario file"),
-                row(
+                tableRow(
                         "`./faultline search "
                                 + reproduction.failingScenarioName()
                                 + " --seeds 1..100`",
                         "runs the incident with 100 seeds"));
     }
 
-    private static List<String> judgements(Result result, Answer... answers) {
+    private static List<String> formatCheckResults(Result result, Answer... answers) {
         Function<Judgement, String> line =
                 judgement ->
                         "%c %s: %s"
@@ -229,7 +229,7 @@ public record IncidentPage(IncidentReproduction reproduction) {
         lines.add("```");
     }
 
-    private static String row(String... cells) {
+    private static String tableRow(String... cells) {
         return "| " + String.join(" | ", cells) + " |";
     }
 }

@@ -36,15 +36,15 @@ public record IncidentReproduction(String name, Incident incident) {
 
     /// Parses the failing scenario with some settings overridden.
     ParsedScenario failingScenarioWith(Map<String, String> settings) {
-        return read(failingScenarioName(), settings);
+        return loadScenario(failingScenarioName(), settings);
     }
 
     /// Parses the fixed scenario.
     ParsedScenario fixedScenario() {
-        return read(fixedScenarioName(), Map.of());
+        return loadScenario(fixedScenarioName(), Map.of());
     }
 
-    private static ParsedScenario read(String name, Map<String, String> settings) {
+    private static ParsedScenario loadScenario(String name, Map<String, String> settings) {
         return new ScenarioParser(Judge.VOCABULARY).read(Catalogue.load().find(name), settings);
     }
 
@@ -78,11 +78,11 @@ public record IncidentReproduction(String name, Incident incident) {
                                                                                 + " settings",
                                                                         scenario.withSeed(seed))))
                                         .flatMap(flaws -> flaws));
-        return Stream.concat(differences(fixed, broken), ofSeeds).toList();
+        return Stream.concat(checkDiffersOnlyByFix(fixed, broken), ofSeeds).toList();
     }
 
-    private Stream<String> differences(Scenario fixed, Scenario broken) {
-        return isTheSame(fixed, failingScenarioWith(incident.settings()).scenario())
+    private Stream<String> checkDiffersOnlyByFix(Scenario fixed, Scenario broken) {
+        return runsIdentically(fixed, failingScenarioWith(incident.settings()).scenario())
                         && !fixed.equals(broken)
                 ? Stream.empty()
                 : Stream.of(
@@ -90,14 +90,14 @@ public record IncidentReproduction(String name, Incident incident) {
                                 .formatted(fixedScenarioName(), failingScenarioName()));
     }
 
-    private static boolean isTheSame(Scenario one, Scenario other) {
+    private static boolean runsIdentically(Scenario one, Scenario other) {
         return one.expect().equals(other.expect())
                 && one.thresholds().equals(other.thresholds())
-                && result(one).fingerprint().equals(result(other).fingerprint());
+                && runScenario(one).fingerprint().equals(runScenario(other).fingerprint());
     }
 
     private Stream<String> checkFailsAsDescribed(Scenario scenario) {
-        var gravest = mostSevereViolations(result(scenario).verdict());
+        var gravest = mostSevereViolations(runScenario(scenario).verdict());
         return gravest.equals(List.of(incident.verdict()))
                 ? Stream.empty()
                 : Stream.of(
@@ -113,7 +113,7 @@ public record IncidentReproduction(String name, Incident incident) {
 
     private static Stream<String> checkPasses(String name, Scenario scenario) {
         var open =
-                result(scenario).verdict().judgements().stream()
+                runScenario(scenario).verdict().judgements().stream()
                         .filter(judgement -> judgement.answer() != Answer.HELD)
                         .map(judgement -> judgement.name() + ": " + judgement.finding())
                         .collect(Collectors.joining("; "));
@@ -122,7 +122,7 @@ public record IncidentReproduction(String name, Incident incident) {
                 : Stream.of("%s, seed %s: %s".formatted(name, scenario.seed(), open));
     }
 
-    private static Result result(Scenario scenario) {
+    private static Result runScenario(Scenario scenario) {
         return Run.of(scenario, "", "").result();
     }
 

@@ -19,7 +19,7 @@ import java.util.Map;
 /// known bugs in released applications. Loaded from the resource `museum.yaml`; backs the `museum`
 /// command.
 public final class Museum {
-    private static final String FILE = "/museum.yaml";
+    private static final String RESOURCE_NAME = "/museum.yaml";
 
     /// The prefix of the incidents' scenarios in the catalogue.
     public static final String CATALOGUE_PREFIX = "museum/";
@@ -37,12 +37,12 @@ public final class Museum {
     }
 
     /// Loads `museum.yaml`.
-    public static Museum open() {
-        try (var in = Museum.class.getResourceAsStream(FILE)) {
+    public static Museum load() {
+        try (var in = Museum.class.getResourceAsStream(RESOURCE_NAME)) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             var problems = new Problems();
-            return YamlReader.read(FILE, text, problems)
-                    .flatMap(read -> new Binder(problems).bind(Contents.class, read, FILE))
+            return YamlReader.read(RESOURCE_NAME, text, problems)
+                    .flatMap(read -> new Binder(problems).bind(Contents.class, read, RESOURCE_NAME))
                     .map(Museum::new)
                     .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
         } catch (IOException e) {
@@ -51,7 +51,7 @@ public final class Museum {
     }
 
     /// All incidents, in file order.
-    public List<IncidentReproduction> all() {
+    public List<IncidentReproduction> incidentReproductions() {
         return incidents.entrySet().stream()
                 .map(entry -> new IncidentReproduction(entry.getKey(), entry.getValue()))
                 .toList();
@@ -65,7 +65,7 @@ public final class Museum {
     /// Looks up an incident by name, with or without the `museum/` prefix.
     ///
     /// @throws ScenarioException if there is no such incident
-    public IncidentReproduction find(String name) {
+    public IncidentReproduction findIncident(String name) {
         var plain =
                 name.startsWith(CATALOGUE_PREFIX)
                         ? name.substring(CATALOGUE_PREFIX.length())

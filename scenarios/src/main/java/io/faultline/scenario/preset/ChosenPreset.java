@@ -28,14 +28,14 @@ import java.util.stream.Stream;
 /// @param parameters the parameters that the scenario or the file sets
 record ChosenPreset(String name, Place place, Map<String, ParameterValue> parameters) {
 
-    private static final String KIND = "kind";
-    private static final String FILE = "file";
-    private static final String MASTER = "master";
+    private static final String KIND_KEY = "kind";
+    private static final String FILE_KEY = "file";
+    private static final String MASTER_KEY = "master";
 
     /// Parses the value of `preset` and reports any problems; empty if it names no known preset.
     static Optional<ChosenPreset> read(Yaml given, DataFiles inputs) {
         var problems = inputs.problems();
-        var named = given instanceof Mapping mapping ? mapping.get(KIND).orElse(null) : given;
+        var named = given instanceof Mapping mapping ? mapping.get(KIND_KEY).orElse(null) : given;
         if (!(named instanceof Scalar(var place, var name, var type))) {
             problems.add(
                     given.place(),
@@ -55,21 +55,22 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
         if (given instanceof Mapping mapping) {
             mapping.entries().stream()
                     .filter(entry ->
-                            !entry.name().equals(KIND) && !fileKeys(name).contains(entry.name()))
-                    .forEach(entry -> add(name, entry, parameters, problems));
+                            !entry.name().equals(KIND_KEY)
+                                    && !configFileSelectorKeys(name).contains(entry.name()))
+                    .forEach(entry -> addParameter(name, entry, parameters, problems));
             parameters.putAll(
                     readConfigFile(name, mapping, Set.copyOf(parameters.keySet()), inputs));
         }
         return Optional.of(new ChosenPreset(name, place, parameters));
     }
 
-    private static void add(
+    private static void addParameter(
             String preset, Entry entry, Map<String, ParameterValue> parameters, Problems problems) {
         var known = Presets.parameters(preset);
         var meant = resolveParameterName(known, entry.name());
         if (meant.isEmpty()) {
             var all = new ArrayList<>(known.keySet());
-            all.addAll(fileKeys(preset));
+            all.addAll(configFileSelectorKeys(preset));
             problems.add(
                     entry.key().place(),
                     "unknown setting '%s' of preset '%s'%s"
@@ -81,7 +82,7 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
                             .formatted(entry.name(), entry.value().noun()));
         } else if (type != Yaml.Type.REFUSED) {
             try {
-                parameters.put(meant.get(), known.get(meant.get()).read(text));
+                parameters.put(meant.get(), known.get(meant.get()).parseValue(text));
             } catch (IllegalArgumentException e) {
                 problems.add(place, "'%s': %s".formatted(entry.name(), e.getMessage()));
             }
@@ -98,8 +99,10 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
     }
 
     /// The keys that select a configuration file, and a part of that file.
-    static List<String> fileKeys(String preset) {
-        return preset.equals(SentinelMasters.PRESET) ? List.of(FILE, MASTER) : List.of(FILE);
+    static List<String> configFileSelectorKeys(String preset) {
+        return preset.equals(SentinelMasters.PRESET_NAME)
+                ? List.of(FILE_KEY, MASTER_KEY)
+                : List.of(FILE_KEY);
     }
 
     /// Reads the parameters that the system's configuration file sets, and reports each with its
@@ -108,19 +111,19 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
     /// @param overridden the parameters that the scenario sets itself
     private static Map<String, ParameterValue> readConfigFile(
             String preset, Mapping given, Set<String> overridden, DataFiles inputs) {
-        var file = name(given, FILE, inputs.problems());
+        var file = name(given, FILE_KEY, inputs.problems());
         var master =
-                fileKeys(preset).contains(MASTER)
-                        ? name(given, MASTER, inputs.problems())
+                configFileSelectorKeys(preset).contains(MASTER_KEY)
+                        ? name(given, MASTER_KEY, inputs.problems())
                         : Optional.<Scalar>empty();
-        if (master.isPresent() && given.get(FILE).isEmpty()) {
+        if (master.isPresent() && given.get(FILE_KEY).isEmpty()) {
             inputs.problems()
                     .add(
                             master.get().place(),
                             "'master' selects a master in a sentinel.conf; specify that file with"
                                     + " 'file'");
         }
-        var text = file.flatMap(it -> inputs.text(it.place(), it.text()));
+        var text = file.flatMap(it -> inputs.readText(it.place(), it.text()));
         if (text.isEmpty()) {
             return Map.of();
         }
@@ -128,7 +131,9 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
         Consumer<String> remarks =
                 note ->
                         inputs.noteListener()
-                                .accept("preset '%s': %s".formatted(preset, printable(note)));
+                                .accept(
+                                        "preset '%s': %s"
+                                                .formatted(preset, replaceControlCharacters(note)));
         var config =
                 new ConfigFile(
                         inputs.baseDirectory(place).orElseThrow().resolve(file.get().text()),
@@ -142,7 +147,7 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
             settings.notes().forEach(remarks);
             return settings.parameters();
         } catch (ConfigException e) {
-            inputs.problems().add(e.place(), printable(e.getMessage()));
+            inputs.problems().add(e.place(), replaceControlCharacters(e.getMessage()));
             return Map.of();
         }
     }
@@ -157,7 +162,7 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
         return value.filter(Scalar.class::isInstance).map(Scalar.class::cast);
     }
 
-    private static String printable(String text) {
+    private static String replaceControlCharacters(String text) {
         return text.replaceAll("\\p{Cc}", " ");
     }
 }

@@ -25,7 +25,7 @@ public record ConfigFileLayout(
     static ConfigFileLayout of(String preset) {
         return Presets.bind(
                 ConfigFileLayout.class,
-                Presets.read("/settings-files.yaml").get(preset).orElseThrow(),
+                Presets.readResource("/settings-files.yaml").get(preset).orElseThrow(),
                 preset);
     }
 
@@ -43,7 +43,7 @@ public record ConfigFileLayout(
     }
 
     /// The key paths of a parameter, in order of precedence.
-    List<KeyPath> paths(String parameter) {
+    List<KeyPath> keyPathsOf(String parameter) {
         return Stream.concat(
                         keys.getOrDefault(parameter, List.of("*." + parameter)).stream(),
                         variables.stream().map(prefix -> "*." + prefix + parameter))

@@ -27,20 +27,20 @@ final class ConfigValueParser {
     static Optional<ParameterValue> read(
             Parameter parameter, ConfigEntry entry, List<ConfigEntry> all) {
         var text = resolveReferences(stripCommentAndQuotes(entry.value()), all);
-        if (parameter.isDerived() && text.equals("-1")) {
+        if (parameter.hasDerivedDefault() && text.equals("-1")) {
             return Optional.empty();
         } else if (text.contains("$")) {
             throw new IllegalArgumentException(
                     "'" + text + "' depends on a variable that the file does not set");
         }
         try {
-            return Optional.of(parameter.read(text));
+            return Optional.of(parameter.parseValue(text));
         } catch (IllegalArgumentException e) {
             var lower = text.toLowerCase(Locale.ROOT);
             return Optional.of(
                     parameter.unit().isEmpty()
-                            ? parameter.read(lower)
-                            : ParameterValue.of(duration(lower).orElseThrow(() -> e)));
+                            ? parameter.parseValue(lower)
+                            : ParameterValue.of(parseDuration(lower).orElseThrow(() -> e)));
         }
     }
 
@@ -68,7 +68,7 @@ final class ConfigValueParser {
     }
 
     /// Parses a .NET `TimeSpan`, or a HOCON duration with a unit.
-    private static Optional<Duration> duration(String text) {
+    private static Optional<Duration> parseDuration(String text) {
         try {
             if (text.contains(":")) {
                 var time = LocalTime.parse(text.indexOf(':') == 1 ? "0" + text : text);

@@ -41,7 +41,7 @@ public record Formula(String text) {
     /// Evaluates the formula and formats the result in scenario syntax.
     public String evaluateToText(Map<String, ParameterValue> parameters) {
         return Arrays.stream(text.substring(PREFIX.length()).split(" \\.\\. "))
-                .map(part -> evaluate(part, parameters).text())
+                .map(part -> evaluate(part, parameters).toScenarioText())
                 .collect(Collectors.joining(".."));
     }
 
@@ -72,7 +72,7 @@ public record Formula(String text) {
                         .map(it ->
                                 "is clamped to %s: at %s"
                                         .formatted(
-                                                it.evaluateLowerBound(parameters).text(),
+                                                it.evaluateLowerBound(parameters).toScenarioText(),
                                                 it.text
                                                         .substring(limits.length())
                                                         .replace(" at ", " and at ")));

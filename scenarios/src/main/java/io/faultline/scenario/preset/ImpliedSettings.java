@@ -11,40 +11,44 @@ import java.util.Optional;
 /// member settings if the scenario has a workload, and a cooldown of zero if recovery uses
 /// failover. Values that are already set are kept.
 final class ImpliedSettings {
-    private static final String KIND = "kind";
-    private static final String LEADERSHIP = "leadership";
-    private static final String RECOVERY = "recovery";
-    private static final String STRATEGY = "strategy";
+    private static final String KIND_KEY = "kind";
+    private static final String LEADERSHIP_KEY = "leadership";
+    private static final String RECOVERY_KEY = "recovery";
+    private static final String STRATEGY_KEY = "strategy";
 
     private ImpliedSettings() {}
 
     /// @param protocol the scenario's protocol, merged with that of the preset
-    static Mapping add(Mapping protocol, Mapping preset, Mapping scenario) {
+    static Mapping addToProtocol(Mapping protocol, Mapping preset, Mapping scenario) {
         var served =
-                scenario.get("workload").isPresent() ? withClients(protocol, preset) : protocol;
-        return withoutCooldown(served, preset);
+                scenario.get("workload").isPresent()
+                        ? withMemberSettingsForClients(protocol, preset)
+                        : protocol;
+        return withZeroCooldownDefault(served, preset);
     }
 
     /// A scenario with its own `members`, or with another kind of leadership, is left unmodified.
-    private static Mapping withClients(Mapping protocol, Mapping preset) {
-        var usual = childMapping(preset, "protocol").flatMap(it -> kind(it, LEADERSHIP));
+    private static Mapping withMemberSettingsForClients(Mapping protocol, Mapping preset) {
+        var usual =
+                childMapping(preset, "protocol").flatMap(it -> kindOfSetting(it, LEADERSHIP_KEY));
         return preset.get("withClients")
-                .filter(_ -> usual.equals(kind(protocol, LEADERSHIP)))
+                .filter(_ -> usual.equals(kindOfSetting(protocol, LEADERSHIP_KEY)))
                 .map(members -> protocol.completed("members", members))
                 .orElse(protocol);
     }
 
     /// Defaults the cooldown to zero: none of the real systems delays a failover because an earlier
     /// one succeeded.
-    private static Mapping withoutCooldown(Mapping protocol, Mapping preset) {
-        return childMapping(protocol, RECOVERY)
-                .filter(recovery -> kind(recovery, STRATEGY).equals(Optional.of("failover")))
+    private static Mapping withZeroCooldownDefault(Mapping protocol, Mapping preset) {
+        return childMapping(protocol, RECOVERY_KEY)
+                .filter(recovery ->
+                        kindOfSetting(recovery, STRATEGY_KEY).equals(Optional.of("failover")))
                 .map(recovery -> {
                     var none = new Scalar(preset.place(), "0s", Yaml.Type.TEXT);
-                    var strategy = expandShorthand(recovery.get(STRATEGY).orElseThrow());
+                    var strategy = expandShorthand(recovery.get(STRATEGY_KEY).orElseThrow());
                     return protocol.with(
-                            RECOVERY,
-                            recovery.with(STRATEGY, strategy.completed("cooldown", none)));
+                            RECOVERY_KEY,
+                            recovery.with(STRATEGY_KEY, strategy.completed("cooldown", none)));
                 })
                 .orElse(protocol);
     }
@@ -53,12 +57,12 @@ final class ImpliedSettings {
     private static Mapping expandShorthand(Yaml part) {
         return part instanceof Mapping mapping
                 ? mapping
-                : new Mapping(part.place(), List.of()).completed(KIND, part);
+                : new Mapping(part.place(), List.of()).completed(KIND_KEY, part);
     }
 
-    private static Optional<String> kind(Mapping parent, String key) {
+    private static Optional<String> kindOfSetting(Mapping parent, String key) {
         return parent.get(key)
-                .flatMap(part -> expandShorthand(part).get(KIND))
+                .flatMap(part -> expandShorthand(part).get(KIND_KEY))
                 .filter(Scalar.class::isInstance)
                 .map(kind -> ((Scalar) kind).text());
     }

@@ -17,7 +17,7 @@ public record Parameter(
         @Setting("aliases of the parameter") List<String> or) {
 
     /// Whether the default is derived from another parameter, as in `2 * tickTime`.
-    boolean isDerived() {
+    boolean hasDerivedDefault() {
         return is.contains(" ");
     }
 
@@ -25,7 +25,7 @@ public record Parameter(
     /// parameter, `true` is 1.
     ///
     /// @throws IllegalArgumentException if the text is malformed; the message gives the reason
-    ParameterValue read(String text) {
+    ParameterValue parseValue(String text) {
         if (unit.isEmpty() && text.matches("true|false")) {
             return new ParameterValue(text.equals("true") ? 1 : 0, false);
         }

@@ -13,7 +13,7 @@ public record ParameterValue(double value, boolean isTime) {
     }
 
     /// Formats the value in scenario syntax.
-    public String text() {
+    public String toScenarioText() {
         return isTime
                 ? Durations.print(Duration.ofNanos(Math.round(value)))
                 : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();

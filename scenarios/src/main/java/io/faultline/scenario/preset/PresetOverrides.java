@@ -36,8 +36,8 @@ public record PresetOverrides(
         for (var set : sets.entrySet()) {
             var name = set.getKey().strip();
             var place = Place.whole("--set " + name + "=" + set.getValue());
-            var path = path(changed, name);
-            var preset = preset(changed);
+            var path = pathOfSystemSetting(changed, name);
+            var preset = presetName(changed);
             if (isRemoval(name, set.getValue())) {
                 changed = Overrides.remove(changed, name);
             } else if (path.isEmpty() && preset.isPresent() && isUnknownToScenario(changed, name)) {
@@ -61,7 +61,7 @@ public record PresetOverrides(
         }
         return sets.entrySet().stream()
                         .anyMatch(it -> isRemoval(it.getKey().strip(), it.getValue()))
-                ? withoutNewlyUnused(root, changed)
+                ? removeNewlyUnusedParameters(root, changed)
                 : changed;
     }
 
@@ -69,7 +69,7 @@ public record PresetOverrides(
         return topLevelKeys.contains(name) && "null".equals(value);
     }
 
-    private Mapping withoutNewlyUnused(Mapping before, Mapping after) {
+    private Mapping removeNewlyUnusedParameters(Mapping before, Mapping after) {
         var unused = new ArrayList<>(Parameters.unused(after, parametersKey));
         unused.removeAll(Parameters.unused(before, parametersKey));
         var pruned = after;
@@ -81,10 +81,10 @@ public record PresetOverrides(
 
     /// The path at which a setting of the system is written, or would be: its entry in `preset`, or
     /// the parameter that this entry refers to. Empty for any other name.
-    public Optional<String> path(Mapping root, String name) {
+    public Optional<String> pathOfSystemSetting(Mapping root, String name) {
         return resolveSetting(root, name)
                 .map(setting -> {
-                    var entry = entry(root, setting);
+                    var entry = lastEntryFor(root, setting);
                     return entry.flatMap(it -> Parameters.reference(it.value()))
                             .map(parameter -> parametersKey + "." + parameter)
                             .orElse(
@@ -99,7 +99,7 @@ public record PresetOverrides(
     public Optional<String> resolveSetting(Mapping root, String name) {
         boolean isQualified = name.startsWith(PRESET_PATH + ".");
         var own = (isQualified ? name.substring(PRESET_PATH.length() + 1) : name).replace("\"", "");
-        return preset(root)
+        return presetName(root)
                 .filter(_ -> isQualified || isUnknownToScenario(root, name))
                 .flatMap(preset ->
                         ChosenPreset.resolveParameterName(Presets.parameters(preset), own));
@@ -112,8 +112,8 @@ public record PresetOverrides(
     }
 
     /// The last entry for a setting, which overrides earlier ones.
-    private Optional<Entry> entry(Mapping root, String setting) {
-        var known = Presets.parameters(preset(root).orElseThrow());
+    private Optional<Entry> lastEntryFor(Mapping root, String setting) {
+        var known = Presets.parameters(presetName(root).orElseThrow());
         return presetNode(root).orElseThrow() instanceof Mapping(_, var entries)
                 ? entries.reversed().stream()
                         .filter(it ->
@@ -123,7 +123,7 @@ public record PresetOverrides(
                 : Optional.empty();
     }
 
-    private Optional<String> preset(Mapping root) {
+    private Optional<String> presetName(Mapping root) {
         return presetNode(root)
                 .flatMap(it -> it instanceof Mapping ? child(it, "kind") : Optional.of(it))
                 .map(kind ->

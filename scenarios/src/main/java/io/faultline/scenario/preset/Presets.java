@@ -31,21 +31,21 @@ import java.util.stream.Stream;
 /// Protocol settings that the scenario specifies itself take precedence.
 public final class Presets {
     private static final String RESOURCE = "/presets.yaml";
-    private static final String PROTOCOL = "protocol";
+    private static final String PROTOCOL_KEY = "protocol";
 
     /// The key under `protocol` that names a preset.
     public static final String PRESET_KEY = "preset";
 
     /// Lazy holder: the resource is read on first use.
     private static final class File {
-        static final Mapping ALL = read(RESOURCE);
+        static final Mapping ALL = readResource(RESOURCE);
     }
 
     private Presets() {}
 
     /// The names of all presets, sorted.
     public static List<String> names() {
-        return all().entries().stream().map(Entry::name).sorted().toList();
+        return allPresetsYaml().entries().stream().map(Entry::name).sorted().toList();
     }
 
     /// Looks up a preset by name.
@@ -73,11 +73,11 @@ public final class Presets {
                 .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
     }
 
-    private static Mapping all() {
+    private static Mapping allPresetsYaml() {
         return File.ALL;
     }
 
-    static Mapping read(String resource) {
+    static Mapping readResource(String resource) {
         try (var in = Presets.class.getResourceAsStream(resource)) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             var problems = new Problems();
@@ -97,13 +97,13 @@ public final class Presets {
     /// Merges the settings of the scenario's preset, if any, into the scenario. Reports the
     /// behaviour of the real system that the preset omits.
     public static Mapping expandPreset(Mapping scenario, DataFiles inputs) {
-        if (!(scenario.get(PROTOCOL).orElse(null) instanceof Mapping protocol)
+        if (!(scenario.get(PROTOCOL_KEY).orElse(null) instanceof Mapping protocol)
                 || protocol.get(PRESET_KEY).isEmpty()) {
             return scenario;
         }
         var own = protocol.with(PRESET_KEY, null);
         return scenario.with(
-                PROTOCOL,
+                PROTOCOL_KEY,
                 ChosenPreset.read(protocol.get(PRESET_KEY).get(), inputs)
                         .map(choice -> {
                             var name = choice.name();
@@ -113,9 +113,9 @@ public final class Presets {
                             var preset =
                                     evaluateFormulas(name, choice.parameters())
                                             .at(choice.place().inPreset(name));
-                            var settings = preset.get(PROTOCOL).orElseThrow();
-                            return ImpliedSettings.add(
-                                    (Mapping) merged(own, settings), preset, scenario);
+                            var settings = preset.get(PROTOCOL_KEY).orElseThrow();
+                            return ImpliedSettings.addToProtocol(
+                                    (Mapping) mergeOverPreset(own, settings), preset, scenario);
                         })
                         .orElse(own));
     }
@@ -125,9 +125,9 @@ public final class Presets {
         if (given.isEmpty()) {
             return Stream.empty();
         }
-        var parameters = withDefaults(name, given);
+        var parameters = parametersWithDefaults(name, given);
         var formulas =
-                formulas(name).values().stream()
+                formulasByPath(name).values().stream()
                         .map(it -> inlineDerivedDefaults(name, it, given))
                         .toList();
         return parameters.keySet().stream()
@@ -144,7 +144,7 @@ public final class Presets {
                                                 .formatted(
                                                         name,
                                                         parameter,
-                                                        parameters.get(parameter).text(),
+                                                        parameters.get(parameter).toScenarioText(),
                                                         cut))
                                 .stream());
     }
@@ -155,7 +155,7 @@ public final class Presets {
             String name, Formula formula, Map<String, ParameterValue> given) {
         var text = formula.text();
         for (var entry : parameters(name).entrySet()) {
-            if (entry.getValue().isDerived() && !given.containsKey(entry.getKey())) {
+            if (entry.getValue().hasDerivedDefault() && !given.containsKey(entry.getKey())) {
                 text = text.replace(entry.getKey(), entry.getValue().is());
             }
         }
@@ -163,8 +163,8 @@ public final class Presets {
     }
 
     /// The keys next to `kind` that select a configuration file, and a part of that file.
-    public static List<String> fileKeys(String name) {
-        return ChosenPreset.fileKeys(name);
+    public static List<String> configFileSelectorKeys(String name) {
+        return ChosenPreset.configFileSelectorKeys(name);
     }
 
     /// The parameters that a scenario passes to its preset.
@@ -172,7 +172,7 @@ public final class Presets {
     /// @param folder the directory against which a configuration `file` is resolved
     public static Map<String, ParameterValue> givenParameters(
             Mapping scenario, Optional<Path> folder) {
-        return scenario.get(PROTOCOL)
+        return scenario.get(PROTOCOL_KEY)
                 .filter(Mapping.class::isInstance)
                 .flatMap(protocol -> ((Mapping) protocol).get(PRESET_KEY))
                 .flatMap(preset ->
@@ -182,9 +182,9 @@ public final class Presets {
     }
 
     /// The formulas of a preset, keyed by their paths under `protocol`, in file order.
-    public static SequencedMap<String, Formula> formulas(String name) {
+    public static SequencedMap<String, Formula> formulasByPath(String name) {
         var formulas = new LinkedHashMap<String, Formula>();
-        collectFormulas("", rawPreset(name).get(PROTOCOL).orElseThrow(), formulas);
+        collectFormulas("", rawPreset(name).get(PROTOCOL_KEY).orElseThrow(), formulas);
         return formulas;
     }
 
@@ -203,22 +203,22 @@ public final class Presets {
     /// others.
     private static Mapping evaluateFormulas(String name, Map<String, ParameterValue> given) {
         var preset = rawPreset(name);
-        var parameters = withDefaults(name, given);
+        var parameters = parametersWithDefaults(name, given);
         return (Mapping) evaluateFormulas(preset, parameters);
     }
 
     /// All parameters of a preset: those that are given, and the defaults of the others.
-    public static Map<String, ParameterValue> withDefaults(
+    public static Map<String, ParameterValue> parametersWithDefaults(
             String name, Map<String, ParameterValue> given) {
         var values = new HashMap<>(given); // has no order
         parameters(name)
                 .forEach((key, parameter) ->
                         values.putIfAbsent(
                                 key,
-                                parameter.isDerived()
+                                parameter.hasDerivedDefault()
                                         ? new Formula("= " + parameter.is())
                                                 .evaluateLowerBound(values)
-                                        : parameter.read(parameter.is())));
+                                        : parameter.parseValue(parameter.is())));
         return values;
     }
 
@@ -231,8 +231,8 @@ public final class Presets {
     }
 
     /// The default values of a preset's parameters.
-    public static Map<String, ParameterValue> defaults(String name) {
-        return withDefaults(name, Map.of());
+    public static Map<String, ParameterValue> parameterDefaults(String name) {
+        return parametersWithDefaults(name, Map.of());
     }
 
     /// The parameters of a preset, keyed by their names in the system's configuration files.
@@ -247,7 +247,7 @@ public final class Presets {
     }
 
     private static Mapping rawPreset(String name) {
-        return (Mapping) all().get(name).orElseThrow();
+        return (Mapping) allPresetsYaml().get(name).orElseThrow();
     }
 
     private static Yaml evaluateFormulas(Yaml node, Map<String, ParameterValue> parameters) {
@@ -276,7 +276,7 @@ public final class Presets {
 
     /// Deep-merges a preset into the scenario's settings, which take precedence. A mapping whose
     /// `kind` or `class` differs from the preset's inherits nothing.
-    private static Yaml merged(Yaml own, Yaml preset) {
+    private static Yaml mergeOverPreset(Yaml own, Yaml preset) {
         if (!(own instanceof Mapping(var place, var said))
                 || !(preset instanceof Mapping other)
                 || !isSameKind((Mapping) own, other)) {
@@ -288,7 +288,7 @@ public final class Presets {
             entries.add(
                     beside.isEmpty()
                             ? entry
-                            : new Entry(entry.key(), merged(entry.value(), beside.get())));
+                            : new Entry(entry.key(), mergeOverPreset(entry.value(), beside.get())));
         }
         other.entries().stream()
                 .filter(entry -> ((Mapping) own).get(entry.name()).isEmpty())

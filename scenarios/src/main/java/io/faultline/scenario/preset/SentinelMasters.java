@@ -16,9 +16,9 @@ import java.util.TreeMap;
 /// Selects the settings of one master from a Redis `sentinel.conf`. A Sentinel may monitor several
 /// masters, each with separate settings, but a scenario models only one.
 final class SentinelMasters {
-    static final String PRESET = "redis-sentinel";
+    static final String PRESET_NAME = "redis-sentinel";
 
-    private static final Set<String> KEYS =
+    private static final Set<String> PER_MASTER_KEYS =
             Set.of("sentinel.monitor", "sentinel.down-after-milliseconds");
 
     private SentinelMasters() {}
@@ -57,6 +57,6 @@ final class SentinelMasters {
     }
 
     private static boolean isPerMasterSetting(ConfigEntry entry) {
-        return KEYS.contains(entry.key()) && !entry.value().isEmpty();
+        return PER_MASTER_KEYS.contains(entry.key()) && !entry.value().isEmpty();
     }
 }

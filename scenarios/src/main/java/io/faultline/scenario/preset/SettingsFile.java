@@ -35,13 +35,13 @@ final class SettingsFile {
     /// A scenario's request to read a configuration file.
     ///
     /// @param fileReference the file name as written in the scenario
-    /// @param master the Sentinel master that the scenario selects
+    /// @param sentinelMaster the Sentinel master that the scenario selects
     /// @param overriddenParameters the parameters that the scenario sets itself
     record Request(
             String preset,
             ConfigFile file,
             Scalar fileReference,
-            Optional<Scalar> master,
+            Optional<Scalar> sentinelMaster,
             Set<String> overriddenParameters) {}
 
     private SettingsFile(Request request, ConfigFileLayout layout, ConfigFormat format) {
@@ -49,9 +49,9 @@ final class SettingsFile {
         this.layout = layout;
         var all = format.read(request.file());
         this.entries =
-                request.preset().equals(SentinelMasters.PRESET)
+                request.preset().equals(SentinelMasters.PRESET_NAME)
                         ? SentinelMasters.filterByMaster(
-                                all, request.master(), request.fileReference().place())
+                                all, request.sentinelMaster(), request.fileReference().place())
                         : all;
         this.isRecognisedLayout = layout.recognises(entries);
         var known = Presets.parameters(request.preset());
@@ -67,7 +67,7 @@ final class SettingsFile {
                                     request.preset(),
                                     String.join(", ", known.keySet())));
         }
-        noteDefaults(known);
+        addNoteOnDefaults(known);
     }
 
     /// Reads a file in its detected format. If that fails, tries to read it as a plain list of
@@ -76,7 +76,7 @@ final class SettingsFile {
     /// @throws ConfigException if the file cannot be parsed
     static SettingsFile read(Request request) {
         var layout = ConfigFileLayout.of(request.preset());
-        var format = ConfigFormat.of(request.file(), layout.format());
+        var format = ConfigFormat.detect(request.file(), layout.format());
         try {
             return new SettingsFile(request, layout, format);
         } catch (ConfigException e) {
@@ -84,7 +84,7 @@ final class SettingsFile {
             boolean isGuess =
                     format == ConfigFormat.YAML
                             && !ConfigFormat.isDeterminedByExtension(request.file());
-            return asPlainList(request, layout)
+            return tryReadAsPlainList(request, layout)
                     .filter(plain ->
                             isScript
                                     || plain.foundCount > 0
@@ -94,7 +94,8 @@ final class SettingsFile {
         }
     }
 
-    private static Optional<SettingsFile> asPlainList(Request request, ConfigFileLayout layout) {
+    private static Optional<SettingsFile> tryReadAsPlainList(
+            Request request, ConfigFileLayout layout) {
         try {
             return Optional.of(new SettingsFile(request, layout, ConfigFormat.HCL));
         } catch (ConfigException _) {
@@ -112,9 +113,9 @@ final class SettingsFile {
     }
 
     private void readParameter(String name, Parameter parameter) {
-        var paths = layout.paths(name);
+        var paths = layout.keyPathsOf(name);
         var candidates =
-                candidates(
+                entriesForFirstFoundPath(
                         isRecognisedLayout
                                 ? paths
                                 : Stream.concat(
@@ -128,7 +129,7 @@ final class SettingsFile {
                     .forEach(entry ->
                             notes.add(
                                     "the scenario overrides "
-                                            + quoted(entry)
+                                            + describeEntry(entry)
                                             + " from "
                                             + entry.location()));
             return;
@@ -143,48 +144,49 @@ final class SettingsFile {
                 .filter(entry ->
                         similar.matches(entry.key())
                                 || similar.isNestedIn(entry.key())
-                                || isMisspelt(entry, paths))
+                                || looksLikeMisspeltKey(entry, paths))
                 .filter(entry -> candidates.stream().noneMatch(it -> it.key().equals(entry.key())))
                 .limit(MAX_IGNORED_LISTED)
-                .forEach(
-                        entry -> notes.add("ignored " + quoted(entry) + " in " + entry.location()));
+                .forEach(entry ->
+                        notes.add("ignored " + describeEntry(entry) + " in " + entry.location()));
     }
 
     /// Whether an entry's key contains one of the paths as a substring.
-    private static boolean isMisspelt(ConfigEntry entry, List<KeyPath> paths) {
+    private static boolean looksLikeMisspeltKey(ConfigEntry entry, List<KeyPath> paths) {
         return paths.stream().anyMatch(path -> path.mayBeNested() && path.occursIn(entry.key()));
     }
 
     private void readParameter(String name, Parameter parameter, List<ConfigEntry> candidates) {
         var first = candidates.getFirst();
-        var value = value(name, parameter, first);
+        var value = parseValue(name, parameter, first);
         for (var other : candidates) {
-            if (!value(name, parameter, other).equals(value)) {
+            if (!parseValue(name, parameter, other).equals(value)) {
                 throw new ConfigException(
                         other.place(),
                         "%s differs from %s in %s; %s"
                                 .formatted(
-                                        quoted(other),
-                                        quoted(first),
+                                        describeEntry(other),
+                                        describeEntry(first),
                                         first.location(),
-                                        remedy(name)));
+                                        overrideHint(name)));
             }
         }
         value.ifPresent(amount -> {
             parameters.put(name, amount);
-            boolean isPlain = !amount.isTime() || amount.text().equals(first.value().strip());
+            boolean isPlain =
+                    !amount.isTime() || amount.toScenarioText().equals(first.value().strip());
             notes.add(
                     "read %s%s from %s"
                             .formatted(
-                                    quoted(first),
-                                    isPlain ? "" : " (" + amount.text() + ")",
+                                    describeEntry(first),
+                                    isPlain ? "" : " (" + amount.toScenarioText() + ")",
                                     first.location()));
         });
     }
 
     /// The entries for the first path that occurs in the file: the last entry of each key and
     /// scope.
-    private List<ConfigEntry> candidates(List<KeyPath> paths) {
+    private List<ConfigEntry> entriesForFirstFoundPath(List<KeyPath> paths) {
         for (var path : paths) {
             var matches = lastEntries(path::matches);
             if (matches.isEmpty() && path.mayBeNested()) {
@@ -205,14 +207,15 @@ final class SettingsFile {
         return List.copyOf(last.values());
     }
 
-    private Optional<ParameterValue> value(String name, Parameter parameter, ConfigEntry entry) {
+    private Optional<ParameterValue> parseValue(
+            String name, Parameter parameter, ConfigEntry entry) {
         try {
             return ConfigValueParser.read(parameter, entry, entries);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(
                     entry.place(),
                     "'%s': %s. Correct it, or %s"
-                            .formatted(entry.key(), e.getMessage(), remedy(name)),
+                            .formatted(entry.key(), e.getMessage(), overrideHint(name)),
                     e);
         }
     }
@@ -230,17 +233,17 @@ final class SettingsFile {
                             entry.place(),
                             ("cannot tell whether the value of '%s' sets %s, because its syntax"
                                             + " is not supported; %s")
-                                    .formatted(entry.key(), name, remedy(name)));
+                                    .formatted(entry.key(), name, overrideHint(name)));
                 }
             }
         }
     }
 
-    private static String remedy(String name) {
+    private static String overrideHint(String name) {
         return "set '" + name + "' in the scenario, next to 'file'";
     }
 
-    private void noteDefaults(Map<String, Parameter> known) {
+    private void addNoteOnDefaults(Map<String, Parameter> known) {
         var defaults =
                 known.keySet().stream()
                         .filter(name ->
@@ -258,7 +261,7 @@ final class SettingsFile {
         }
     }
 
-    private static String quoted(ConfigEntry entry) {
+    private static String describeEntry(ConfigEntry entry) {
         return entry.value().isBlank()
                 ? entry.key() + " without a value"
                 : entry.key() + " = " + entry.value().strip();

@@ -43,7 +43,7 @@ public final class SystemSettings {
         this.preset = preset;
         this.givenValues = givenValues;
         this.parameters = Presets.parameters(preset);
-        Presets.formulas(preset)
+        Presets.formulasByPath(preset)
                 .forEach((path, formula) -> {
                     if (places.of("protocol." + path).flatMap(it -> it.preset()).isPresent()) {
                         formulasByPath.put("protocol." + path, formula);
@@ -57,11 +57,11 @@ public final class SystemSettings {
 
     /// The current value of a setting of the system.
     public ParameterValue value(String name) {
-        return values(Map.of()).get(name);
+        return valuesWithChanges(Map.of()).get(name);
     }
 
     /// Whether a model setting is computed from the system's settings.
-    public boolean derives(String path) {
+    public boolean derivesModelSetting(String path) {
         return formulasByPath.containsKey(path);
     }
 
@@ -70,37 +70,38 @@ public final class SystemSettings {
     public List<String> sourceSettings(String path) {
         return formulasByPath.entrySet().stream()
                 .filter(it -> it.getKey().equals(path) || it.getKey().startsWith(path + "."))
-                .flatMap(it -> names(it.getValue()))
-                .filter(name -> givenValues.containsKey(name) || !parameters.get(name).isDerived())
+                .flatMap(it -> numericParametersIn(it.getValue()))
+                .filter(name ->
+                        givenValues.containsKey(name) || !parameters.get(name).hasDerivedDefault())
                 .distinct()
                 .toList();
     }
 
     /// The system's name for a model setting that has the same value, or whose range begins there.
-    public Optional<String> nameOf(String path) {
+    public Optional<String> systemNameOf(String path) {
         return Optional.ofNullable(formulasByPath.get(path))
                 .flatMap(formula ->
-                        names(formula)
+                        numericParametersIn(formula)
                                 .findFirst()
                                 .filter(name ->
-                                        formula.evaluateLowerBound(values(Map.of()))
+                                        formula.evaluateLowerBound(valuesWithChanges(Map.of()))
                                                 .equals(value(name))));
     }
 
     /// Reads a value of a setting; empty if it is malformed.
-    public Optional<ParameterValue> read(String name, String text) {
+    public Optional<ParameterValue> parseValue(String name, String text) {
         try {
-            return Optional.of(parameters.get(name).read(text));
+            return Optional.of(parameters.get(name).parseValue(text));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
     /// Formats a value: as a bare number if the name states the unit, as in `timeout.ms`.
-    public String text(String name, ParameterValue value) {
+    public String formatValue(String name, ParameterValue value) {
         return NAME_WITH_UNIT.matcher(name).matches()
                 ? formatInSystemUnit(name, value)
-                : value.text();
+                : value.toScenarioText();
     }
 
     /// Formats a value in the system's own unit, if it is a whole number of them.
@@ -111,14 +112,14 @@ public final class SystemSettings {
         double count = value.value() / unitNanos(name);
         return count == Math.rint(count)
                 ? BigDecimal.valueOf((long) count).toPlainString()
-                : value.text();
+                : value.toScenarioText();
     }
 
     /// All settings of the system, with some changes applied.
-    private Map<String, ParameterValue> values(Map<String, ParameterValue> changes) {
+    private Map<String, ParameterValue> valuesWithChanges(Map<String, ParameterValue> changes) {
         var all = new LinkedHashMap<>(givenValues);
         all.putAll(changes);
-        return Presets.withDefaults(preset, all);
+        return Presets.parametersWithDefaults(preset, all);
     }
 
     /// Extends changes of the system's settings so that a model setting is at least, or at most, a
@@ -126,20 +127,21 @@ public final class SystemSettings {
     /// side effects.
     ///
     /// @return empty if the system cannot be configured that way
-    public Optional<Map<String, ParameterValue>> solve(
+    public Optional<Map<String, ParameterValue>> solveForBound(
             String path, double bound, boolean isMinimum, Map<String, ParameterValue> changes) {
         var formula = formulasByPath.get(path);
         var unlimited = new Formula(formula.text().split(" \\.\\. | at ")[0]);
         var solutions = new ArrayList<Map<String, ParameterValue>>();
-        for (var name : names(unlimited).toList()) {
-            solve(unlimited, name, bound, isMinimum, changes)
+        for (var name : numericParametersIn(unlimited).toList()) {
+            solveForBound(unlimited, name, bound, isMinimum, changes)
                     .ifPresent(first ->
-                            names(formula)
+                            numericParametersIn(formula)
                                     .filter(limit -> !limit.equals(name))
                                     .flatMap(limit ->
-                                            solve(formula, limit, bound, isMinimum, first).stream())
+                                            solveForBound(formula, limit, bound, isMinimum, first)
+                                                    .stream())
                                     .findFirst()
-                                    .or(() -> solve(formula, name, bound, isMinimum, first))
+                                    .or(() -> solveForBound(formula, name, bound, isMinimum, first))
                                     .ifPresent(solutions::add));
         }
         return solutions.stream()
@@ -149,24 +151,25 @@ public final class SystemSettings {
     }
 
     /// Bisects the round values of one setting. Formulas grow with the settings that matter here.
-    private Optional<Map<String, ParameterValue>> solve(
+    private Optional<Map<String, ParameterValue>> solveForBound(
             Formula formula,
             String name,
             double bound,
             boolean isMinimum,
             Map<String, ParameterValue> changes) {
-        var today = values(changes).get(name);
+        var today = valuesWithChanges(changes).get(name);
         DoublePredicate fits =
                 value -> {
-                    var tried = with(changes, name, new ParameterValue(value, today.isTime()));
-                    double result = formula.evaluateLowerBound(values(tried)).value();
+                    var tried =
+                            withChange(changes, name, new ParameterValue(value, today.isTime()));
+                    double result = formula.evaluateLowerBound(valuesWithChanges(tried)).value();
                     return isMinimum ? result >= bound : result <= bound;
                 };
         if (fits.test(today.value())) {
             return Optional.of(changes);
         }
         long step =
-                Presets.defaults(preset).get(name).value() % unitNanos(name) == 0
+                Presets.parameterDefaults(preset).get(name).value() % unitNanos(name) == 0
                         ? unitNanos(name)
                         : 1;
         var candidates =
@@ -187,13 +190,13 @@ public final class SystemSettings {
         return low == candidates.size()
                 ? Optional.empty()
                 : Optional.of(
-                        with(
+                        withChange(
                                 changes,
                                 name,
                                 new ParameterValue(candidates.get(low), today.isTime())));
     }
 
-    private static Map<String, ParameterValue> with(
+    private static Map<String, ParameterValue> withChange(
             Map<String, ParameterValue> changes, String name, ParameterValue value) {
         var all = new LinkedHashMap<>(changes);
         all.put(name, value);
@@ -205,19 +208,19 @@ public final class SystemSettings {
                 .filter(it -> it.getKey().endsWith(".heartbeat") || it.getKey().endsWith(".renew"))
                 .map(Map.Entry::getValue)
                 .anyMatch(it ->
-                        it.evaluateLowerBound(values(changes)).value()
-                                > it.evaluateLowerBound(values(Map.of())).value());
+                        it.evaluateLowerBound(valuesWithChanges(changes)).value()
+                                > it.evaluateLowerBound(valuesWithChanges(Map.of())).value());
     }
 
     private long countAffectedSettings(Map<String, ParameterValue> changes) {
-        var before = values(Map.of());
-        var after = values(changes);
+        var before = valuesWithChanges(Map.of());
+        var after = valuesWithChanges(changes);
         return formulasByPath.values().stream()
                 .filter(it -> !it.evaluateToText(before).equals(it.evaluateToText(after)))
                 .count();
     }
 
-    private Stream<String> names(Formula formula) {
+    private Stream<String> numericParametersIn(Formula formula) {
         return Stream.of(formula.text().split(" "))
                 .filter(parameters::containsKey)
                 .filter(name -> !parameters.get(name).is().matches("true|false"))

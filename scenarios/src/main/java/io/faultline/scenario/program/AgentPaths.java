@@ -19,17 +19,17 @@ import java.util.stream.Collectors;
 ///   files
 public record AgentPaths(UnaryOperator<String> pathRewriter) {
 
-    private static final String OPTION = "-javaagent:";
-    private static final String OPTIONS = "jvmOptions";
-    private static final String ENVIRONMENT = "environment";
+    private static final String JAVAAGENT_PREFIX = "-javaagent:";
+    private static final String JVM_OPTIONS_KEY = "jvmOptions";
+    private static final String ENVIRONMENT_KEY = "environment";
 
     /// The settings of a program, or the shared ones, with the new paths.
     public Mapping in(Mapping settings) {
         var changed =
-                settings.get(OPTIONS)
-                        .map(it -> settings.with(OPTIONS, rewriteList(it)))
+                settings.get(JVM_OPTIONS_KEY)
+                        .map(it -> settings.with(JVM_OPTIONS_KEY, rewriteList(it)))
                         .orElse(settings);
-        if (!(settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment)) {
+        if (!(settings.get(ENVIRONMENT_KEY).orElse(null) instanceof Mapping environment)) {
             return changed;
         }
         var variables = environment;
@@ -39,7 +39,7 @@ public record AgentPaths(UnaryOperator<String> pathRewriter) {
                 variables = variables.with(name, new Scalar(place, rewriteVariable(text), type));
             }
         }
-        return changed.with(ENVIRONMENT, variables);
+        return changed.with(ENVIRONMENT_KEY, variables);
     }
 
     private Yaml rewriteList(Yaml options) {
@@ -55,30 +55,32 @@ public record AgentPaths(UnaryOperator<String> pathRewriter) {
     String rewriteVariable(String text) {
         List<String> words;
         try {
-            words = JvmOptions.split(text);
+            words = JvmOptions.splitIntoWords(text);
         } catch (IllegalArgumentException _) {
             return text; // JvmOptionSettings reports it.
         }
         var changed = words.stream().map(this::rewriteOption).toList();
         return changed.equals(words)
                 ? text
-                : changed.stream().map(AgentPaths::quoted).collect(Collectors.joining(" "));
+                : changed.stream().map(AgentPaths::quoteIfNeeded).collect(Collectors.joining(" "));
     }
 
-    private static String quoted(String word) {
+    private static String quoteIfNeeded(String word) {
         return word.chars().anyMatch(it -> Character.isWhitespace(it) || it == '"' || it == '\'')
                 ? "'" + word.replace("'", "'\"'\"'") + "'"
                 : word;
     }
 
     String rewriteOption(String option) {
-        if (!option.startsWith(OPTION)) {
+        if (!option.startsWith(JAVAAGENT_PREFIX)) {
             return option;
         }
-        var path = option.substring(OPTION.length()).split("=", 2)[0];
+        var path = option.substring(JAVAAGENT_PREFIX.length()).split("=", 2)[0];
         var other = path.isEmpty() || path.indexOf('\0') >= 0 ? path : pathRewriter.apply(path);
         return isRealFile(path) || isRealFile(other)
-                ? OPTION + other + option.substring(OPTION.length() + path.length())
+                ? JAVAAGENT_PREFIX
+                        + other
+                        + option.substring(JAVAAGENT_PREFIX.length() + path.length())
                 : option;
     }
 

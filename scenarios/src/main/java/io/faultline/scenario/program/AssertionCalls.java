@@ -32,9 +32,9 @@ import java.util.zip.ZipInputStream;
 /// The scan includes jars named by a manifest, and nested jars as packaged by Spring Boot.
 public final class AssertionCalls {
 
-    private static final String SDK = "com/antithesis/sdk/";
-    private static final String ASSERT = SDK + "Assert";
-    private static final String LIFECYCLE = SDK + "Lifecycle";
+    private static final String SDK_PACKAGE_PREFIX = "com/antithesis/sdk/";
+    private static final String ASSERT_CLASS = SDK_PACKAGE_PREFIX + "Assert";
+    private static final String LIFECYCLE_CLASS = SDK_PACKAGE_PREFIX + "Lifecycle";
     private static final String CLASS_SUFFIX = ".class";
     private static final String JAR_SUFFIX = ".jar";
 
@@ -54,7 +54,7 @@ public final class AssertionCalls {
         var found =
                 classPaths.stream()
                         .distinct()
-                        .map(ClassPath::withManifests)
+                        .map(ClassPath::entriesIncludingManifestPaths)
                         .filter(places -> places.stream().anyMatch(AssertionCalls::hasSdk))
                         .flatMap(List::stream)
                         .distinct()
@@ -67,7 +67,7 @@ public final class AssertionCalls {
 
     private static boolean hasSdk(Path place) {
         return Files.isDirectory(place)
-                ? Files.exists(place.resolve(ASSERT + CLASS_SUFFIX))
+                ? Files.exists(place.resolve(ASSERT_CLASS + CLASS_SUFFIX))
                 : HAS_SDK_CACHE.computeIfAbsent(cacheKey(place), _ -> jarHasSdk(place));
     }
 
@@ -75,11 +75,11 @@ public final class AssertionCalls {
         try (var jar = new ZipFile(place.toFile())) {
             for (var entry : Collections.list(jar.entries())) {
                 // The names of a nested jar's entries are not compressed.
-                if (entry.getName().endsWith(ASSERT + CLASS_SUFFIX)
+                if (entry.getName().endsWith(ASSERT_CLASS + CLASS_SUFFIX)
                         || entry.getName().endsWith(JAR_SUFFIX)
                                 && containsText(
                                         jar.getInputStream(entry).readAllBytes(),
-                                        ASSERT + CLASS_SUFFIX)) {
+                                        ASSERT_CLASS + CLASS_SUFFIX)) {
                     return true;
                 }
             }
@@ -109,7 +109,8 @@ public final class AssertionCalls {
         var calls = new AssertionCalls();
         try {
             if (Files.isDirectory(place)) {
-                for (var file : Directories.files(place).stream().sorted().toList()) {
+                for (var file :
+                        Directories.listFilesRecursively(place).stream().sorted().toList()) {
                     if (file.toString().endsWith(CLASS_SUFFIX)) {
                         calls.readClass(Files.readAllBytes(file));
                     }
@@ -129,13 +130,13 @@ public final class AssertionCalls {
                 if (entry.getName().endsWith(CLASS_SUFFIX)) {
                     readClass(jar.getInputStream(entry).readAllBytes());
                 } else if (entry.getName().endsWith(JAR_SUFFIX)) {
-                    readNested(jar.getInputStream(entry).readAllBytes());
+                    readNestedJar(jar.getInputStream(entry).readAllBytes());
                 }
             }
         }
     }
 
-    private void readNested(byte[] bytes) throws IOException {
+    private void readNestedJar(byte[] bytes) throws IOException {
         try (var jar = new ZipInputStream(new ByteArrayInputStream(bytes))) {
             for (var entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
                 if (entry.getName().endsWith(CLASS_SUFFIX)) {
@@ -146,12 +147,12 @@ public final class AssertionCalls {
     }
 
     private void readClass(byte[] bytes) {
-        if (!containsText(bytes, SDK)) {
+        if (!containsText(bytes, SDK_PACKAGE_PREFIX)) {
             return;
         }
         var type = ClassFile.of().parse(bytes);
         var name = type.thisClass().asInternalName();
-        if (name.startsWith(SDK)) {
+        if (name.startsWith(SDK_PACKAGE_PREFIX)) {
             return;
         }
         var file =
@@ -160,22 +161,22 @@ public final class AssertionCalls {
                         .orElse(name);
         type.methods().stream()
                 .flatMap(method -> method.code().stream())
-                .flatMap(code -> StringArguments.of(code).stream())
-                .forEach(call -> add(call, file));
+                .flatMap(code -> StringArguments.callsIn(code).stream())
+                .forEach(call -> recordSdkCall(call, file));
     }
 
     /// Records a call of the SDK. An assertion's message is its second-to-last argument.
-    private void add(StringArguments.Call call, String file) {
+    private void recordSdkCall(StringArguments.Call call, String file) {
         var owner = call.instruction().owner().asInternalName();
         var method = call.instruction().name().stringValue();
-        if (owner.equals(LIFECYCLE) && method.equals("setupComplete")) {
+        if (owner.equals(LIFECYCLE_CLASS) && method.equals("setupComplete")) {
             namedAssertions.add(Assertion.SETUP_COMPLETE);
         }
         assertionType(method)
-                .filter(_ -> owner.equals(ASSERT))
+                .filter(_ -> owner.equals(ASSERT_CLASS))
                 .ifPresent(demand ->
-                        call.slots()
-                                .get(call.slots().size() - 2)
+                        call.argumentSlots()
+                                .get(call.argumentSlots().size() - 2)
                                 .ifPresentOrElse(
                                         message ->
                                                 namedAssertions.add(new Assertion(demand, message)),

@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
 final class BytecodeCache implements PythonBytecode.Compiler {
 
     static final BytecodeCache SHARED =
-            new BytecodeCache(() -> UserCache.folder().resolve("bytecode"));
+            new BytecodeCache(() -> UserCache.cacheDirectory().resolve("bytecode"));
 
     /// Above this many files, the older half is deleted. A large service has a few thousand.
     private static final int MAX_FILES = 40_000;
@@ -49,17 +49,17 @@ final class BytecodeCache implements PythonBytecode.Compiler {
                         " ",
                         build,
                         FileStamp.of(source).orElse(""),
-                        wanted.source(),
-                        wanted.tag(),
-                        wanted.optimization() + " " + isChecked);
+                        wanted.sourcePath(),
+                        wanted.interpreterTag(),
+                        wanted.optimizationLevel() + " " + isChecked);
         var known = verifiedFiles.get(key);
         if (known != null && Files.exists(known)) {
             return Optional.of(known);
         }
         try {
             var file = directory.get().resolve(FileHashes.sha256(key) + ".pyc");
-            if (!isIntact(file)) {
-                var bytecode = compiler(build, interpreter).compile(wanted, source, isChecked);
+            if (!hasValidChecksum(file)) {
+                var bytecode = compilerFor(build, interpreter).compile(wanted, source, isChecked);
                 if (bytecode.isEmpty()) {
                     return Optional.empty();
                 }
@@ -73,9 +73,9 @@ final class BytecodeCache implements PythonBytecode.Compiler {
         }
     }
 
-    private BytecodeCompiler compiler(String build, Path interpreter) throws IOException {
+    private BytecodeCompiler compilerFor(String build, Path interpreter) throws IOException {
         if (!compilers.containsKey(build)) {
-            trim();
+            evictOldFiles();
             compilers.put(build, new BytecodeCompiler(interpreter));
         }
         return compilers.get(build);
@@ -91,14 +91,14 @@ final class BytecodeCache implements PythonBytecode.Compiler {
                         .put(bytecode)
                         .putInt(checksum(bytecode, bytecode.length))
                         .array());
-        if (isIntact(file)) {
+        if (hasValidChecksum(file)) {
             Files.delete(part);
         } else {
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
-    private static boolean isIntact(Path file) throws IOException {
+    private static boolean hasValidChecksum(Path file) throws IOException {
         try {
             var bytes = Files.readAllBytes(file);
             int end = bytes.length - Integer.BYTES;
@@ -114,8 +114,8 @@ final class BytecodeCache implements PythonBytecode.Compiler {
         return (int) checksum.getValue();
     }
 
-    private void trim() throws IOException {
-        var files = Directories.entries(Files.createDirectories(directory.get()));
+    private void evictOldFiles() throws IOException {
+        var files = Directories.listEntries(Files.createDirectories(directory.get()));
         if (files.size() > MAX_FILES) {
             files.stream()
                     .map(it -> Map.entry(it.toFile(), it.toFile().lastModified()))

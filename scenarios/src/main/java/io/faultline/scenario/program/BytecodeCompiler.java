@@ -19,16 +19,17 @@ import java.util.stream.Stream;
 /// this JVM.
 final class BytecodeCompiler {
 
-    private static final String SCRIPT = "compile_bytecode.py";
+    private static final String SCRIPT_RESOURCE = "compile_bytecode.py";
 
     private final Path interpreter;
     private final Process process;
     private final DataInputStream responses;
-    private final String tag;
+    private final String versionTag;
 
     BytecodeCompiler(Path interpreter) throws IOException {
         this.interpreter = interpreter;
-        var builder = new ProcessBuilder(interpreter.toString(), "-B", "-s", "-S", "-c", script());
+        var builder =
+                new ProcessBuilder(interpreter.toString(), "-B", "-s", "-S", "-c", loadScript());
         builder.environment().clear();
         builder.environment().putAll(Map.of("PYTHONHASHSEED", "0", "PYTHONUTF8", "1"));
         process =
@@ -36,25 +37,25 @@ final class BytecodeCompiler {
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
         responses = new DataInputStream(process.getInputStream());
-        tag = readTag();
+        versionTag = readVersionTag();
     }
 
-    private static String script() throws IOException {
-        try (var in = BytecodeCompiler.class.getResourceAsStream(SCRIPT)) {
+    private static String loadScript() throws IOException {
+        try (var in = BytecodeCompiler.class.getResourceAsStream(SCRIPT_RESOURCE)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
     /// Empty for an interpreter that is too old, or that does not start without its environment.
-    private String readTag() throws IOException {
+    private String readVersionTag() throws IOException {
         try {
-            return new String(response(), StandardCharsets.UTF_8);
+            return new String(readResponse(), StandardCharsets.UTF_8);
         } catch (EOFException _) {
             return "";
         }
     }
 
-    private byte[] response() throws IOException {
+    private byte[] readResponse() throws IOException {
         return responses.readNBytes(responses.readInt());
     }
 
@@ -62,13 +63,13 @@ final class BytecodeCompiler {
     /// version.
     Optional<byte[]> compile(PythonBytecode wanted, Path source, boolean isChecked)
             throws IOException {
-        if (!tag.equals(wanted.tag())
+        if (!versionTag.equals(wanted.interpreterTag())
                 || !Files.isRegularFile(source)
                 || !Files.isReadable(source)) {
             return Optional.empty();
         }
         var request =
-                Stream.of(source, wanted.source(), wanted.optimization(), isChecked)
+                Stream.of(source, wanted.sourcePath(), wanted.optimizationLevel(), isChecked)
                         .map(it ->
                                 HexFormat.of()
                                         .formatHex(it.toString().getBytes(StandardCharsets.UTF_8)))
@@ -76,7 +77,7 @@ final class BytecodeCompiler {
         try {
             process.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             process.getOutputStream().flush();
-            return Optional.of(response()).filter(it -> it.length > 0);
+            return Optional.of(readResponse()).filter(it -> it.length > 0);
         } catch (IOException e) {
             throw new IOException(interpreter + " has exited while it compiled " + source, e);
         }

@@ -30,7 +30,7 @@ public record ClassPath(List<Path> entries) {
 
     private static final String WILDCARD = "*";
     private static final String PARENT_DIRECTORY = "..";
-    private static final FileMemo<Path, List<String>> MANIFESTS = new FileMemo<>();
+    private static final FileMemo<Path, List<String>> MANIFEST_CLASS_PATH_CACHE = new FileMemo<>();
 
     /// Parses a class path in Java's syntax: `lib/*` stands for all jars in a directory, here
     /// sorted by name.
@@ -43,7 +43,9 @@ public record ClassPath(List<Path> entries) {
         for (var part : text.split(File.pathSeparator)) {
             if (!part.isEmpty()) {
                 places.addAll(
-                        part.endsWith(WILDCARD) ? jars(part, whence) : existingEntry(part, whence));
+                        part.endsWith(WILDCARD)
+                                ? expandWildcard(part, whence)
+                                : existingEntry(part, whence));
             }
         }
         return new ClassPath(List.copyOf(places));
@@ -62,11 +64,11 @@ public record ClassPath(List<Path> entries) {
     /// leads to the project. The path is then resolved against the working directory, or else
     /// replaced by one of the [InputCopies].
     static Path toAbsolute(Path place, Path folder) {
-        var original = original(place, folder);
+        var original = resolveStoredPath(place, folder);
         return InputCopies.replacementFor(original, place, folder).orElse(original);
     }
 
-    private static Path original(Path place, Path folder) {
+    private static Path resolveStoredPath(Path place, Path folder) {
         var there = folder.resolve(place).toAbsolutePath().normalize();
         int up = 0;
         while (up < place.getNameCount() && place.getName(up).toString().equals(PARENT_DIRECTORY)) {
@@ -149,14 +151,16 @@ public record ClassPath(List<Path> entries) {
             var names = beside.map(it -> it.getFileName().toString()).sorted().toList();
             var meant = Names.hint(at.getFileName().toString(), names);
             return meant.isEmpty() || BuildTool.isOutputDirectory(at)
-                    ? BuildTool.commandFor(at).map(" — build it with '%s'"::formatted).orElse("")
+                    ? BuildTool.commandThatCreates(at)
+                            .map(" — build it with '%s'"::formatted)
+                            .orElse("")
                     : meant;
         } catch (IOException e) {
             return "";
         }
     }
 
-    private static List<Path> jars(String part, String whence) {
+    private static List<Path> expandWildcard(String part, String whence) {
         var folder = Path.of(part.substring(0, part.length() - WILDCARD.length()));
         try (var files = Files.newDirectoryStream(folder, "*.{jar,JAR}")) {
             var jars = new ArrayList<Path>();
@@ -176,19 +180,21 @@ public record ClassPath(List<Path> entries) {
     }
 
     /// The entries, plus those named by the `Class-Path` attributes of their manifests.
-    public List<Path> withManifests() {
+    public List<Path> entriesIncludingManifestPaths() {
         var all = new LinkedHashSet<Path>();
-        entries.forEach(place -> addWithManifest(place.toAbsolutePath().normalize(), all));
+        entries.forEach(place -> addEntryAndManifestPaths(place.toAbsolutePath().normalize(), all));
         return List.copyOf(all);
     }
 
-    private static void addWithManifest(Path place, Set<Path> all) {
+    private static void addEntryAndManifestPaths(Path place, Set<Path> all) {
         if (!Files.exists(place) || !all.add(place) || Files.isDirectory(place)) {
             return;
         }
-        for (var url : MANIFESTS.get(place, List.of(place), () -> manifestClassPath(place))) {
+        for (var url :
+                MANIFEST_CLASS_PATH_CACHE.get(
+                        place, List.of(place), () -> manifestClassPath(place))) {
             try {
-                addWithManifest(Path.of(place.toUri().resolve(url)).normalize(), all);
+                addEntryAndManifestPaths(Path.of(place.toUri().resolve(url)).normalize(), all);
             } catch (IllegalArgumentException | FileSystemNotFoundException _) {
                 // The JVM also ignores an entry that is not the URL of a file.
             }

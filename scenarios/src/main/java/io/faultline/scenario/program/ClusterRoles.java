@@ -18,24 +18,24 @@ import java.util.stream.Stream;
 /// scenario defines itself are kept.
 final class ClusterRoles {
 
-    private static final String ROLES = "roles";
+    private static final String ROLES_KEY = "roles";
 
     private ClusterRoles() {}
 
-    static Mapping addTo(Mapping scenario, Mapping programs) {
+    static Mapping addDefaultRoles(Mapping scenario, Mapping programs) {
         var rules = new LinkedHashMap<String, RoleRule>();
         for (var service : ServiceKind.values()) {
             if (programs.entries().stream()
                     .anyMatch(it ->
                             it.value() instanceof Mapping program && isCluster(program, service))) {
                 service.nativeServer()
-                        .flatMap(NativeServer::role)
+                        .flatMap(NativeServer::writerRole)
                         .ifPresent(
                                 it -> rules.merge(it.getKey(), it.getValue(), ClusterRoles::anyOf));
             }
         }
         if (rules.isEmpty()
-                || !(scenario.get(ROLES).orElse(new Mapping(programs.place(), List.of()))
+                || !(scenario.get(ROLES_KEY).orElse(new Mapping(programs.place(), List.of()))
                         instanceof Mapping given)) {
             return scenario;
         }
@@ -43,7 +43,7 @@ final class ClusterRoles {
         for (var rule : rules.entrySet()) {
             roles = roles.completed(rule.getKey(), Unbinder.any(rule.getValue()));
         }
-        return scenario.completed(ROLES, roles).with(ROLES, roles);
+        return scenario.completed(ROLES_KEY, roles).with(ROLES_KEY, roles);
     }
 
     private static boolean isCluster(Mapping program, ServiceKind service) {

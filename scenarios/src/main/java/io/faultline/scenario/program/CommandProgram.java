@@ -30,7 +30,7 @@ public final class CommandProgram {
     private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
 
     /// The runtimes that a shell script finds in the same place as the user's shell does.
-    private static final List<String> RUNTIMES = List.of("python3", "node");
+    private static final List<String> RUNTIME_COMMANDS = List.of("python3", "node");
 
     /// Default environment variables, as in container images. Python would otherwise buffer its
     /// logs, and lose them in a crash. The Antithesis SDKs would discard their assertions. Erlang's
@@ -43,22 +43,22 @@ public final class CommandProgram {
                     "+sbwt none +sbwtdcpu none +sbwtdio none",
                     "PYTHONUNBUFFERED",
                     "1",
-                    Platform.SDK_VARIABLE,
-                    NativeCommand.SDK_OUTPUT,
+                    Platform.ANTITHESIS_OUTPUT_VARIABLE,
+                    NativeCommand.SDK_OUTPUT_FILE,
                     SDK_DIRECTORY_VARIABLE,
                     NativeCommand.SDK_DIRECTORY);
 
     private final ProgramSettings settings;
-    private final ProjectView view;
-    private final ExecutableSearch search;
+    private final ProjectView projectView;
+    private final ExecutableSearch executableSearch;
 
     /// @param settings the settings of a program that has a `command`
     public CommandProgram(ProgramSettings settings) {
         this.settings = settings;
-        this.view = new ProjectView(Path.of(settings.directory().orElse("")));
-        this.search =
+        this.projectView = new ProjectView(Path.of(settings.directory().orElse("")));
+        this.executableSearch =
                 new ExecutableSearch(
-                        view.directory(),
+                        projectView.directory(),
                         Optional.ofNullable(settings.environment().get("PATH")).map(Literal::text));
     }
 
@@ -68,59 +68,66 @@ public final class CommandProgram {
             var steps =
                     settings.before().orElse(List.of()).stream()
                             .map(it -> it.command().orElseThrow());
-            Stream.concat(settings.command().stream(), steps).forEach(this::executable);
-            view.template();
+            Stream.concat(settings.command().stream(), steps).forEach(this::findExecutable);
+            projectView.fileTemplate();
             return ServerChooser.whyNativeUnsupported().map("a command cannot run here: "::concat);
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }
     }
 
-    private Path executable(List<Literal> command) {
-        return search.require(command.getFirst().text());
+    private Path findExecutable(List<Literal> command) {
+        return executableSearch.findOrThrow(command.getFirst().text());
     }
 
     /// The executable, and the entries of the program's directory.
-    public Stream<Path> inputs() {
+    public Stream<Path> inputPaths() {
         return Stream.concat(
-                Stream.of(executable(settings.command().orElseThrow())), view.entries().stream());
+                Stream.of(findExecutable(settings.command().orElseThrow())),
+                projectView.projectEntries().stream());
     }
 
-    public NativeLaunch launch() {
-        var command = command(settings.command().orElseThrow());
+    public NativeLaunch buildLaunch() {
+        var command = resolveCommand(settings.command().orElseThrow());
         var steps =
                 settings.before().orElse(List.of()).stream()
-                        .map(it -> command(it.command().orElseThrow()))
+                        .map(it -> resolveCommand(it.command().orElseThrow()))
                         .toList();
         return new NativeLaunch(
                 command,
                 command,
                 NativeLaunch.SIGTERM,
-                view.template(),
+                projectView.fileTemplate(),
                 Map.of(),
                 Optional.empty(),
                 steps,
                 BytecodeCache.SHARED);
     }
 
-    private NativeCommand command(List<Literal> words) {
-        var executable = executable(words);
+    private NativeCommand resolveCommand(List<Literal> words) {
+        var executable = findExecutable(words);
         var environments =
-                view.pythonEnvironments().stream().map(it -> it.resolve("bin/python")).toList();
+                projectView.pythonEnvironments().stream()
+                        .map(it -> it.resolve("bin/python"))
+                        .toList();
         var programs =
                 Stream.of(
                                 Stream.of(executable),
                                 environments.stream(),
-                                RUNTIMES.stream().flatMap(it -> search.find(it).stream()))
+                                RUNTIME_COMMANDS.stream()
+                                        .flatMap(it -> executableSearch.find(it).stream()))
                         .flatMap(it -> it)
                         .toList();
         var installations =
                 Stream.concat(
-                                programs.stream().flatMap(ExecutableSearch::installations),
-                                search.pathDirectories().map(ExecutableSearch::installationRoot))
+                                programs.stream()
+                                        .flatMap(ExecutableSearch::installationDirectories),
+                                executableSearch
+                                        .pathDirectories()
+                                        .map(ExecutableSearch::installationRoot))
                         .filter(it ->
-                                !it.startsWith(view.directory())
-                                        && !view.directory().startsWith(it))
+                                !it.startsWith(projectView.directory())
+                                        && !projectView.directory().startsWith(it))
                         .distinct()
                         .toList();
         var names = new Installations(installations);
@@ -151,8 +158,10 @@ public final class CommandProgram {
     }
 
     private String guestPath(Path real, Installations installations) {
-        return real.startsWith(view.directory())
-                ? Path.of(WORKING_DIRECTORY).resolve(view.directory().relativize(real)).toString()
+        return real.startsWith(projectView.directory())
+                ? Path.of(WORKING_DIRECTORY)
+                        .resolve(projectView.directory().relativize(real))
+                        .toString()
                 : installations.guestName(real);
     }
 }

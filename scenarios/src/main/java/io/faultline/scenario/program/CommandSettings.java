@@ -28,10 +28,11 @@ public record CommandSettings(
     }
 
     CommandResult result() {
-        return new CommandResult(lines(stdout), lines(stderr), exitCode.orElse(0));
+        return new CommandResult(
+                withTrailingNewline(stdout), withTrailingNewline(stderr), exitCode.orElse(0));
     }
 
-    private static String lines(Optional<Literal> output) {
+    private static String withTrailingNewline(Optional<Literal> output) {
         var text = output.map(Literal::text).orElse("");
         return text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
     }

@@ -36,19 +36,19 @@ final class ContainerLayout {
                     "/etc/mtab");
 
     /// By the IDs of the images; never iterated.
-    private static final Map<String, ContainerRoot> INDEXES = new ConcurrentHashMap<>();
+    private static final Map<String, ContainerRoot> ROOTS_BY_IMAGE_ID = new ConcurrentHashMap<>();
 
-    private final ContainerRoot image;
+    private final ContainerRoot imageRoot;
     private final ContainerRoot root;
 
     ContainerLayout(Image source) {
-        image = INDEXES.computeIfAbsent(source.id(), _ -> index(source));
-        root = image.copy();
+        imageRoot = ROOTS_BY_IMAGE_ID.computeIfAbsent(source.id(), _ -> buildImageRoot(source));
+        root = imageRoot.copy();
     }
 
-    private static ContainerRoot index(Image source) {
+    private static ContainerRoot buildImageRoot(Image source) {
         var entries = new TreeMap<String, Entry>();
-        var contents = FileTree.canonical(source.contentDirectory().toString());
+        var contents = FileTree.canonicalPath(source.contentDirectory().toString());
         for (var it : source.entries()) {
             var type =
                     switch (it.type()) {
@@ -94,10 +94,10 @@ final class ContainerLayout {
                         .toList()) {
             var target = root.resolve(volume.target());
             if (volume.source().isEmpty()) {
-                root.mountVolume(target, image);
+                root.mountVolume(target, imageRoot);
             } else {
                 root.remove(target);
-                copy(
+                copyIntoContainer(
                         Path.of(volume.source().get()),
                         target,
                         user,
@@ -110,7 +110,7 @@ final class ContainerLayout {
     }
 
     /// Adds the `files` of the program, and creates its working directory.
-    void add(Optional<ProgramFiles> files, String directory, ContainerUser user) {
+    void addProgramFiles(Optional<ProgramFiles> files, String directory, ContainerUser user) {
         var base = root.resolve(directory);
         if (!root.isDirectory(base)) {
             root.put(base, Entry.directory(Ownership.ROOT_OWNED_DIRECTORY));
@@ -131,11 +131,11 @@ final class ContainerLayout {
     }
 
     /// As with Docker, a missing source is an empty directory.
-    private void copy(Path source, String target, ContainerUser user, Origin origin) {
+    private void copyIntoContainer(Path source, String target, ContainerUser user, Origin origin) {
         if (Files.isRegularFile(source)) {
-            root.put(target, file(source, user, origin));
+            root.put(target, fileEntry(source, user, origin));
         } else if (Files.isDirectory(source) || Files.notExists(source)) {
-            root.put(target, entry(FileType.DIRECTORY, ownership(user, true), origin, ""));
+            root.put(target, newEntry(FileType.DIRECTORY, ownership(user, true), origin, ""));
             if (Files.exists(source)) {
                 copyContents(source, target, user, origin);
             }
@@ -154,17 +154,17 @@ final class ContainerLayout {
                 .forEach(it ->
                         root.put(
                                 root.resolve(prefix + it),
-                                entry(FileType.DIRECTORY, ownership(user, true), origin, "")));
+                                newEntry(FileType.DIRECTORY, ownership(user, true), origin, "")));
         files.files()
                 .forEach(it ->
                         root.put(
                                 root.resolve(prefix + it),
-                                file(Path.of(files.source() + it), user, origin)));
+                                fileEntry(Path.of(files.source() + it), user, origin)));
         files.links()
                 .forEach((name, link) ->
                         root.put(
                                 root.resolve(prefix + name),
-                                entry(
+                                newEntry(
                                         FileType.LINK,
                                         Ownership.WORLD_WRITABLE_DIRECTORY,
                                         origin,
@@ -173,7 +173,7 @@ final class ContainerLayout {
 
     /// Of the real permissions, only whether the owner may execute the file is the same in every
     /// checkout.
-    private static Entry file(Path real, ContainerUser user, Origin origin) {
+    private static Entry fileEntry(Path real, ContainerUser user, Origin origin) {
         try {
             var path = real.toRealPath();
             if (!Files.isReadable(path)) {
@@ -181,7 +181,7 @@ final class ContainerLayout {
                         "%s cannot be mounted, because it cannot be read; replace the bind mount by a named volume"
                                 .formatted(real));
             }
-            return entry(
+            return newEntry(
                     FileType.REGULAR,
                     ownership(
                             user,
@@ -196,12 +196,13 @@ final class ContainerLayout {
 
     private static Ownership ownership(ContainerUser user, boolean isExecutable) {
         return new Ownership(
-                user.id(),
-                user.group(),
+                user.uid(),
+                user.gid(),
                 isExecutable ? Ownership.EXECUTABLE_MODE : Ownership.DATA_FILE_MODE);
     }
 
-    private static Entry entry(FileType type, Ownership ownership, Origin origin, String source) {
+    private static Entry newEntry(
+            FileType type, Ownership ownership, Origin origin, String source) {
         return new Entry(type, ownership, HostFileSystem.INITIAL_MTIME_NANOS, origin, source);
     }
 }

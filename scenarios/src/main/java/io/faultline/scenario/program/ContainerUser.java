@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// The account under which a container starts, looked up in its `/etc/passwd` and `/etc/group` as
 /// runc does.
-record ContainerUser(int id, int group, List<Integer> groups, String home) {
+record ContainerUser(int uid, int gid, List<Integer> groupIds, String home) {
     /// The fields of `passwd(5)` and `group(5)`.
     private static final int ID_FIELD = 2;
 
@@ -30,13 +30,15 @@ record ContainerUser(int id, int group, List<Integer> groups, String home) {
     static ContainerUser of(String text, ContainerRoot root) {
         var parts = text.split(":", 2);
         var user = parts[0].isEmpty() ? "0" : parts[0];
-        var account = find(readTable(root, "/etc/passwd", HOME_FIELD), user);
+        var account = findByNameOrId(readTable(root, "/etc/passwd", HOME_FIELD), user);
         var groups = readTable(root, "/etc/group", MEMBERS_FIELD);
         int id = parseId(account.map(it -> it.get(ID_FIELD)).orElse(user), "user", "/etc/passwd");
         boolean namesGroup = parts.length > 1 && !parts[1].isEmpty();
         var groupText =
                 namesGroup
-                        ? find(groups, parts[1]).map(it -> it.get(ID_FIELD)).orElse(parts[1])
+                        ? findByNameOrId(groups, parts[1])
+                                .map(it -> it.get(ID_FIELD))
+                                .orElse(parts[1])
                         : account.map(it -> it.get(GROUP_FIELD)).orElse("0");
         int group = parseId(groupText, "group", "/etc/group");
         var others =
@@ -54,7 +56,7 @@ record ContainerUser(int id, int group, List<Integer> groups, String home) {
                 account.map(it -> it.get(HOME_FIELD)).orElse("/"));
     }
 
-    private static Optional<List<String>> find(List<List<String>> table, String key) {
+    private static Optional<List<String>> findByNameOrId(List<List<String>> table, String key) {
         return table.stream()
                 .filter(it -> it.getFirst().equals(key) || it.get(ID_FIELD).equals(key))
                 .findFirst();
@@ -73,13 +75,13 @@ record ContainerUser(int id, int group, List<Integer> groups, String home) {
 
     private static List<List<String>> readTable(ContainerRoot root, String name, int lastField) {
         return root.find(name).filter(it -> it.type() == FileType.REGULAR).stream()
-                .flatMap(it -> text(it).lines())
+                .flatMap(it -> readText(it).lines())
                 .map(it -> List.of(it.strip().split(":", -1)))
                 .filter(it -> it.size() > lastField)
                 .toList();
     }
 
-    private static String text(Entry file) {
+    private static String readText(Entry file) {
         try {
             return file.origin() == Origin.TEXT
                     ? file.source()
@@ -91,6 +93,6 @@ record ContainerUser(int id, int group, List<Integer> groups, String home) {
     }
 
     Credentials credentials() {
-        return Credentials.inContainer(id, group, groups);
+        return Credentials.forContainerProcess(uid, gid, groupIds);
     }
 }

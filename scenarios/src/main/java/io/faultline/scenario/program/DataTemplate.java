@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 /// own set-up tools run inside a simulation, so the directory is byte-identical regardless of when
 /// and by whom it is created.
 record DataTemplate(
-        ServerRequest request, ServerInstallation installation, Consumer<String> progress) {
-    private static final String HOST = "setup";
-    private static final String ROOT = "root";
+        ServerRequest request, ServerInstallation installation, Consumer<String> progressListener) {
+    private static final String SETUP_HOST = "setup";
+    private static final String ROOT_DIRECTORY_NAME = "root";
     private static final String HASH_FILE = "sha256";
 
     /// Each edit of an init script makes a new entry of this kind, so only the newest are kept.
@@ -31,20 +31,25 @@ record DataTemplate(
     private static final int MAX_CACHE_ENTRIES = 20;
 
     /// Increment this when a change to the supervisor alters what a set-up script writes.
-    private static final int REVISION = 3;
+    private static final int CACHE_REVISION = 3;
 
     /// @throws IllegalArgumentException if the set-up or the user's script fails
-    ServerChoice.Real prepare() {
+    ServerChoice.Real prepareServer() {
         var overrides =
-                request.initScript().isPresent() ? request.overrides() : Map.<String, String>of();
-        var settings = request.server().settings(installation, HOST, List.of(HOST), overrides);
+                request.initScript().isPresent()
+                        ? request.configOverrides()
+                        : Map.<String, String>of();
+        var settings =
+                request.server()
+                        .effectiveSettings(
+                                installation, SETUP_HOST, List.of(SETUP_HOST), overrides);
         var setup =
                 request.server()
                         .setupCommand(installation, settings, request.initScript().isPresent());
         var file = installation.executable().toFile();
         var key =
                 List.of(
-                        REVISION,
+                        CACHE_REVISION,
                         file,
                         file.length(),
                         file.lastModified(),
@@ -57,37 +62,40 @@ record DataTemplate(
                                             ? SCRIPTED_CACHE_KIND
                                             : "server",
                                     key.toString())
-                            .get(to -> build(to, setup));
+                            .get(to -> buildCacheEntry(to, setup));
             return new ServerChoice.Real(
                     installation,
                     Files.readString(entry.resolve(HASH_FILE)),
-                    FileTemplate.of(entry.resolve(ROOT)));
+                    FileTemplate.of(entry.resolve(ROOT_DIRECTORY_NAME)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void build(Path entry, Optional<NativeCommand> setup) throws IOException {
-        CacheEntry.keepNewest(SCRIPTED_CACHE_KIND, MAX_CACHE_ENTRIES);
+    private void buildCacheEntry(Path entry, Optional<NativeCommand> setup) throws IOException {
+        CacheEntry.deleteAllButNewest(SCRIPTED_CACHE_KIND, MAX_CACHE_ENTRIES);
         Files.writeString(entry.resolve(HASH_FILE), FileHashes.sha256(installation.executable()));
         var scratch = entry.resolve("scratch");
-        var root = scratch.resolve(HOST);
+        var root = scratch.resolve(SETUP_HOST);
         var data = Files.createDirectories(root.resolve(NativeServer.DATA_DIRECTORY.substring(1)));
         if (setup.isPresent()) {
-            progress.accept(
+            progressListener.accept(
                     "initialising a data directory for " + installation + " (first use) ...");
             if (request.initScript().isPresent()) {
                 Files.writeString(
-                        root.resolve(NativeServer.INIT_SCRIPT.substring(1)),
+                        root.resolve(NativeServer.INIT_SCRIPT_PATH.substring(1)),
                         request.initScript().get());
             }
-            SetupRun.runAndReportFailure(setup.get(), root).ifPresent(this::fail);
+            SetupRun.runAndReportFailure(setup.get(), root).ifPresent(this::throwSetupFailure);
         }
-        Files.move(data, Files.createDirectory(entry.resolve(ROOT)).resolve(data.getFileName()));
-        CacheEntry.delete(scratch);
+        Files.move(
+                data,
+                Files.createDirectory(entry.resolve(ROOT_DIRECTORY_NAME))
+                        .resolve(data.getFileName()));
+        CacheEntry.deleteRecursively(scratch);
     }
 
-    private void fail(String output) {
+    private void throwSetupFailure(String output) {
         var script = request.settings().init();
         throw new IllegalArgumentException(
                 "%s cannot %s: %s"
@@ -95,7 +103,7 @@ record DataTemplate(
                                 installation,
                                 script.map(it -> "run " + it)
                                         .orElse("initialise its data directory"),
-                                script.map(it -> output.replace(NativeServer.INIT_SCRIPT, it))
+                                script.map(it -> output.replace(NativeServer.INIT_SCRIPT_PATH, it))
                                         .orElse(output)));
     }
 }

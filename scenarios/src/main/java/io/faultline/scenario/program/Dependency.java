@@ -17,14 +17,14 @@ public record Dependency(
                                 + " service_started")
                 Optional<String> condition) {
 
-    private static final Map<String, HostPolicies.Condition> CONDITIONS =
+    private static final Map<String, HostPolicies.Condition> CONDITIONS_BY_NAME =
             Map.of(
                     "service_started", HostPolicies.Condition.STARTED,
                     "service_healthy", HostPolicies.Condition.HEALTHY,
                     "service_completed_successfully", HostPolicies.Condition.COMPLETED);
 
     public Dependency {
-        if (condition.filter(it -> !CONDITIONS.containsKey(it)).isPresent()) {
+        if (condition.filter(it -> !CONDITIONS_BY_NAME.containsKey(it)).isPresent()) {
             throw new IllegalArgumentException(
                     "condition must be service_started, service_healthy or service_completed_successfully; got '%s'"
                             .formatted(condition.get()));
@@ -32,6 +32,6 @@ public record Dependency(
     }
 
     public HostPolicies.Condition awaitedCondition() {
-        return condition.map(CONDITIONS::get).orElse(HostPolicies.Condition.HEALTHY);
+        return condition.map(CONDITIONS_BY_NAME::get).orElse(HostPolicies.Condition.HEALTHY);
     }
 }

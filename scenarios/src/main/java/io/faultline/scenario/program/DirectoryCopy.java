@@ -18,21 +18,21 @@ final class DirectoryCopy {
     /// A real directory that is being copied, and its copy.
     private record Tree(Path source, Path copy) {}
 
-    private final Path root;
-    private final List<Tree> trees = new ArrayList<>();
-    private final Map<Path, Path> links = new TreeMap<>();
+    private final Path hostRoot;
+    private final List<Tree> copiedTrees = new ArrayList<>();
+    private final Map<Path, Path> pendingLinkTargets = new TreeMap<>();
 
-    DirectoryCopy(Path root) {
-        this.root = root;
+    DirectoryCopy(Path hostRoot) {
+        this.hostRoot = hostRoot;
     }
 
     /// Copies everything but the links, so that no later write can follow one out of the root.
     void copyFiles(Path source) throws IOException {
-        copyTree(source.toRealPath(), root);
+        copyTree(source.toRealPath(), hostRoot);
     }
 
     private void copyTree(Path source, Path copy) throws IOException {
-        trees.add(new Tree(source, copy));
+        copiedTrees.add(new Tree(source, copy));
         try (var all = Files.walk(source)) {
             for (var file : all.skip(1).sorted().toList()) {
                 var to = copy.resolve(source.relativize(file));
@@ -43,27 +43,28 @@ final class DirectoryCopy {
                 }
             }
         }
-        trees.removeLast();
+        copiedTrees.removeLast();
     }
 
     private void copyLink(Path link, Path to) throws IOException {
         var text = Files.readSymbolicLink(link);
         if (!Files.exists(link)) {
-            links.put(to, text);
+            pendingLinkTargets.put(to, text);
             return;
         }
         var target = link.toRealPath();
-        for (var tree : trees.reversed()) {
+        for (var tree : copiedTrees.reversed()) {
             if (target.startsWith(tree.source)) {
                 var copied = tree.copy.resolve(tree.source.relativize(target));
-                var inRoot = Path.of("/").resolve(root.relativize(copied));
-                links.put(to, staysInside(link, text) ? text : inRoot);
+                var inRoot = Path.of("/").resolve(hostRoot.relativize(copied));
+                pendingLinkTargets.put(to, linkStaysInsideTree(link, text) ? text : inRoot);
                 return;
             }
         }
-        if (trees.stream().anyMatch(tree -> tree.source.startsWith(target))
+        if (copiedTrees.stream().anyMatch(tree -> tree.source.startsWith(target))
                 || !Files.isDirectory(target) && !Files.isRegularFile(target)) {
-            links.put(to, text); // A parent directory or a device: the copy would never end.
+            pendingLinkTargets.put(
+                    to, text); // A parent directory or a device: the copy would never end.
             return;
         }
         Files.copy(target, to);
@@ -73,22 +74,23 @@ final class DirectoryCopy {
     }
 
     /// Whether the target of a link never names anything above the tree that is being copied.
-    private boolean staysInside(Path link, Path text) {
-        var directory = trees.getLast().source.relativize(link.getParent());
+    private boolean linkStaysInsideTree(Path link, Path text) {
+        var directory = copiedTrees.getLast().source.relativize(link.getParent());
         return !text.isAbsolute() && !directory.resolve(text).normalize().startsWith("..");
     }
 
     /// Resolves a path under the root whose parent directory is one of the copied links.
     Path resolveCopiedLinks(Path file) {
-        for (var link : links.entrySet()) {
+        for (var link : pendingLinkTargets.entrySet()) {
             if (file.startsWith(link.getKey()) && !file.equals(link.getKey())) {
-                var directory = Path.of("/").resolve(root.relativize(link.getKey().getParent()));
+                var directory =
+                        Path.of("/").resolve(hostRoot.relativize(link.getKey().getParent()));
                 var seen =
                         directory
                                 .resolve(link.getValue())
                                 .resolve(link.getKey().relativize(file))
                                 .normalize();
-                return root.resolve(seen.getRoot().relativize(seen));
+                return hostRoot.resolve(seen.getRoot().relativize(seen));
             }
         }
         return file;
@@ -96,7 +98,7 @@ final class DirectoryCopy {
 
     /// Creates the links, except where a file has taken the name since.
     void createLinks() throws IOException {
-        for (var link : links.entrySet()) {
+        for (var link : pendingLinkTargets.entrySet()) {
             if (!Files.exists(link.getKey(), LinkOption.NOFOLLOW_LINKS)) {
                 Files.createSymbolicLink(link.getKey(), link.getValue());
             }

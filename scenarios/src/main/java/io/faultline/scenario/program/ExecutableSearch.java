@@ -17,18 +17,19 @@ import java.util.stream.Stream;
 /// Finds the executable of a program's command as a shell would, and the runtime installations that
 /// the executable needs. Follows symbolic links, `#!` lines and version manager shims.
 ///
-/// @param directory the real path of the working directory
-/// @param path the program's own `PATH`, if the scenario sets one; otherwise the user's is searched
-record ExecutableSearch(Path directory, Optional<String> path) {
+/// @param workingDirectory the real path of the working directory
+/// @param pathVariable the program's own `PATH`, if the scenario sets one; otherwise the user's is
+///   searched
+record ExecutableSearch(Path workingDirectory, Optional<String> pathVariable) {
 
-    private static final int MAX_LINKS = 40;
+    private static final int MAX_SYMLINK_HOPS = 40;
     private static final int MAX_SHEBANG_BYTES = 256;
 
     /// Caches the executables behind version manager shims, by shim and working directory.
     private static final Map<List<Path>, Optional<Path>> SHIM_CACHE = new ConcurrentHashMap<>();
 
     /// @throws IllegalArgumentException if the command is not found
-    Path require(String name) {
+    Path findOrThrow(String name) {
         return find(name).orElseThrow(() -> new IllegalArgumentException(notFoundMessage(name)));
     }
 
@@ -37,11 +38,11 @@ record ExecutableSearch(Path directory, Optional<String> path) {
             return "command not found: '%s'; write each word as a separate list entry, as in [python3, app.py]"
                     .formatted(name);
         }
-        var file = new File(name.startsWith("/") ? null : directory.toFile(), name);
+        var file = new File(name.startsWith("/") ? null : workingDirectory.toFile(), name);
         if (file.isFile()) {
             return file.canExecute()
                     ? "'%1$s' is not on the PATH; write ./%1$s for the file in %2$s"
-                            .formatted(name, directory)
+                            .formatted(name, workingDirectory)
                     : "%s is not executable; run chmod +x on it, or name its interpreter first"
                             .formatted(file.toPath().normalize());
         }
@@ -54,9 +55,10 @@ record ExecutableSearch(Path directory, Optional<String> path) {
     Optional<Path> find(String name) {
         var directories =
                 name.contains("/")
-                        ? Stream.of(directory)
+                        ? Stream.of(workingDirectory)
                         : Stream.of(
-                                        path.or(() -> BuildEnvironment.current().get("PATH"))
+                                        pathVariable
+                                                .or(() -> BuildEnvironment.current().get("PATH"))
                                                 .orElse("")
                                                 .split(":"))
                                 .filter(it -> !it.isEmpty())
@@ -64,11 +66,12 @@ record ExecutableSearch(Path directory, Optional<String> path) {
         return directories
                 .map(it -> name.startsWith("/") ? new File(name) : new File(it.toFile(), name))
                 .filter(file -> file.isFile() && file.canExecute())
-                .map(file -> inRealDirectory(file.toPath()))
+                .map(file -> resolveDirectoryLinks(file.toPath()))
                 .flatMap(file ->
                         (file.getParent().endsWith("shims")
                                         ? SHIM_CACHE.computeIfAbsent(
-                                                List.of(file, directory), _ -> resolveShim(file))
+                                                List.of(file, workingDirectory),
+                                                _ -> resolveShim(file))
                                         : Optional.of(file))
                                 .stream())
                 .findFirst();
@@ -76,7 +79,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
 
     /// The directories of the program's own `PATH`.
     Stream<Path> pathDirectories() {
-        return path.stream()
+        return pathVariable.stream()
                 .flatMap(it -> Stream.of(it.split(":")))
                 .filter(it -> !it.isEmpty())
                 .map(this::realPath)
@@ -85,7 +88,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
 
     private Path realPath(String seen) {
         var name = Path.of(seen);
-        return directory.resolve(
+        return workingDirectory.resolve(
                 name.startsWith(CommandProgram.WORKING_DIRECTORY)
                         ? Path.of(CommandProgram.WORKING_DIRECTORY).relativize(name)
                         : name);
@@ -93,7 +96,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
 
     /// Resolves links in the directory but not in the file name, by which Python recognises a
     /// virtual environment.
-    private static Path inRealDirectory(Path file) {
+    private static Path resolveDirectoryLinks(Path file) {
         try {
             return file.getParent().toRealPath().resolve(file.getFileName());
         } catch (IOException _) {
@@ -113,7 +116,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
                                     Files.isExecutable(own) ? "" + own : tool,
                                     "which",
                                     "" + shim.getFileName())
-                            .directory(directory.toFile())
+                            .directory(workingDirectory.toFile())
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
             process.getOutputStream().close();
@@ -122,7 +125,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
                         .map(Path::of)
                         .filter(Files::isExecutable)
                         .findFirst()
-                        .map(ExecutableSearch::inRealDirectory);
+                        .map(ExecutableSearch::resolveDirectoryLinks);
             }
         } catch (IOException _) {
             return Optional.empty();
@@ -130,14 +133,14 @@ record ExecutableSearch(Path directory, Optional<String> path) {
     }
 
     /// The installation directories of an executable, of its link targets, and of its interpreter.
-    static Stream<Path> installations(Path executable) {
+    static Stream<Path> installationDirectories(Path executable) {
         return Stream.iterate(
                         Optional.of(executable),
                         Optional::isPresent,
                         it -> it.flatMap(ExecutableSearch::linkTargetOrInterpreter))
-                .limit(MAX_LINKS)
+                .limit(MAX_SYMLINK_HOPS)
                 .map(Optional::orElseThrow)
-                .flatMap(it -> Stream.of(it, inRealDirectory(it)))
+                .flatMap(it -> Stream.of(it, resolveDirectoryLinks(it)))
                 .map(it -> installationRoot(it.getParent()));
     }
 

@@ -65,12 +65,12 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
     /// it.
     ///
     /// @param name of the image, for messages
-    ContainerRoot files(NativeLaunch fresh, String name) {
+    ContainerRoot rootAfterFirstStart(NativeLaunch fresh, String name) {
         var initial = fresh.first().container().orElseThrow().root();
         var key = cacheKey(fresh, initial);
         if (!CHANGES_CACHE.containsKey(key)
                 || CHANGES_CACHE.get(key).filter(RootChanges::isEvicted).isPresent()) {
-            CHANGES_CACHE.put(key, load(key, name));
+            CHANGES_CACHE.put(key, loadOrRecordChanges(key, name));
         }
         return CHANGES_CACHE.get(key).map(it -> it.applyTo(initial)).orElse(initial);
     }
@@ -93,7 +93,8 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
                                 ImageProgram.healthCheck(settings),
                                 RealMachine.current()));
         Stream.of(Supervisor.class, NativeSpec.class, FirstStart.class, Simulation.class)
-                .forEach(it -> parts.add(BundledClasses.location(it).flatMap(FileStamp::of)));
+                .forEach(it ->
+                        parts.add(BundledClasses.jarOrDirectoryOf(it).flatMap(FileStamp::of)));
         initial.entries()
                 .forEach((name, entry) -> {
                     if (entry.origin() != Origin.IMAGE) {
@@ -109,20 +110,20 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
         return parts.toString();
     }
 
-    private Optional<RootChanges> load(String key, String name) {
+    private Optional<RootChanges> loadOrRecordChanges(String key, String name) {
         try {
             return RootChanges.in(
                     CacheEntry.of(CACHE_KIND, key)
                             .get(directory -> {
-                                CacheEntry.keepNewest(CACHE_KIND, MAX_CACHE_ENTRIES);
+                                CacheEntry.deleteAllButNewest(CACHE_KIND, MAX_CACHE_ENTRIES);
                                 // It can hold the secrets of a project.
                                 Files.setPosixFilePermissions(
                                         directory, PosixFilePermissions.fromString("rwx------"));
                                 System.err.println(
                                         "faultline: running the first start of %s on %s (first use) ..."
                                                 .formatted(name, host));
-                                if (!WorkerJvmPool.runOnce(
-                                        JvmCommand.UNPATCHED,
+                                if (!WorkerJvmPool.runInDedicatedJvm(
+                                        JvmCommand.WITHOUT_JDK_PATCH,
                                         new Job(this, directory.toString()),
                                         _ -> {})) {
                                     System.err.println(
@@ -139,7 +140,7 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
     private record Job(FirstStart start, String directory) implements WorkerJob<Boolean> {
         @Override
         public Boolean run(Consumer<SimulationHandle> watcher) {
-            var launch = new ImageProgram(start.settings).freshLaunch(start.host);
+            var launch = new ImageProgram(start.settings).launchFromImage(start.host);
             var node = new NodeId(start.host);
             var check =
                     ImageProgram.healthCheck(start.settings)
@@ -169,13 +170,13 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
             try (var setup = new SetupSimulation(List.of(spec), policies)) {
                 boolean isUsable =
                         awaitStable(setup, node, check.isPresent())
-                                && setup.stopCleanly(node, launch.stopSignal())
+                                && setup.stopContainer(node, launch.stopSignal())
                                 && setup.isSelfContained();
                 if (isUsable) {
                     RootChanges.write(
                             Path.of(directory),
                             launch.first().container().orElseThrow().root(),
-                            NativeSpec.files(setup.world()).get(node));
+                            NativeSpec.filesByHost(setup.world()).get(node));
                 }
                 return isUsable;
             } catch (UnsupportedInSimulation _) {
@@ -190,7 +191,7 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
         private static boolean awaitStable(SetupSimulation setup, NodeId node, boolean hasCheck) {
             Set<Integer> before = Set.of();
             for (long step = 0; step < TIME_LIMIT.dividedBy(STABLE_PERIOD); step++) {
-                setup.awaitSuccess(node, step == 0 ? Duration.ofSeconds(1) : STABLE_PERIOD);
+                setup.awaitSuccessfulExit(node, step == 0 ? Duration.ofSeconds(1) : STABLE_PERIOD);
                 if (setup.trace().has(ProgramExited.class) || setup.hasRequestedUnknownHost()) {
                     return false;
                 }

@@ -61,7 +61,7 @@ public record HealthCheckSettings(
             "a healthcheck must have either test (a command) or http (a path)";
 
     private static final List<Literal> DISABLED_TEST = List.of(new Literal("NONE"));
-    private static final String SHELL = "/bin/sh";
+    private static final String SHELL_PATH = "/bin/sh";
     private static final int MAX_PORT = 65_535;
 
     /// A request to the program's own host.
@@ -89,7 +89,7 @@ public record HealthCheckSettings(
             throw new IllegalArgumentException(TEST_OR_HTTP_MESSAGE);
         }
         if (!test.isEmpty() && !test.equals(DISABLED_TEST)) {
-            command(test);
+            probeCommand(test);
         }
         Require.positive("interval", interval);
         Require.positive("timeout", timeout);
@@ -99,7 +99,7 @@ public record HealthCheckSettings(
     }
 
     /// The shell looks the command up in `PATH`.
-    private static List<String> command(List<Literal> test) {
+    private static List<String> probeCommand(List<Literal> test) {
         var words = test.stream().map(Literal::text).toList();
         var rest = words.subList(1, words.size());
         if (Set.of("CMD", "CMD-SHELL", "NONE").contains(words.getFirst()) == rest.isEmpty()
@@ -110,10 +110,10 @@ public record HealthCheckSettings(
                             + words);
         }
         if ("CMD".equals(words.getFirst())) {
-            return Stream.concat(Stream.of(SHELL, "-c", "exec \"$@\"", "sh"), rest.stream())
+            return Stream.concat(Stream.of(SHELL_PATH, "-c", "exec \"$@\"", "sh"), rest.stream())
                     .toList();
         }
-        return List.of(SHELL, "-c", String.join(" ", rest.isEmpty() ? words : rest));
+        return List.of(SHELL_PATH, "-c", String.join(" ", rest.isEmpty() ? words : rest));
     }
 
     /// Whether it says what to check, which a program without an image must.
@@ -122,11 +122,11 @@ public record HealthCheckSettings(
     }
 
     /// The check of a container, which may have no shell; empty if it is disabled.
-    Optional<HealthCheck> checkInContainer() {
+    Optional<HealthCheck> toContainerHealthCheck() {
         var words = test.stream().map(Literal::text).toList();
         return Optional.of(this)
                 .filter(HealthCheckSettings::hasProbe)
-                .map(HealthCheckSettings::check)
+                .map(HealthCheckSettings::toHealthCheck)
                 .map(it ->
                         words.indexOf("CMD") == 0
                                 ? RecordCopier.in(
@@ -136,10 +136,10 @@ public record HealthCheckSettings(
                                 : it);
     }
 
-    public HealthCheck check() {
+    public HealthCheck toHealthCheck() {
         return new HealthCheck(
                 http.<HealthCheck.Probe>map(it -> new HealthCheck.Http(it.port, it.path))
-                        .orElseGet(() -> new HealthCheck.Command(command(test))),
+                        .orElseGet(() -> new HealthCheck.Command(probeCommand(test))),
                 interval,
                 timeout,
                 retries,

@@ -23,7 +23,7 @@ public final class ImageDates {
     /// whole month keeps the cached first starts of the other images valid when one is rebuilt.
     ///
     /// @throws IllegalArgumentException if an image cannot be found or unpacked
-    public static Optional<StartDateSetting> startDate(Stream<ProgramCode> programs) {
+    public static Optional<StartDateSetting> defaultStartDate(Stream<ProgramCode> programs) {
         return programs.flatMap(ProgramCode::allVersions)
                 .flatMap(it -> it.settings().image().stream())
                 .flatMap(ImageDates::buildDate)
@@ -33,7 +33,7 @@ public final class ImageDates {
                         it.toEpochDay()
                                         > TimeUnit.NANOSECONDS.toDays(
                                                 Platform.DEFAULT_START_EPOCH_NANOS)
-                                && it.getYear() <= StartDateSetting.LAST_YEAR)
+                                && it.getYear() <= StartDateSetting.MAX_YEAR)
                 .map(it -> new StartDateSetting(it.toString()));
     }
 

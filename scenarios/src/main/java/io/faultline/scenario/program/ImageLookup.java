@@ -13,19 +13,19 @@ import java.util.Optional;
 /// Finds the image of a program, once for each JVM unless its archive or its lock file changes.
 public final class ImageLookup {
     private static final String ID_PREFIX = "sha256:";
-    private static final FileMemo<ImageSettings, Image> IMAGES = new FileMemo<>();
+    private static final FileMemo<ImageSettings, Image> IMAGE_CACHE = new FileMemo<>();
 
     private ImageLookup() {}
 
     /// @throws IllegalArgumentException if the image cannot be found or unpacked
     public static Image find(ImageSettings settings) {
-        var lock = Path.of(settings.lock().orElse(ImageSettings.LOCK_FILE));
+        var lock = Path.of(settings.lock().orElse(ImageSettings.DEFAULT_LOCK_FILE));
         var name = settings.name();
         var files =
                 ImageStore.isPath(name)
                         ? List.of(Path.of(name), Path.of(name, "index.json"))
                         : List.of(lock);
-        return IMAGES.get(
+        return IMAGE_CACHE.get(
                 settings,
                 files,
                 () -> {

@@ -15,20 +15,20 @@ import java.util.function.BiFunction;
 ///
 /// @param pathRewriter takes a path, and the place at which it is written
 public record ImagePaths(BiFunction<String, Place, String> pathRewriter) {
-    private static final String IMAGE = "image";
-    private static final String NAME = "name";
-    private static final String LOCK = "lock";
-    private static final String VOLUMES = "volumes";
+    private static final String IMAGE_KEY = "image";
+    private static final String NAME_KEY = "name";
+    private static final String LOCK_KEY = "lock";
+    private static final String VOLUMES_KEY = "volumes";
 
     /// @param settings of a program or version
     public Mapping in(Mapping settings) {
         var changed =
-                settings.get(IMAGE)
-                        .map(it -> settings.with(IMAGE, rewriteImage(it)))
+                settings.get(IMAGE_KEY)
+                        .map(it -> settings.with(IMAGE_KEY, rewriteImage(it)))
                         .orElse(settings);
-        return settings.get(VOLUMES).orElse(null) instanceof Sequence(var place, var items)
+        return settings.get(VOLUMES_KEY).orElse(null) instanceof Sequence(var place, var items)
                 ? changed.with(
-                        VOLUMES,
+                        VOLUMES_KEY,
                         new Sequence(place, items.stream().map(this::rewriteVolume).toList()))
                 : changed;
     }
@@ -36,24 +36,26 @@ public record ImagePaths(BiFunction<String, Place, String> pathRewriter) {
     private Yaml rewriteImage(Yaml given) {
         var image =
                 given instanceof Scalar name
-                        ? new Mapping(name.place(), List.of()).completed(NAME, name)
+                        ? new Mapping(name.place(), List.of()).completed(NAME_KEY, name)
                         : given;
         if (!(image instanceof Mapping full)
-                || !(full.get(NAME).orElse(null) instanceof Scalar(var place, var name, _))) {
+                || !(full.get(NAME_KEY).orElse(null) instanceof Scalar(var place, var name, _))) {
             return given;
         }
         if (ImageStore.isPath(name)) {
             var path = pathRewriter.apply(name, place);
             return full.with(
-                    NAME,
+                    NAME_KEY,
                     new Scalar(
                             place, ImageStore.isPath(path) ? path : "./" + path, Yaml.Type.TEXT));
         }
         var locked =
-                full.completed(LOCK, new Scalar(place, ImageSettings.LOCK_FILE, Yaml.Type.TEXT));
-        return locked.get(LOCK).orElseThrow() instanceof Scalar lock
+                full.completed(
+                        LOCK_KEY,
+                        new Scalar(place, ImageSettings.DEFAULT_LOCK_FILE, Yaml.Type.TEXT));
+        return locked.get(LOCK_KEY).orElseThrow() instanceof Scalar lock
                 ? locked.with(
-                        LOCK,
+                        LOCK_KEY,
                         new Scalar(
                                 lock.place(),
                                 pathRewriter.apply(lock.text(), lock.place()),

@@ -32,8 +32,8 @@ public final class ImageProgram {
     /// Docker's defaults.
     private static final Duration DEFAULT_INTERVAL_AND_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration START_INTERVAL = Duration.ofSeconds(5);
-    private static final int RETRIES = 3;
+    private static final Duration DEFAULT_HEALTH_START_INTERVAL = Duration.ofSeconds(5);
+    private static final int DEFAULT_HEALTH_RETRIES = 3;
 
     private final ProgramSettings settings;
     private final Image image;
@@ -50,7 +50,7 @@ public final class ImageProgram {
     /// The health check of any program: its own, or else that of its image.
     public static Optional<HealthCheck> healthCheck(ProgramSettings settings) {
         return settings.image().isEmpty()
-                ? settings.healthcheck().map(HealthCheckSettings::check)
+                ? settings.healthcheck().map(HealthCheckSettings::toHealthCheck)
                 : new ImageProgram(settings).healthCheck();
     }
 
@@ -73,11 +73,12 @@ public final class ImageProgram {
                                                 Optional.empty(),
                                                 it.interval().orElse(DEFAULT_INTERVAL_AND_TIMEOUT),
                                                 it.timeout().orElse(DEFAULT_INTERVAL_AND_TIMEOUT),
-                                                it.retries().orElse(RETRIES),
+                                                it.retries().orElse(DEFAULT_HEALTH_RETRIES),
                                                 it.startPeriod().orElse(Duration.ZERO),
-                                                it.startInterval().orElse(START_INTERVAL),
+                                                it.startInterval()
+                                                        .orElse(DEFAULT_HEALTH_START_INTERVAL),
                                                 Optional.empty())))
-                .flatMap(HealthCheckSettings::checkInContainer);
+                .flatMap(HealthCheckSettings::toContainerHealthCheck);
     }
 
     public Image image() {
@@ -92,12 +93,12 @@ public final class ImageProgram {
                 .filter(Files::exists)
                 .flatMap(it ->
                         Files.isDirectory(it)
-                                ? new ProjectView(it).entries().stream()
+                                ? new ProjectView(it).projectEntries().stream()
                                 : Stream.of(it));
     }
 
     /// Fetches an image, and returns why it cannot be fetched or cannot run here.
-    static Optional<String> fetch(ImageSettings image) {
+    static Optional<String> fetchAndReportFailure(ImageSettings image) {
         try {
             var obstacle =
                     ServerChooser.whyNativeUnsupported().map("an image cannot run here: "::concat);
@@ -115,8 +116,8 @@ public final class ImageProgram {
             ProgramSettings settings, List<String> hosts, Optional<Instant> startDate) {
         try {
             var program = new ImageProgram(settings);
-            program.requireExecutable(program.freshLaunch(hosts.getFirst()).first());
-            hosts.forEach(it -> program.launch(it, startDate));
+            program.requireExecutable(program.launchFromImage(hosts.getFirst()).first());
+            hosts.forEach(it -> program.launchAfterFirstStart(it, startDate));
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
@@ -138,8 +139,8 @@ public final class ImageProgram {
     }
 
     /// How a host starts, with the files that its [FirstStart] has left.
-    public NativeLaunch launch(String host, Optional<Instant> startDate) {
-        var fresh = freshLaunch(host);
+    public NativeLaunch launchAfterFirstStart(String host, Optional<Instant> startDate) {
+        var fresh = launchFromImage(host);
         boolean hasState = volumes().stream().anyMatch(it -> it.source().isEmpty());
         if (!hasState || !settings.dependencyNames().isEmpty() || !fresh.before().isEmpty()) {
             return fresh;
@@ -147,21 +148,21 @@ public final class ImageProgram {
         var container = fresh.first().container().orElseThrow();
         var root =
                 new FirstStart(ImageLookup.withPinnedImages(settings), host, startDate)
-                        .files(fresh, settings.image().orElseThrow().name());
+                        .rootAfterFirstStart(fresh, settings.image().orElseThrow().name());
         var command =
                 fresh.first().in(new Container(root, container.credentials(), container.hasInit()));
         return RecordCopier.in(fresh, "first", command, "again", command);
     }
 
     /// How a host starts from the image alone.
-    public NativeLaunch freshLaunch(String host) {
+    public NativeLaunch launchFromImage(String host) {
         var layout = new ContainerLayout(image);
         var user =
                 ContainerUser.of(
                         settings.user().map(Literal::text).orElse(config.user()), layout.root());
         var directory = settings.workingDir().orElse(config.workingDirectory());
         layout.mount(volumes(), user);
-        layout.add(settings.files(), directory, user);
+        layout.addProgramFiles(settings.files(), directory, user);
         var container =
                 new Container(layout.root(), user.credentials(), settings.init().orElse(false));
         Function<Optional<List<Literal>>, NativeCommand> command =
@@ -176,7 +177,7 @@ public final class ImageProgram {
                 settings.stopSignal()
                         .map(Literal::text)
                         .or(config::stopSignal)
-                        .map(StopSignal::number)
+                        .map(StopSignal::parseNumber)
                         .orElse(NativeLaunch.SIGTERM),
                 FileTemplate.EMPTY,
                 Map.of(),

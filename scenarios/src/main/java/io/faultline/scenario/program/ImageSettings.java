@@ -22,10 +22,10 @@ public record ImageSettings(
                 Optional<String> lock) {
 
     /// The default of `lock`.
-    public static final String LOCK_FILE = "faultline.lock";
+    public static final String DEFAULT_LOCK_FILE = "faultline.lock";
 
     /// By the last part of the name of a repository; looked up, never iterated.
-    private static final Map<String, ServiceKind> SERVERS =
+    private static final Map<String, ServiceKind> SERVICES_BY_REPOSITORY_NAME =
             Map.of(
                     "postgres",
                     ServiceKind.POSTGRES,
@@ -59,7 +59,7 @@ public record ImageSettings(
     public Optional<ServiceKind> impliedServiceKind() {
         var repository = name.split("@")[0];
         return Optional.ofNullable(
-                SERVERS.get(
+                SERVICES_BY_REPOSITORY_NAME.get(
                         repository.substring(repository.lastIndexOf('/') + 1).split("[:.]", 2)[0]));
     }
 }

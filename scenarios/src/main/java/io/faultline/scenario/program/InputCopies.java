@@ -29,15 +29,16 @@ import java.util.stream.Stream;
 /// effect. The files are copied once; further directories get hard links to those copies.
 public final class InputCopies {
 
-    public static final String DIRECTORY = "inputs";
+    public static final String DIRECTORY_NAME = "inputs";
 
     private static final long MAX_BYTES = 100_000_000;
 
     /// The real paths of files, links and directories, by the paths that the scenario sees.
-    private final SortedMap<Path, Path> entries = new TreeMap<>();
+    private final SortedMap<Path, Path> realPathsByScenarioPath = new TreeMap<>();
 
     private final List<Path> omittedInputs = new ArrayList<>();
-    private final Map<Path, Path> firstCopies = new HashMap<>(); // looked up, never iterated
+    private final Map<Path, Path> firstCopyByOriginal =
+            new HashMap<>(); // looked up, never iterated
 
     /// @param inputs absolute paths of existing files and directories
     public InputCopies(Collection<Path> inputs) throws IOException {
@@ -48,7 +49,8 @@ public final class InputCopies {
             if (tree.remainingBytes < 0) {
                 omittedInputs.add(input);
             } else {
-                tree.found.forEach(it -> entries.put(input.resolve(tree.root.relativize(it)), it));
+                tree.collectedPaths.forEach(it ->
+                        realPathsByScenarioPath.put(input.resolve(tree.root.relativize(it)), it));
                 room = tree.remainingBytes;
             }
         }
@@ -61,7 +63,7 @@ public final class InputCopies {
 
     /// Writes the copies for a scenario file in a directory, unless they exist.
     public void writeTo(Path directory) throws IOException {
-        for (var entry : entries.entrySet()) {
+        for (var entry : realPathsByScenarioPath.entrySet()) {
             var written = ClassPath.relativeTo(directory, entry.getKey());
             var copy = copyLocation(written, directory);
             if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
@@ -74,14 +76,14 @@ public final class InputCopies {
     private void linkOrCopy(Path original, Path copy) throws IOException {
         if (Files.isDirectory(original, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(copy);
-        } else if (!link(copy, firstCopies.get(original))) {
+        } else if (!tryHardLink(copy, firstCopyByOriginal.get(original))) {
             Files.copy(
                     original, copy, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
-            firstCopies.put(original, copy);
+            firstCopyByOriginal.put(original, copy);
         }
     }
 
-    private static boolean link(Path link, Path existing) throws IOException {
+    private static boolean tryHardLink(Path link, Path existing) throws IOException {
         try {
             if (existing != null) {
                 Files.createLink(link, existing);
@@ -100,14 +102,14 @@ public final class InputCopies {
     static Optional<Path> replacementFor(Path resolved, Path written, Path directory) {
         return Optional.of(written)
                 .filter(it -> it.isAbsolute() || it.startsWith(".."))
-                .filter(_ -> Files.isDirectory(directory.resolve(DIRECTORY)))
+                .filter(_ -> Files.isDirectory(directory.resolve(DIRECTORY_NAME)))
                 .map(it -> copyLocation(it, directory))
                 .filter(Files::exists)
-                .filter(copy -> !isOriginal(resolved.toFile(), copy.toFile()));
+                .filter(copy -> !isOriginalOfCopy(resolved.toFile(), copy.toFile()));
     }
 
     private static Path copyLocation(Path written, Path directory) {
-        var copy = directory.resolve(DIRECTORY);
+        var copy = directory.resolve(DIRECTORY_NAME);
         for (var name : written.normalize()) {
             copy = "..".equals(name.toString()) ? copy : copy.resolve(name);
         }
@@ -116,7 +118,7 @@ public final class InputCopies {
 
     /// A path such as `../..` resolves to some directory wherever the file is, so a directory
     /// counts as the original only if it has most of the copy's entries.
-    private static boolean isOriginal(File resolved, File copy) {
+    private static boolean isOriginalOfCopy(File resolved, File copy) {
         var names = copy.list();
         if (names == null || !resolved.isDirectory()) {
             return resolved.exists();
@@ -128,7 +130,7 @@ public final class InputCopies {
     /// Collects the entries of an input, until their size exceeds the remaining budget.
     private static final class Tree extends SimpleFileVisitor<Path> {
         private final Path root;
-        private final List<Path> found = new ArrayList<>();
+        private final List<Path> collectedPaths = new ArrayList<>();
         private long remainingBytes;
 
         Tree(Path root, long remainingBytes) {
@@ -141,7 +143,7 @@ public final class InputCopies {
             if (!directory.equals(root) && isGenerated(directory)) {
                 return FileVisitResult.SKIP_SUBTREE;
             }
-            found.add(directory);
+            collectedPaths.add(directory);
             return FileVisitResult.CONTINUE;
         }
 
@@ -156,7 +158,7 @@ public final class InputCopies {
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             if (attributes.isSymbolicLink()
                     || attributes.isRegularFile() && Files.isReadable(file)) {
-                found.add(file);
+                collectedPaths.add(file);
                 remainingBytes -= attributes.size();
             }
             return remainingBytes < 0 ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;

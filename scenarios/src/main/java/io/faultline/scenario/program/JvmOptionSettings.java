@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 /// options that have no effect in simulation.
 public final class JvmOptionSettings {
 
-    private static final String KEY = "jvmOptions";
-    private static final String ENVIRONMENT = "environment";
+    private static final String JVM_OPTIONS_KEY = "jvmOptions";
+    private static final String ENVIRONMENT_KEY = "environment";
 
     private final DataFiles inputs;
     private final Set<Ignored> ignoredOptions = new LinkedHashSet<>();
@@ -34,16 +34,16 @@ public final class JvmOptionSettings {
     }
 
     /// Checks the options of a program, or those that all programs share.
-    void check(Mapping settings) {
-        settings.get(KEY).ifPresent(this::checkList);
-        if (settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment) {
+    void checkOptions(Mapping settings) {
+        settings.get(JVM_OPTIONS_KEY).ifPresent(this::checkOptionList);
+        if (settings.get(ENVIRONMENT_KEY).orElse(null) instanceof Mapping environment) {
             ProgramLaunch.OPTION_VARIABLES.stream()
                     .flatMap(name -> environment.get(name).stream())
-                    .forEach(this::checkVariable);
+                    .forEach(this::checkOptionVariable);
         }
     }
 
-    private void checkList(Yaml list) {
+    private void checkOptionList(Yaml list) {
         var items = list instanceof Sequence sequence ? sequence.items() : List.of(list);
         var words = new ArrayList<String>();
         for (int i = 0; i < items.size(); i++) {
@@ -52,24 +52,24 @@ public final class JvmOptionSettings {
                     && type != Yaml.Type.NULL) {
                 words.add(text);
                 if (i + 1 == items.size() || !JvmOptions.needsValue(text)) {
-                    parse(place, words);
+                    checkOptionWords(place, words);
                     words.clear();
                 }
             }
         }
     }
 
-    private void checkVariable(Yaml value) {
+    private void checkOptionVariable(Yaml value) {
         if (value instanceof Scalar(var place, var text, var type)
                 && type != Yaml.Type.REFUSED
                 && type != Yaml.Type.NULL) {
-            var variable = OptionVariable.of(text);
-            parse(place, variable.supported());
+            var variable = OptionVariable.parse(text);
+            checkOptionWords(place, variable.supported());
             ignoredOptions.addAll(variable.unsupported());
         }
     }
 
-    private void parse(Place place, List<String> words) {
+    private void checkOptionWords(Place place, List<String> words) {
         try {
             ignoredOptions.addAll(JvmOptions.parse(words, false).ignored());
         } catch (IllegalArgumentException e) {
@@ -84,12 +84,12 @@ public final class JvmOptionSettings {
                     .accept(
                             Printable.sanitize(
                                     "JVM options without effect: "
-                                            + describe(List.copyOf(ignoredOptions))));
+                                            + describeIgnored(List.copyOf(ignoredOptions))));
         }
     }
 
     /// Lists ignored options, grouped by their reason.
-    public static String describe(List<Ignored> ignored) {
+    public static String describeIgnored(List<Ignored> ignored) {
         return ignored.stream()
                 .distinct()
                 .collect(

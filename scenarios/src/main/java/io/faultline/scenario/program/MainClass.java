@@ -30,15 +30,18 @@ import java.util.stream.Stream;
 public record MainClass(String name, List<Path> classPath) {
 
     private static final String CLASS_SUFFIX = ".class";
-    private static final FileMemo<MainClass, Optional<byte[]>> CLASS_FILES = new FileMemo<>();
+    private static final FileMemo<MainClass, Optional<byte[]>> CLASS_FILE_CACHE = new FileMemo<>();
 
     /// Whether the class uses Faultline's Java clients, and its class path does not contain them.
-    public boolean lacksClients() {
-        return find(name).filter(it -> MainClasses.refersTo(it, "io/faultline/client/")).isPresent()
-                && find(Entries.class.getName()).isEmpty();
+    public boolean lacksClientLibrary() {
+        return findClass(name)
+                        .filter(it ->
+                                MainClasses.refersToClassWithPrefix(it, "io/faultline/client/"))
+                        .isPresent()
+                && findClass(Entries.class.getName()).isEmpty();
     }
 
-    private URLClassLoader loader() {
+    private URLClassLoader newClassLoader() {
         return new URLClassLoader(
                 classPath.stream().map(MainClass::url).toArray(URL[]::new),
                 ClassLoader.getPlatformClassLoader());
@@ -46,7 +49,7 @@ public record MainClass(String name, List<Path> classPath) {
 
     /// The reason why the class cannot be started; empty if it can.
     public Optional<String> validationError() {
-        var type = find(name);
+        var type = findClass(name);
         if (type.isEmpty()) {
             return Optional.of(
                     "there is no class '%s' on the class path%s"
@@ -57,7 +60,7 @@ public record MainClass(String name, List<Path> classPath) {
                 return Optional.empty();
             }
             var above = type.get().superclass().map(it -> it.asInternalName());
-            type = above.flatMap(it -> find(it.replace('/', '.')));
+            type = above.flatMap(it -> findClass(it.replace('/', '.')));
         }
         return Optional.of("the class '%s' has no main method".formatted(name));
     }
@@ -70,24 +73,24 @@ public record MainClass(String name, List<Path> classPath) {
         }
     }
 
-    private Optional<ClassModel> find(String type) {
+    private Optional<ClassModel> findClass(String type) {
         var file = type.replace('.', '/') + CLASS_SUFFIX;
         try {
             var candidates =
                     new ClassPath(classPath)
-                            .withManifests().stream()
+                            .entriesIncludingManifestPaths().stream()
                                     .map(it -> Files.isDirectory(it) ? it.resolve(file) : it)
                                     .toList();
-            return CLASS_FILES
-                    .get(new MainClass(type, classPath), candidates, () -> read(file))
+            return CLASS_FILE_CACHE
+                    .get(new MainClass(type, classPath), candidates, () -> readResource(file))
                     .map(ClassFile.of()::parse);
         } catch (InvalidPathException _) {
-            return read(file).map(ClassFile.of()::parse);
+            return readResource(file).map(ClassFile.of()::parse);
         }
     }
 
-    private Optional<byte[]> read(String file) {
-        try (var classes = loader()) {
+    private Optional<byte[]> readResource(String file) {
+        try (var classes = newClassLoader()) {
             var place = classes.getResource(file);
             if (place == null) {
                 return Optional.empty();
@@ -105,7 +108,7 @@ public record MainClass(String name, List<Path> classPath) {
     /// The names of all classes on the class path, for spelling suggestions.
     private List<String> allClassNames() {
         return classPath.stream()
-                .flatMap(MainClass::files)
+                .flatMap(MainClass::listFileNames)
                 .filter(file -> file.endsWith(CLASS_SUFFIX))
                 .map(file ->
                         file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.'))
@@ -113,9 +116,9 @@ public record MainClass(String name, List<Path> classPath) {
                 .toList();
     }
 
-    private static Stream<String> files(Path place) {
+    private static Stream<String> listFileNames(Path place) {
         if (Files.isDirectory(place)) {
-            return Directories.files(place).stream()
+            return Directories.listFilesRecursively(place).stream()
                     .map(file ->
                             place.relativize(file).toString().replace(File.separatorChar, '/'));
         }

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /// The programs of a scenario, ready to launch: their libraries are resolved, their code is
 /// compiled, and the server for each service is chosen.
 ///
-/// @param settings by program name. Except for services and commands, every version has a main
-///   class and a plain class path
-public record PreparedPrograms(Map<String, ProgramSettings> settings) {
+/// @param settingsByName by program name. Except for services and commands, every version has a
+///   main class and a plain class path
+public record PreparedPrograms(Map<String, ProgramSettings> settingsByName) {
 
     public PreparedPrograms {
-        settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+        settingsByName = Collections.unmodifiableMap(new LinkedHashMap<>(settingsByName));
     }
 
     /// Prepares the programs, building anything that is not yet cached.
@@ -34,7 +34,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
         if (code.settings().service().isPresent()) {
             return ServiceProgram.withChosenServer(code.settings());
         }
-        if (code.settings().isCommand()) {
+        if (code.settings().isCommandOrImage()) {
             return ImageLookup.withPinnedImages(code.settings());
         }
         var versions = new LinkedHashMap<String, ProgramVersion>();
@@ -58,8 +58,9 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
     /// The assertions in the code of all versions.
     public Assertions assertions() {
         return AssertionCalls.in(
-                settings.values().stream()
-                        .filter(program -> program.service().isEmpty() && !program.isCommand())
+                settingsByName.values().stream()
+                        .filter(program ->
+                                program.service().isEmpty() && !program.isCommandOrImage())
                         .flatMap(PreparedPrograms::allVersions)
                         .map(it -> ClassPath.of(it.classPath().orElseThrow(), "classPath"))
                         .toList());

@@ -30,8 +30,8 @@ public record ProgramCode(
         SharedClassPath sharedClassPath) {
 
     /// Whether the setting `main` names a source file instead of a class.
-    public static boolean isSource(String main) {
-        return main.endsWith(SourceFile.SUFFIX);
+    public static boolean namesSourceFile(String main) {
+        return main.endsWith(SourceFile.JAVA_SUFFIX);
     }
 
     /// Completes `main` of a program and of its versions from their projects.
@@ -46,7 +46,7 @@ public record ProgramCode(
 
     private static Optional<String> main(Optional<String> given, Optional<Project> project) {
         return given.or(() ->
-                project.map(it -> new ProjectModules(it).module().mainClasses())
+                project.map(it -> new ProjectModules(it).moduleToRun().mainClasses())
                         .filter(mains -> mains.size() == 1)
                         .map(List::getFirst));
     }
@@ -62,14 +62,14 @@ public record ProgramCode(
         return new ProgramCode(
                 name,
                 Optional.of(other),
-                settings.isCommand()
+                settings.isCommandOrImage()
                         ? settings.in(other)
                         : RecordCopier.in(
                                         settings,
                                         "libraries",
                                         Optional.of(sharedClassPath.libraries(settings)))
                                 .in(other),
-                main.isPresent() ? main.filter(ProgramCode::isSource) : source,
+                main.isPresent() ? main.filter(ProgramCode::namesSourceFile) : source,
                 sharedClassPath);
     }
 
@@ -80,7 +80,7 @@ public record ProgramCode(
 
     /// The class path entries that the scenario or the command line specifies.
     public List<Path> givenClassPathEntries() {
-        return ClassPath.of(givenClassPath(), "classPath").entries();
+        return ClassPath.of(configuredClassPath(), "classPath").entries();
     }
 
     /// The source file and the other source files that it uses.
@@ -95,13 +95,13 @@ public record ProgramCode(
         return settings.isNative()
                 ? Optional.empty()
                 : settings.service()
-                        .map(service -> new Libraries(service.libraries()))
+                        .map(service -> new Libraries(service.mavenLibraries()))
                         .or(() -> Libraries.of(sharedClassPath.libraries(settings)));
     }
 
     /// Fetches its image, if it has one, and returns why that is not possible.
-    public Optional<String> fetchImage() {
-        return settings.image().flatMap(ImageProgram::fetch);
+    public Optional<String> fetchImageAndReportFailure() {
+        return settings.image().flatMap(ImageProgram::fetchAndReportFailure);
     }
 
     /// Why its container cannot start on some hosts. Prepares its first start.
@@ -151,14 +151,14 @@ public record ProgramCode(
         var compiled = sourceFile().map(SourceFile::compile);
         var main =
                 settings.main()
-                        .filter(it -> !isSource(it))
+                        .filter(it -> !namesSourceFile(it))
                         .orElseGet(() -> compiled.orElseThrow().main());
         var classPath =
-                compiled.map(this::classPath)
+                compiled.map(this::classPathWithCompiled)
                         .or(() ->
                                 sharedClassPath
                                         .specifiedClassPath(settings)
-                                        .map(it -> withClients(main, it)))
+                                        .map(it -> withClientLibraryIfNeeded(main, it)))
                         .orElseGet(SharedClassPath::callerClassPath);
         return RecordCopier.in(
                 settings,
@@ -172,11 +172,11 @@ public record ProgramCode(
                 Optional.empty());
     }
 
-    private String classPath(SourceFile.Compiled compiled) {
+    private String classPathWithCompiled(SourceFile.Compiled compiled) {
         return Stream.of(
-                        "" + compiled.classes(),
+                        "" + compiled.classesDirectory(),
                         "" + BundledClasses.clientClassPath(),
-                        givenClassPath())
+                        configuredClassPath())
                 .filter(entry -> !entry.isEmpty())
                 .collect(Collectors.joining(File.pathSeparator));
     }
@@ -186,15 +186,16 @@ public record ProgramCode(
     }
 
     /// Empty if neither the scenario nor the command line names one.
-    private String givenClassPath() {
+    private String configuredClassPath() {
         return sharedClassPath
                 .specifiedClassPath(settings)
                 .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
     }
 
     /// A build may provide Faultline's Java clients only at compile time.
-    private static String withClients(String main, String classPath) {
-        return new MainClass(main, ClassPath.of(classPath, "classPath").entries()).lacksClients()
+    private static String withClientLibraryIfNeeded(String main, String classPath) {
+        return new MainClass(main, ClassPath.of(classPath, "classPath").entries())
+                        .lacksClientLibrary()
                 ? classPath + File.pathSeparator + BundledClasses.clientClassPath()
                 : classPath;
     }

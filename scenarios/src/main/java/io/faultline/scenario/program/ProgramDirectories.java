@@ -18,14 +18,14 @@ import java.util.Optional;
 /// JVM exits.
 public final class ProgramDirectories {
 
-    private static final String PREFIX = "faultline-";
+    private static final String TEMP_DIRECTORY_PREFIX = "faultline-";
     private static final Path BASE_DIRECTORY = baseDirectory();
 
     private ProgramDirectories() {}
 
     private static Path baseDirectory() {
         try {
-            var place = Files.createTempDirectory(PREFIX);
+            var place = Files.createTempDirectory(TEMP_DIRECTORY_PREFIX);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(place)));
             return place;
         } catch (IOException e) {
@@ -42,12 +42,13 @@ public final class ProgramDirectories {
     /// Whether a directory holds the program roots of this or another Faultline JVM.
     static boolean holdsProgramRoots(Path directory) {
         return BASE_DIRECTORY.getParent().equals(directory.getParent())
-                && directory.getFileName().toString().startsWith(PREFIX);
+                && directory.getFileName().toString().startsWith(TEMP_DIRECTORY_PREFIX);
     }
 
     /// A new root with a program's files, and an empty directory for temporary files.
     public Path createRoot(String program, Optional<ProgramFiles> files) {
-        var root = fill(program, BASE_DIRECTORY.resolve(program), files, Path.of("/"));
+        var root =
+                fillWorkingDirectory(program, BASE_DIRECTORY.resolve(program), files, Path.of("/"));
         try {
             if (!Files.isSymbolicLink(root.resolve("tmp"))) {
                 Files.createDirectories(root.resolve("tmp"));
@@ -61,14 +62,14 @@ public final class ProgramDirectories {
     /// A new root for a container, whose files the supervisor creates.
     public Path createEmptyRoot(String program) {
         var root = BASE_DIRECTORY.resolve(program);
-        return fill(program, root, Optional.empty(), root);
+        return fillWorkingDirectory(program, root, Optional.empty(), root);
     }
 
     /// A new root with the files of a command. Relative names are in its working directory.
     public Path createCommandRoot(String program, Optional<ProgramFiles> files) {
         var root = createRoot(program, Optional.empty());
         var seen = Path.of(CommandProgram.WORKING_DIRECTORY);
-        var directory = fill(program, resolveInRoot(root, seen), files, seen);
+        var directory = fillWorkingDirectory(program, resolveInRoot(root, seen), files, seen);
         // As in the program's own directory, the umask of a checkout must not reach the program.
         try (var all = Files.walk(directory)) {
             for (var file : all.filter(it -> !Files.isSymbolicLink(it)).toList()) {
@@ -76,9 +77,9 @@ public final class ProgramDirectories {
                 permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
                 Files.setPosixFilePermissions(file, permissions);
             }
-            for (var file : texts(files, seen).entrySet()) {
+            for (var file : inlineFilesByGuestPath(files, seen).entrySet()) {
                 if (!file.getKey().startsWith(seen)) {
-                    writeForEveryUser(
+                    writeWorldReadable(
                             resolveInRoot(root, resolveSystemLinks(file.getKey())),
                             file.getValue().text());
                 }
@@ -89,7 +90,8 @@ public final class ProgramDirectories {
         return root;
     }
 
-    private static Map<Path, Literal> texts(Optional<ProgramFiles> files, Path directory) {
+    private static Map<Path, Literal> inlineFilesByGuestPath(
+            Optional<ProgramFiles> files, Path directory) {
         return files.map(it -> it.textsByGuestPath(directory)).orElse(Map.of());
     }
 
@@ -108,7 +110,7 @@ public final class ProgramDirectories {
     }
 
     /// The permissions do not depend on the umask.
-    private static void writeForEveryUser(Path file, String text) throws IOException {
+    private static void writeWorldReadable(Path file, String text) throws IOException {
         createForEveryUser(file.getParent());
         Files.setPosixFilePermissions(
                 Files.writeString(file, text), PosixFilePermissions.fromString("rw-r--r--"));
@@ -125,7 +127,8 @@ public final class ProgramDirectories {
     /// Fills a working directory with the files that belong in it.
     ///
     /// @param seen the path at which the program sees it
-    private static Path fill(String program, Path folder, Optional<ProgramFiles> files, Path seen) {
+    private static Path fillWorkingDirectory(
+            String program, Path folder, Optional<ProgramFiles> files, Path seen) {
         try {
             Files.createDirectories(folder);
             var copied = files.flatMap(ProgramFiles::folder).map(Path::of);
@@ -133,7 +136,7 @@ public final class ProgramDirectories {
             if (copied.isPresent()) {
                 copy.copyFiles(copied.get());
             }
-            for (var file : texts(files, seen).entrySet()) {
+            for (var file : inlineFilesByGuestPath(files, seen).entrySet()) {
                 if (file.getKey().startsWith(seen)) {
                     var to =
                             copy.resolveCopiedLinks(folder.resolve(seen.relativize(file.getKey())));

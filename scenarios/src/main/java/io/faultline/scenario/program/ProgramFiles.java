@@ -74,7 +74,7 @@ public record ProgramFiles(
             return Optional.of("'%s' is a directory; name a file in it".formatted(name));
         }
         return isCommand
-                        && (Installations.isSystem(path.toString())
+                        && (Installations.isSystemPath(path.toString())
                                 || MOUNT_POINTS.stream().anyMatch(path::startsWith))
                 ? Optional.of(
                         "a command cannot be given '%s', because that directory is not on its disk; choose one such as /etc, /opt or /var"

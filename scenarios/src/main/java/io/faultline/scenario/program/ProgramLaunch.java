@@ -31,20 +31,23 @@ import java.util.stream.Stream;
 /// variables, jar manifest and Java agents, as the `java` command does.
 ///
 /// @param sharedOptions the `jvmOptions` of all programs
-/// @param sharedAssertions the `enableAssertions` of all programs
+/// @param assertionsEnabledByDefault the `enableAssertions` of all programs
 public record ProgramLaunch(
         ProgramSettings settings,
         List<String> sharedOptions,
-        boolean sharedAssertions,
+        boolean assertionsEnabledByDefault,
         Optional<Instant> startDate) {
 
-    private static final String TOOL_VARIABLE = "JAVA_TOOL_OPTIONS";
-    private static final String LAUNCHER_VARIABLE = "JDK_JAVA_OPTIONS";
-    private static final String OVERRIDING_VARIABLE = "_JAVA_OPTIONS";
+    private static final String JAVA_TOOL_OPTIONS_VARIABLE = "JAVA_TOOL_OPTIONS";
+    private static final String JDK_JAVA_OPTIONS_VARIABLE = "JDK_JAVA_OPTIONS";
+    private static final String OVERRIDING_OPTIONS_VARIABLE = "_JAVA_OPTIONS";
 
     /// The environment variables that hold JVM options.
     static final List<String> OPTION_VARIABLES =
-            List.of(TOOL_VARIABLE, LAUNCHER_VARIABLE, OVERRIDING_VARIABLE);
+            List.of(
+                    JAVA_TOOL_OPTIONS_VARIABLE,
+                    JDK_JAVA_OPTIONS_VARIABLE,
+                    OVERRIDING_OPTIONS_VARIABLE);
 
     /// The directory in which a simulated program sees its class path.
     private static final String GUEST_JAR_DIRECTORY = "/usr/share/java/";
@@ -59,17 +62,18 @@ public record ProgramLaunch(
 
     /// The options that the scenario gives the program. A later one overrides an earlier one.
     public JvmOptions options() {
-        var words = new ArrayList<>(variable(TOOL_VARIABLE).supported());
-        words.addAll(variable(LAUNCHER_VARIABLE).supported());
+        var words = new ArrayList<>(optionVariable(JAVA_TOOL_OPTIONS_VARIABLE).supported());
+        words.addAll(optionVariable(JDK_JAVA_OPTIONS_VARIABLE).supported());
         words.addAll(sharedOptions);
         settings.jvmOptions().ifPresent(words::addAll);
-        words.addAll(variable(OVERRIDING_VARIABLE).supported());
-        var options = JvmOptions.parse(words, sharedAssertions);
+        words.addAll(optionVariable(OVERRIDING_OPTIONS_VARIABLE).supported());
+        var options = JvmOptions.parse(words, assertionsEnabledByDefault);
         return settings.enableAssertions().map(options::withAssertions).orElse(options);
     }
 
-    private OptionVariable variable(String name) {
-        return OptionVariable.of(settings.environment().getOrDefault(name, new Literal("")).text());
+    private OptionVariable optionVariable(String name) {
+        return OptionVariable.parse(
+                settings.environment().getOrDefault(name, new Literal("")).text());
     }
 
     /// The options that have no effect.
@@ -78,7 +82,7 @@ public record ProgramLaunch(
     public List<Ignored> ignoredOptions(Supplier<List<Path>> classPath) {
         var options = options();
         var all = new ArrayList<>(options.ignored());
-        OPTION_VARIABLES.forEach(name -> all.addAll(variable(name).unsupported()));
+        OPTION_VARIABLES.forEach(name -> all.addAll(optionVariable(name).unsupported()));
         for (var agent : options.agents()) {
             if (findAgentJar(agent.jar(), classPath.get()).isEmpty()) {
                 all.add(
@@ -117,7 +121,7 @@ public record ProgramLaunch(
         for (var agent : options.agents()) {
             locateAgent(agent, given)
                     .ifPresent(jar -> {
-                        agents.add(JarManifest.of(jar).agent(agent));
+                        agents.add(JarManifest.of(jar).toAgentSpec(agent));
                         if (!classPath.contains(jar)) {
                             classPath.add(jar);
                         }
@@ -129,8 +133,8 @@ public record ProgramLaunch(
                 new LaunchSpec(
                         RecordCopier.in(options, "arguments", arguments),
                         agents,
-                        commands(),
-                        directories(classPath),
+                        stubbedCommandResults(),
+                        classPathDirectories(classPath),
                         startDate);
         return new Executable(List.copyOf(classPath), main, launch);
     }
@@ -139,7 +143,8 @@ public record ProgramLaunch(
     public Optional<String> agentError(List<Path> classPath) {
         try {
             for (var agent : options().agents()) {
-                locateAgent(agent, classPath).ifPresent(jar -> JarManifest.of(jar).agent(agent));
+                locateAgent(agent, classPath)
+                        .ifPresent(jar -> JarManifest.of(jar).toAgentSpec(agent));
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -185,7 +190,7 @@ public record ProgramLaunch(
                 .map(place -> Path.of(place).normalize());
     }
 
-    private Map<String, CommandResult> commands() {
+    private Map<String, CommandResult> stubbedCommandResults() {
         var commands = new HashMap<String, CommandResult>(); // looked up, never iterated
         settings.commands()
                 .ifPresent(all -> all.forEach((line, it) -> commands.put(line, it.result())));
@@ -194,12 +199,12 @@ public record ProgramLaunch(
 
     /// The directories of the class path, except Maven's repository and Faultline's cache. A
     /// launcher needs its directory even there.
-    private static List<Path> directories(List<Path> classPath) {
-        var cache = UserCache.folder().toAbsolutePath().normalize();
+    private static List<Path> classPathDirectories(List<Path> classPath) {
+        var cache = UserCache.cacheDirectory().toAbsolutePath().normalize();
         return classPath.stream()
                 .map(place -> place.toAbsolutePath().normalize())
                 .filter(place ->
-                        !place.startsWith(cache) || classPath.size() == 1 && isLauncher(place))
+                        !place.startsWith(cache) || classPath.size() == 1 && isLauncherJar(place))
                 .map(Path::getParent)
                 .filter(Objects::nonNull)
                 .distinct()
@@ -212,14 +217,14 @@ public record ProgramLaunch(
     public static Stream<Path> jarsBesideLaunchers(List<Path> classPath) {
         return classPath.stream()
                 .limit(1)
-                .filter(ProgramLaunch::isLauncher)
-                .flatMap(jar -> directories(List.of(jar)).stream())
-                .flatMap(directory -> Directories.files(directory).stream())
+                .filter(ProgramLaunch::isLauncherJar)
+                .flatMap(jar -> classPathDirectories(List.of(jar)).stream())
+                .flatMap(directory -> Directories.listFilesRecursively(directory).stream())
                 .filter(file -> file.toString().endsWith(".jar") && Files.isRegularFile(file))
                 .sorted();
     }
 
-    private static boolean isLauncher(Path jar) {
+    private static boolean isLauncherJar(Path jar) {
         var manifest = JarManifest.of(jar);
         return !manifest.get("Main-Class").isEmpty() && !manifest.get("Class-Path").isEmpty();
     }

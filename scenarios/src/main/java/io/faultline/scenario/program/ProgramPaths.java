@@ -31,33 +31,36 @@ import java.util.stream.Stream;
 /// @param inputs locates the scenario file and collects problems
 public record ProgramPaths(DataFiles inputs) {
 
-    private static final String PROGRAMS = "programs";
-    private static final String TOPOLOGY = "topology";
-    private static final String CLASS_PATH = "classPath";
-    private static final String DIRECTORY = "directory";
-    private static final String FILES = "files";
-    private static final String PROJECT = "project";
-    private static final String MAIN = "main";
+    private static final String PROGRAMS_KEY = "programs";
+    private static final String TOPOLOGY_KEY = "topology";
+    private static final String CLASS_PATH_KEY = "classPath";
+    private static final String DIRECTORY_KEY = "directory";
+    private static final String FILES_KEY = "files";
+    private static final String PROJECT_KEY = "project";
+    private static final String MAIN_KEY = "main";
 
-    private static final FileMemo<Path, Boolean> VALID_JARS = new FileMemo<>();
+    private static final FileMemo<Path, Boolean> JAR_VALIDITY_CACHE = new FileMemo<>();
 
     /// Returns the preprocessed scenario; a scenario without programs is unchanged.
     public Mapping preprocess(Mapping scenario) {
-        if (!(scenario.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
+        if (!(scenario.get(PROGRAMS_KEY).orElse(null) instanceof Mapping programs)) {
             return scenario;
         }
-        var found = mapValue(withAgents(programs), CLASS_PATH, this::resolveClassPath);
+        var found =
+                mapValue(withAbsoluteAgentPaths(programs), CLASS_PATH_KEY, this::resolveClassPath);
         var names = new ArrayList<Yaml>();
         var options = new JvmOptionSettings(inputs);
-        options.check(programs);
+        options.checkOptions(programs);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
-                options.check(program);
+                options.checkOptions(program);
                 var own =
                         mapValue(
                                 withDefaultMain(
-                                        withCode(withDirectory(withAgents(program))),
-                                        found.get(CLASS_PATH)),
+                                        withAbsoluteCodePaths(
+                                                withAbsoluteDirectory(
+                                                        withAbsoluteAgentPaths(program))),
+                                        found.get(CLASS_PATH_KEY)),
                                 "versions",
                                 this::resolveVersions);
                 found =
@@ -66,18 +69,20 @@ public record ProgramPaths(DataFiles inputs) {
                                 mapValue(
                                         mapValue(
                                                 mapValue(own, "server", this::resolveServer),
-                                                FILES,
+                                                FILES_KEY,
                                                 this::resolveFiles),
-                                        MAIN,
+                                        MAIN_KEY,
                                         this::main));
-                names.addAll(hosts(entry.key(), program));
+                names.addAll(hostNames(entry.key(), program));
             }
         }
         options.reportIgnored();
-        return ClusterRoles.addTo(scenario, programs)
-                .with(PROGRAMS, found)
-                .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
-                .with(TOPOLOGY, topology(scenario, new Sequence(programs.place(), names)));
+        return ClusterRoles.addDefaultRoles(scenario, programs)
+                .with(PROGRAMS_KEY, found)
+                .completed(TOPOLOGY_KEY, new Mapping(programs.place(), List.of()))
+                .with(
+                        TOPOLOGY_KEY,
+                        topologyWithDefaults(scenario, new Sequence(programs.place(), names)));
     }
 
     /// A command runs in the directory of the scenario, unless it names or inherits another.
@@ -85,35 +90,36 @@ public record ProgramPaths(DataFiles inputs) {
         return program.get("command")
                 .filter(_ -> program.get("like").isEmpty() && program.get("image").isEmpty())
                 .map(it ->
-                        program.completed(DIRECTORY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
+                        program.completed(
+                                DIRECTORY_KEY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
                 .orElse(program);
     }
 
-    private Mapping withDirectory(Mapping program) {
-        return mapValue(withDefaultDirectory(program), DIRECTORY, this::resolveDirectory);
+    private Mapping withAbsoluteDirectory(Mapping program) {
+        return mapValue(withDefaultDirectory(program), DIRECTORY_KEY, this::resolveDirectory);
     }
 
-    private Mapping withAgents(Mapping settings) {
+    private Mapping withAbsoluteAgentPaths(Mapping settings) {
         var place = settings.get("jvmOptions").orElse(settings).place();
         return new AgentPaths(path ->
                 ClassPath.toAbsolute(Path.of(path), resolveDirectory(place)).toString())
                 .in(settings);
     }
 
-    private Mapping withCode(Mapping program) {
+    private Mapping withAbsoluteCodePaths(Mapping program) {
         var container =
                 new ImagePaths((path, place) ->
                         ClassPath.toAbsolute(Path.of(path), resolveDirectory(place)).toString())
                         .in(program);
         return mapValue(
-                mapValue(container, CLASS_PATH, this::resolveClassPath),
-                PROJECT,
+                mapValue(container, CLASS_PATH_KEY, this::resolveClassPath),
+                PROJECT_KEY,
                 this::resolveProject);
     }
 
     private Yaml resolveProject(Yaml given) {
         if (given instanceof Mapping build) {
-            return mapValue(build, DIRECTORY, this::resolveProject);
+            return mapValue(build, DIRECTORY_KEY, this::resolveProject);
         }
         if (!(given instanceof Scalar(var place, var text, var type))
                 || type == Yaml.Type.REFUSED
@@ -135,10 +141,10 @@ public record ProgramPaths(DataFiles inputs) {
                                 entry.name(),
                                 mapValue(
                                         mapValue(
-                                                withCode(version),
-                                                DIRECTORY,
+                                                withAbsoluteCodePaths(version),
+                                                DIRECTORY_KEY,
                                                 this::resolveDirectory),
-                                        MAIN,
+                                        MAIN_KEY,
                                         this::main));
             }
         }
@@ -146,7 +152,7 @@ public record ProgramPaths(DataFiles inputs) {
     }
 
     /// The hosts of a program. The binder reports an invalid number of replicas.
-    private static List<Scalar> hosts(Scalar name, Mapping program) {
+    private static List<Scalar> hostNames(Scalar name, Mapping program) {
         return program
                 .get("replicas")
                 .flatMap(it -> new Binder(new Problems()).bind(Count.class, it, "replicas"))
@@ -163,8 +169,9 @@ public record ProgramPaths(DataFiles inputs) {
     private record Count(int value) {}
 
     /// The topology defaults to one node for each program host, and no shards.
-    private static Yaml topology(Mapping scenario, Sequence names) {
-        var given = scenario.get(TOPOLOGY).orElseGet(() -> new Mapping(names.place(), List.of()));
+    private static Yaml topologyWithDefaults(Mapping scenario, Sequence names) {
+        var given =
+                scenario.get(TOPOLOGY_KEY).orElseGet(() -> new Mapping(names.place(), List.of()));
         var none = new Scalar(names.place(), "0", Yaml.Type.INTEGER);
         return given instanceof Mapping topology
                 ? topology.completed("partitions", none).completed("names", names)
@@ -175,21 +182,21 @@ public record ProgramPaths(DataFiles inputs) {
     ///
     /// @param common the class path shared by all programs
     private static Mapping withDefaultMain(Mapping program, Optional<Yaml> common) {
-        if (Stream.of(MAIN, PROJECT, "like", "service", "command", "image")
+        if (Stream.of(MAIN_KEY, PROJECT_KEY, "like", "service", "command", "image")
                         .anyMatch(key -> program.get(key).isPresent())
-                || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
+                || !(program.get(CLASS_PATH_KEY).or(() -> common).orElse(null)
                         instanceof Scalar(var place, var text, var type))) {
             return program;
         }
         return Optional.of(Path.of(text))
                 .flatMap(MainClasses::manifestMainClass)
-                .map(name -> program.completed(MAIN, new Scalar(place, name, type)))
+                .map(name -> program.completed(MAIN_KEY, new Scalar(place, name, type)))
                 .orElse(program);
     }
 
     /// Resolves `main` if it names a source file; a class name is unchanged.
     private Yaml main(Yaml given) {
-        return given instanceof Scalar scalar && scalar.text().endsWith(SourceFile.SUFFIX)
+        return given instanceof Scalar scalar && scalar.text().endsWith(SourceFile.JAVA_SUFFIX)
                 ? resolveFile(given)
                 : given;
     }
@@ -248,13 +255,13 @@ public record ProgramPaths(DataFiles inputs) {
 
     private String absoluteClassPath(String text, Place place) {
         var whole = ClassPath.toAbsolute(text, resolveDirectory(place));
-        ClassPath.of(whole, CLASS_PATH).entries().forEach(ProgramPaths::checkClassPathEntry);
+        ClassPath.of(whole, CLASS_PATH_KEY).entries().forEach(ProgramPaths::checkClassPathEntry);
         return whole;
     }
 
     private static void checkClassPathEntry(Path place) {
         if (!Files.isDirectory(place)) {
-            VALID_JARS.get(place, List.of(place), () -> validateJar(place));
+            JAR_VALIDITY_CACHE.get(place, List.of(place), () -> validateJar(place));
         }
     }
 
@@ -264,7 +271,7 @@ public record ProgramPaths(DataFiles inputs) {
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "%s names '%s', which is not a valid jar: %s"
-                            .formatted(CLASS_PATH, jar, e.getMessage()),
+                            .formatted(CLASS_PATH_KEY, jar, e.getMessage()),
                     e);
         }
     }

@@ -177,7 +177,7 @@ public record ProgramSettings(
         if (nativeLibraries.orElse(List.of()).stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException("nativeLibraries must not have a blank entry");
         }
-        requireOneOrigin(project, classPath);
+        rejectProjectWithClassPath(project, classPath);
         if (replicas.filter(count -> count < 1 || count > MAX_REPLICAS).isPresent()) {
             throw new IllegalArgumentException(
                     "replicas must be between 1 and %s; got %s"
@@ -189,9 +189,9 @@ public record ProgramSettings(
         entrypoint = entrypoint.map(List::copyOf);
         volumes = volumes.map(List::copyOf);
         volumes.ifPresent(all -> all.forEach(Volume::parse));
-        stopSignal.map(Literal::text).ifPresent(StopSignal::number);
+        stopSignal.map(Literal::text).ifPresent(StopSignal::parseNumber);
         if (like.isEmpty()) {
-            checkContainer(
+            checkContainerSettings(
                     image.isPresent(),
                     directory,
                     workingDir,
@@ -219,7 +219,7 @@ public record ProgramSettings(
                     "'directory' applies only to a command; use 'files' for a Java program");
         }
         if (like.isEmpty()) {
-            checkKind(
+            checkStepsAndVersionsMatchKind(
                     command.isPresent() || image.isPresent(),
                     before.orElse(List.of()),
                     versions.orElse(Map.of()).values());
@@ -241,7 +241,7 @@ public record ProgramSettings(
                                 + " libraries or versions; remove them, or remove service");
             }
             service.get().checkReplicas(replicas.orElse(1));
-            server.ifPresent(service.get()::check);
+            server.ifPresent(service.get()::checkServerSettings);
             if (replicas.orElse(1) > 1
                     && server.filter(it -> it.substitute() == ServerSettings.SubstituteUse.ALWAYS)
                             .isPresent()) {
@@ -281,7 +281,7 @@ public record ProgramSettings(
         }
     }
 
-    private static void checkContainer(
+    private static void checkContainerSettings(
             boolean hasImage,
             Optional<String> directory,
             Optional<String> workingDir,
@@ -317,7 +317,7 @@ public record ProgramSettings(
         }
     }
 
-    private static void checkKind(
+    private static void checkStepsAndVersionsMatchKind(
             boolean isCommand, List<InitStep> steps, Collection<ProgramVersion> versions) {
         if (steps.stream().anyMatch(it -> it.command().isPresent() != isCommand)
                 || versions.stream().anyMatch(it -> isCommand ? it.isJava() : it.isCommand())) {
@@ -328,7 +328,7 @@ public record ProgramSettings(
         }
     }
 
-    static void requireOneOrigin(Optional<Project> project, Optional<String> classPath) {
+    static void rejectProjectWithClassPath(Optional<Project> project, Optional<String> classPath) {
         if (project.isPresent() && classPath.isPresent()) {
             throw new IllegalArgumentException("give 'project' or 'classPath', not both");
         }
@@ -384,7 +384,7 @@ public record ProgramSettings(
     }
 
     /// Whether the program is a command or an image.
-    public boolean isCommand() {
+    public boolean isCommandOrImage() {
         return command.isPresent() || image.isPresent();
     }
 
@@ -395,7 +395,7 @@ public record ProgramSettings(
 
     /// Whether the program is a native Linux executable instead of a main class.
     public boolean isNative() {
-        return isCommand() || ServerChoice.real(this).isPresent();
+        return isCommandOrImage() || ServerChoice.realServerOf(this).isPresent();
     }
 
     /// Whether the program has a class path or project instead of the shared class path.

@@ -29,7 +29,7 @@ public record ProgramVersion(
 
     public ProgramVersion {
         libraries = libraries.map(List::copyOf);
-        ProgramSettings.requireOneOrigin(project, classPath);
+        ProgramSettings.rejectProjectWithClassPath(project, classPath);
     }
 
     boolean isJava() {

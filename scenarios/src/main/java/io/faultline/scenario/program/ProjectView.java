@@ -25,7 +25,7 @@ final class ProjectView {
             Set.of(".git", ".hg", ".svn", ".idea", "__pycache__", ".pytest_cache", ".mypy_cache");
 
     private final Path directory;
-    private FileTemplate template;
+    private FileTemplate fileTemplate;
     private int fileCount;
 
     ProjectView(Path given) {
@@ -42,11 +42,12 @@ final class ProjectView {
     }
 
     /// @throws IllegalArgumentException if the directory cannot be read, or has too many files
-    FileTemplate template() {
-        if (template == null) {
+    FileTemplate fileTemplate() {
+        if (fileTemplate == null) {
             try {
-                template =
-                        FileTemplate.of(directory, CommandProgram.WORKING_DIRECTORY, this::access);
+                fileTemplate =
+                        FileTemplate.of(
+                                directory, CommandProgram.WORKING_DIRECTORY, this::accessModeOf);
             } catch (UncheckedIOException e) {
                 throw new IllegalArgumentException(
                         "%s cannot be read; set 'directory' to one with only the program's files"
@@ -54,9 +55,12 @@ final class ProjectView {
                         e);
             }
             // The scripts of a virtual environment name their interpreter by its real path.
-            template = pythonEnvironments().isEmpty() ? template : template.withRealName();
+            fileTemplate =
+                    pythonEnvironments().isEmpty()
+                            ? fileTemplate
+                            : fileTemplate.withLinkFromRealPath();
         }
-        return template;
+        return fileTemplate;
     }
 
     /// The files with installed packages among them, named from the directory, for a bind mount.
@@ -68,7 +72,7 @@ final class ProjectView {
                     directory,
                     "",
                     it ->
-                            access(it) == FileTemplate.Access.HIDDEN
+                            accessModeOf(it) == FileTemplate.Access.HIDDEN
                                     ? FileTemplate.Access.HIDDEN
                                     : FileTemplate.Access.PRIVATE);
         } catch (UncheckedIOException e) {
@@ -81,7 +85,7 @@ final class ProjectView {
 
     /// The real paths of the Python virtual environments in the directory.
     List<Path> pythonEnvironments() {
-        return template().readOnly().stream()
+        return fileTemplate().readOnly().stream()
                 .map(it ->
                         directory.resolve(
                                 Path.of(CommandProgram.WORKING_DIRECTORY).relativize(Path.of(it))))
@@ -90,30 +94,32 @@ final class ProjectView {
     }
 
     /// The directory's entries, without hidden ones and installed packages.
-    List<Path> entries() {
+    List<Path> projectEntries() {
         try {
-            return Directories.entries(directory).stream()
+            return Directories.listEntries(directory).stream()
                     .sorted()
-                    .filter(it -> Files.exists(it) && access(it) == FileTemplate.Access.PRIVATE)
+                    .filter(it ->
+                            Files.exists(it) && accessModeOf(it) == FileTemplate.Access.PRIVATE)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private FileTemplate.Access access(Path entry) {
+    private FileTemplate.Access accessModeOf(Path entry) {
         if (++fileCount > MAX_FILES) {
             throw new IllegalArgumentException(
                     "%s has more than %s files; set 'directory', or the source of the volume, to one with only the program's files"
                             .formatted(directory, MAX_FILES));
         }
         if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-            return UnwatchedFiles.isScenario(entry) || entry.endsWith(ImageSettings.LOCK_FILE)
+            return UnwatchedFiles.isScenario(entry)
+                            || entry.endsWith(ImageSettings.DEFAULT_LOCK_FILE)
                     ? FileTemplate.Access.HIDDEN
                     : FileTemplate.Access.PRIVATE;
         }
         if (HIDDEN_NAMES.contains(entry.getFileName().toString())
-                || entry.equals(UserCache.folder())
+                || entry.equals(UserCache.cacheDirectory())
                 || ProgramDirectories.holdsProgramRoots(entry)
                 || holdsResults(entry)) {
             return FileTemplate.Access.HIDDEN;
@@ -130,13 +136,13 @@ final class ProjectView {
     /// Whether a directory holds Faultline's results. A compiler may also write to `out`, so `out`
     /// counts only if it contains nothing else.
     static boolean holdsResults(Path directory) {
-        return UnwatchedFiles.hasResults(directory)
+        return UnwatchedFiles.isResultsDirectory(directory)
                 || Files.exists(directory.resolve(".lock")) && directory.toFile().list().length == 1
                 || directory.endsWith("out") && hasOnlyResults(directory);
     }
 
     private static boolean hasOnlyResults(Path directory) {
-        return UnwatchedFiles.hasResults(directory)
+        return UnwatchedFiles.isResultsDirectory(directory)
                 || Files.exists(directory.resolve(".lock"))
                 || Stream.ofNullable(directory.toFile().listFiles())
                         .flatMap(Stream::of)

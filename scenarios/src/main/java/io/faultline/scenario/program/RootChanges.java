@@ -26,12 +26,12 @@ import java.util.TreeMap;
 /// @param changedEntries by name
 record RootChanges(
         Path directory, List<String> removedPaths, SortedMap<String, Entry> changedEntries) {
-    private static final String INDEX = "index";
-    private static final String CONTENTS = "contents";
+    private static final String INDEX_FILE = "index";
+    private static final String CONTENTS_DIRECTORY = "contents";
 
     static void write(Path directory, ContainerRoot initial, HostFiles files) throws IOException {
         var before = initial.entries();
-        var after = files.snapshot(directory.resolve(CONTENTS)).entries();
+        var after = files.snapshotContainer(directory.resolve(CONTENTS_DIRECTORY)).entries();
         var removed = before.keySet().stream().filter(it -> !after.containsKey(it)).toList();
         var changed =
                 after.entrySet().stream()
@@ -40,7 +40,7 @@ record RootChanges(
         try (var out =
                 new DataOutputStream(
                         new BufferedOutputStream(
-                                Files.newOutputStream(directory.resolve(INDEX))))) {
+                                Files.newOutputStream(directory.resolve(INDEX_FILE))))) {
             out.writeInt(removed.size());
             for (var name : removed) {
                 out.writeUTF(name);
@@ -62,13 +62,14 @@ record RootChanges(
 
     /// Empty if none were written.
     static Optional<RootChanges> in(Path directory) throws IOException {
-        if (Files.notExists(directory.resolve(INDEX))) {
+        if (Files.notExists(directory.resolve(INDEX_FILE))) {
             return Optional.empty();
         }
         var changes = new RootChanges(directory, new ArrayList<>(), new TreeMap<>());
         try (var in =
                 new DataInputStream(
-                        new BufferedInputStream(Files.newInputStream(directory.resolve(INDEX))))) {
+                        new BufferedInputStream(
+                                Files.newInputStream(directory.resolve(INDEX_FILE))))) {
             for (int left = in.readInt(); left > 0; left--) {
                 changes.removedPaths.add(in.readUTF());
             }
@@ -88,7 +89,7 @@ record RootChanges(
 
     /// Whether the cache has deleted the directory since it was read.
     boolean isEvicted() {
-        return Files.notExists(directory.resolve(INDEX));
+        return Files.notExists(directory.resolve(INDEX_FILE));
     }
 
     ContainerRoot applyTo(ContainerRoot initial) {

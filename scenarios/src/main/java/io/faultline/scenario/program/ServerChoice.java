@@ -32,7 +32,7 @@ public sealed interface ServerChoice {
     }
 
     /// The real server of a program, if it runs one.
-    static Optional<Real> real(ProgramSettings program) {
+    static Optional<Real> realServerOf(ProgramSettings program) {
         return of(program).filter(Real.class::isInstance).map(Real.class::cast);
     }
 }

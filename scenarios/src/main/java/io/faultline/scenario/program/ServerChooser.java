@@ -52,7 +52,7 @@ final class ServerChooser {
         if (request.settings().substitute() == ServerSettings.SubstituteUse.ALWAYS) {
             return new ServerChoice.Substituted(Optional.empty());
         }
-        var product = request.server().origin().product();
+        var product = request.server().installationSource().preferredProduct();
         try {
             var obstacle = support.get();
             if (obstacle.isPresent()) {
@@ -61,9 +61,9 @@ final class ServerChooser {
             }
             return new DataTemplate(
                             request,
-                            finder.find(request.server().origin(), request.settings()),
+                            finder.find(request.server().installationSource(), request.settings()),
                             progress)
-                    .prepare();
+                    .prepareServer();
         } catch (IllegalArgumentException e) {
             if (!request.allowsSubstitute()) {
                 throw e;

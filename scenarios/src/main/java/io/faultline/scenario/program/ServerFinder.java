@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 /// programs, else in a conda environment in the cache, which it creates if necessary.
 public final class ServerFinder {
     private static final List<String> SYSTEM_DIRECTORIES = List.of("/usr/local/sbin", "/usr/sbin");
-    private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("\\d+(\\.\\d+)+");
 
     private final BuildEnvironment environment;
     private final CondaEnvironments conda;
 
     ServerFinder(Consumer<String> progress) {
-        this(BuildEnvironment.current(), UserCache.folder().resolve("conda"), progress);
+        this(BuildEnvironment.current(), UserCache.cacheDirectory().resolve("conda"), progress);
     }
 
     /// @param cache the directory of the conda environments
@@ -44,7 +44,7 @@ public final class ServerFinder {
     }
 
     /// Describes what a service would run by default, without installing anything.
-    public static String describe(NativeServer.Origin origin) {
+    public static String describeDefaultServer(NativeServer.Origin origin) {
         var finder = new ServerFinder(_ -> {});
         return finder.installedServers(origin)
                 .findFirst()
@@ -56,9 +56,10 @@ public final class ServerFinder {
                                 .flatMap(home -> finder.findInHome(origin, home).findFirst()))
                 .map(it -> it + ", " + it.executable())
                 .orElseGet(() ->
-                        origin.condaPackage().isPresent() && finder.conda.tool().isPresent()
+                        origin.condaPackage().isPresent()
+                                        && finder.conda.findCondaTool().isPresent()
                                 ? "will be installed from conda-forge on first use"
-                                : "not installed; " + remedy(origin));
+                                : "not installed; " + installationAdvice(origin));
     }
 
     /// @throws IllegalArgumentException if no matching server is installed or can be installed
@@ -92,12 +93,12 @@ public final class ServerFinder {
                         new IllegalArgumentException(
                                 "%s%s is not installed; %s"
                                         .formatted(
-                                                origin.product(),
+                                                origin.preferredProduct(),
                                                 version.map(it -> " " + it).orElse(""),
-                                                remedy(origin))));
+                                                installationAdvice(origin))));
     }
 
-    private static String remedy(NativeServer.Origin origin) {
+    private static String installationAdvice(NativeServer.Origin origin) {
         return Stream.of(
                         origin.debianPackage().map(name -> "install it (apt install " + name + ")"),
                         origin.condaPackage()
@@ -110,14 +111,16 @@ public final class ServerFinder {
     private ServerInstallation findAtPath(NativeServer.Origin origin, Path path) {
         return (Files.isDirectory(path)
                         ? findInHome(origin, path).findFirst()
-                        : inspect(origin, path))
+                        : probeInstallation(origin, path))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "%s is not an installation of %s; 'path' must name its executable %s, or the directory above it"
                                         .formatted(
                                                 path,
-                                                origin.product(),
-                                                origin.products().getFirst().getKey())));
+                                                origin.preferredProduct(),
+                                                origin.productsByExecutable()
+                                                        .getFirst()
+                                                        .getKey())));
     }
 
     /// The installed servers: those on the `PATH` first, then the others, newest version first.
@@ -149,15 +152,16 @@ public final class ServerFinder {
 
     private Stream<ServerInstallation> findInDirectories(
             NativeServer.Origin origin, List<Path> directories) {
-        return origin.products().stream()
+        return origin.productsByExecutable().stream()
                 .flatMap(product ->
                         directories.stream()
                                 .flatMap(it ->
-                                        inspect(origin, it.resolve(product.getKey())).stream()));
+                                        probeInstallation(origin, it.resolve(product.getKey()))
+                                                .stream()));
     }
 
     /// Empty if the file does not run, or prints no version.
-    private Optional<ServerInstallation> inspect(NativeServer.Origin origin, Path file) {
+    private Optional<ServerInstallation> probeInstallation(NativeServer.Origin origin, Path file) {
         if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
             return Optional.empty();
         }
@@ -177,12 +181,13 @@ public final class ServerFinder {
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                             .replace(executable.toString(), "");
             var product =
-                    origin.products().stream()
+                    origin.productsByExecutable().stream()
                             .map(Map.Entry::getValue)
                             .filter(output::contains)
                             .findFirst()
-                            .orElse(origin.product());
-            return VERSION.matcher(output)
+                            .orElse(origin.preferredProduct());
+            return VERSION_PATTERN
+                    .matcher(output)
                     .results()
                     .findFirst()
                     .filter(_ -> process.onExit().join().exitValue() == 0)

@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 /// The settings of a backing service that determine which server runs and with which initial data.
 /// The key under which [ServerChooser] caches its choice.
 ///
-/// @param overrides the user's server settings
+/// @param configOverrides the user's server settings
 /// @param initScript the text of the file that `init` names
 record ServerRequest(
         ServiceKind service,
         ServerSettings settings,
-        Map<String, String> overrides,
+        Map<String, String> configOverrides,
         Optional<String> initScript,
         boolean isReplicated) {
     static ServerRequest of(ProgramSettings program) {
@@ -39,7 +39,7 @@ record ServerRequest(
                 service,
                 settings,
                 overrides,
-                settings.init().map(ServerRequest::read),
+                settings.init().map(ServerRequest::readTextFile),
                 program.replicas().orElse(1) > 1);
     }
 
@@ -49,7 +49,7 @@ record ServerRequest(
                 .anyMatch(key::startsWith);
     }
 
-    private static String read(String file) {
+    private static String readTextFile(String file) {
         try {
             return UnicodeText.decode(Files.readAllBytes(Path.of(file)));
         } catch (CharacterCodingException e) {
@@ -69,7 +69,7 @@ record ServerRequest(
     boolean allowsSubstitute() {
         return service.hasSubstitute()
                 && settings.allowSubstitute()
-                && overrides.isEmpty()
+                && configOverrides.isEmpty()
                 && !isReplicated;
     }
 }

@@ -34,7 +34,7 @@ public final class ServiceProgram {
         var service = settings.service().orElseThrow();
         var overrides = new LinkedHashMap<String, String>();
         settings.properties().forEach((key, value) -> overrides.put(key, value.text()));
-        var launch = service.launch(host, hosts, overrides);
+        var launch = service.javaLaunch(host, hosts, overrides);
         var own =
                 RecordCopier.in(
                         ProgramSettings.of(launch.main()),
@@ -45,9 +45,9 @@ public final class ServiceProgram {
                         "arguments",
                         launch.arguments().stream().map(Literal::new).toList(),
                         "properties",
-                        literals(launch.properties()),
+                        toLiterals(launch.systemProperties()),
                         "files",
-                        Optional.of(literals(launch.files()))
+                        Optional.of(toLiterals(launch.files()))
                                 .filter(texts -> !texts.isEmpty())
                                 .map(texts -> new ProgramFiles(Optional.empty(), texts)));
         return RecordCopier.in(
@@ -66,10 +66,10 @@ public final class ServiceProgram {
     ///
     /// @throws IllegalArgumentException if Maven cannot resolve the libraries
     static String classPath(ServiceKind service) {
-        var libraries = new Libraries(service.libraries()).classPath();
-        return service.ownPackage()
+        var libraries = new Libraries(service.mavenLibraries()).classPath();
+        return service.faultlinePackage()
                 .map(it ->
-                        BundledClasses.extract(Substitute.class, it)
+                        BundledClasses.extractPackage(Substitute.class, it)
                                 + File.pathSeparator
                                 + libraries)
                 .orElse(libraries);
@@ -78,14 +78,14 @@ public final class ServiceProgram {
     /// How one host of a service starts, if it runs a real native server.
     public static Optional<NativeLaunch> nativeLaunch(
             String host, List<String> hosts, ProgramSettings settings) {
-        return ServerChoice.real(settings)
+        return ServerChoice.realServerOf(settings)
                 .map(real -> {
                     var request = ServerRequest.of(settings);
                     var environment = new HashMap<String, String>();
                     settings.environment()
                             .forEach((name, value) -> environment.put(name, value.text()));
                     return request.server()
-                            .launch(
+                            .buildLaunch(
                                     real.installation(),
                                     request.service().port(),
                                     new NativeServer.Member(
@@ -93,11 +93,11 @@ public final class ServiceProgram {
                                             hosts,
                                             request.settings().superuser().orElse(true)),
                                     request.server()
-                                            .settings(
+                                            .effectiveSettings(
                                                     real.installation(),
                                                     host,
                                                     hosts,
-                                                    request.overrides()),
+                                                    request.configOverrides()),
                                     environment,
                                     real.template());
                 });
@@ -119,7 +119,7 @@ public final class ServiceProgram {
                 .orElse(settings);
     }
 
-    private static Map<String, Literal> literals(Map<String, String> texts) {
+    private static Map<String, Literal> toLiterals(Map<String, String> texts) {
         var literals = new LinkedHashMap<String, Literal>();
         texts.forEach((key, text) -> literals.put(key, new Literal(text)));
         return literals;

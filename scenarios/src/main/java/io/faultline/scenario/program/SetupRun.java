@@ -29,15 +29,15 @@ record SetupRun(List<String> arguments, List<String> installations, String root)
     /// The time limit, in virtual time.
     private static final Duration TIME_LIMIT = Duration.ofHours(1);
 
-    private static final int QUOTED_LINES = 6;
+    private static final int MAX_QUOTED_OUTPUT_LINES = 6;
 
     /// Runs the command, and returns its last lines of output if it fails.
     ///
     /// @param root the real directory that serves as the host's root; its name is the host name
     static Optional<String> runAndReportFailure(NativeCommand command, Path root) {
         var installations = command.installations().stream().map(Path::toString).toList();
-        return WorkerJvmPool.runOnce(
-                JvmCommand.UNPATCHED,
+        return WorkerJvmPool.runInDedicatedJvm(
+                JvmCommand.WITHOUT_JDK_PATCH,
                 new SetupRun(command.arguments(), installations, root.toString()),
                 _ -> {});
     }
@@ -51,15 +51,15 @@ record SetupRun(List<String> arguments, List<String> installations, String root)
         try (var setup =
                 new SetupSimulation(
                         List.of(new NativeSpec(host, new NativeLaunch(command), Path.of(root))))) {
-            return setup.awaitSuccess(host, TIME_LIMIT)
+            return setup.awaitSuccessfulExit(host, TIME_LIMIT)
                     ? Optional.empty()
-                    : Optional.of(lastLines(setup.trace()));
+                    : Optional.of(lastOutputLines(setup.trace()));
         } catch (UnsupportedInSimulation e) {
             return Optional.of(e.getMessage());
         }
     }
 
-    private static String lastLines(Trace trace) {
+    private static String lastOutputLines(Trace trace) {
         var lines =
                 Stream.concat(
                                 trace.all(Printed.class)
@@ -74,6 +74,7 @@ record SetupRun(List<String> arguments, List<String> installations, String root)
         return ending
                 + String.join(
                         "; ",
-                        lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size()));
+                        lines.subList(
+                                Math.max(0, lines.size() - MAX_QUOTED_OUTPUT_LINES), lines.size()));
     }
 }

@@ -47,12 +47,12 @@ public final class SetupSimulation implements AutoCloseable {
     SetupSimulation(List<NativeSpec> hosts, HostPolicies policies) {
         var names = hosts.stream().map(it -> '"' + it.node().name() + '"').toList();
         simulation.within(() -> {
-            var topology = defaults(Topology.class, "{ partitions: 0, names: " + names + " }");
+            var topology = parseSettings(Topology.class, "{ partitions: 0, names: " + names + " }");
             world =
                     new World(
                             new ModelSettings(
                                     topology,
-                                    defaults(Protocol.class, "{}"),
+                                    parseSettings(Protocol.class, "{}"),
                                     Optional.empty(),
                                     false),
                             Stream.concat(
@@ -69,7 +69,7 @@ public final class SetupSimulation implements AutoCloseable {
         });
     }
 
-    private static <T extends Record> T defaults(Class<T> type, String yaml) {
+    private static <T extends Record> T parseSettings(Class<T> type, String yaml) {
         var problems = new Problems();
         return new Binder(problems)
                 .bind(type, YamlReader.read("", yaml, problems).orElseThrow(), "")
@@ -80,7 +80,7 @@ public final class SetupSimulation implements AutoCloseable {
     ///
     /// @return whether a host's program has exited with 0
     /// @throws UnsupportedInSimulation if a program cannot be simulated
-    public boolean awaitSuccess(NodeId host, Duration limit) {
+    public boolean awaitSuccessfulExit(NodeId host, Duration limit) {
         int known = simulation.trace().size();
         try {
             simulation.runUntil(simulation.now().plus(limit));
@@ -98,16 +98,16 @@ public final class SetupSimulation implements AutoCloseable {
     /// Stops a server gracefully.
     ///
     /// @return whether it has exited with 0
-    public boolean stop(NodeId host) {
+    public boolean stopServer(NodeId host) {
         simulation.within(() -> world.node(host).leave(() -> {}));
-        return awaitSuccess(host, SHUTDOWN_TIMEOUT);
+        return awaitSuccessfulExit(host, SHUTDOWN_TIMEOUT);
     }
 
     /// Stops a container.
     ///
     /// @return whether its program has ended because of the stop signal, before it was killed
-    boolean stopCleanly(NodeId host, int signal) {
-        return stop(host)
+    boolean stopContainer(NodeId host, int signal) {
+        return stopServer(host)
                 || trace().all(ProgramExited.class)
                         .anyMatch(it -> it.code() == SIGNAL_EXIT_CODE_BASE + signal);
     }
@@ -118,7 +118,7 @@ public final class SetupSimulation implements AutoCloseable {
 
     /// Whether a program has asked for a host that is not part of this simulation.
     boolean hasRequestedUnknownHost() {
-        return !NameService.of(world).unreached().isEmpty();
+        return !NameService.of(world).unreachedAddresses().isEmpty();
     }
 
     /// Whether the programs have needed no other host, and have done nothing that a check must see.

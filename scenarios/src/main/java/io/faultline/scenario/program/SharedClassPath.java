@@ -33,7 +33,7 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
         }
         return withLibraries(
                 program.project()
-                        .map(project -> new ProjectModules(project).module().classPath())
+                        .map(project -> new ProjectModules(project).moduleToRun().classPath())
                         .or(program::classPath)
                         .or(this::classPath),
                 libraries(program));

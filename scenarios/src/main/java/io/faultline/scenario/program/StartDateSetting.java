@@ -17,16 +17,16 @@ public record StartDateSetting(
                 String text) {
 
     /// The timestamps of files are stored shifted by the start date, and must stay representable.
-    private static final int FIRST_YEAR = 2000;
+    private static final int MIN_YEAR = 2000;
 
-    static final int LAST_YEAR = 2079;
+    static final int MAX_YEAR = 2079;
 
     public StartDateSetting {
         var date = parse(text);
-        if (date.getYear() < FIRST_YEAR || date.getYear() > LAST_YEAR || date.getNano() != 0) {
+        if (date.getYear() < MIN_YEAR || date.getYear() > MAX_YEAR || date.getNano() != 0) {
             throw new IllegalArgumentException(
                     "the start date must be a whole second in the years %s to %s; got '%s'"
-                            .formatted(FIRST_YEAR, LAST_YEAR, text));
+                            .formatted(MIN_YEAR, MAX_YEAR, text));
         }
     }
 

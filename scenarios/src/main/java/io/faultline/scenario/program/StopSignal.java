@@ -12,21 +12,21 @@ final class StopSignal {
                          + " SYS")
                             .split(" "));
     private static final String REAL_TIME_PREFIX = "RTMIN+";
-    private static final int FIRST_REAL_TIME = 34;
+    private static final int FIRST_REAL_TIME_SIGNAL = 34;
     private static final int MAX_SIGNAL = 64;
 
     private StopSignal() {}
 
     /// @param text a number, or a name with or without `SIG`
     /// @throws IllegalArgumentException if there is no such signal
-    static int number(String text) {
+    static int parseNumber(String text) {
         var upper = text.toUpperCase(Locale.ROOT);
         var name = upper.startsWith("SIG") ? upper.substring("SIG".length()) : upper;
         for (int number = 1; number <= MAX_SIGNAL; number++) {
             if (name.equals(Integer.toString(number))
                     || number == NAMES.indexOf(name) + 1
-                    || number >= FIRST_REAL_TIME
-                            && name.equals(REAL_TIME_PREFIX + (number - FIRST_REAL_TIME))) {
+                    || number >= FIRST_REAL_TIME_SIGNAL
+                            && name.equals(REAL_TIME_PREFIX + (number - FIRST_REAL_TIME_SIGNAL))) {
                 return number;
             }
         }

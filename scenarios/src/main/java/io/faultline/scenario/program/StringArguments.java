@@ -47,29 +47,29 @@ final class StringArguments {
 
     /// A call site.
     ///
-    /// @param slots the argument slots; empty where a slot is not a string constant
-    record Call(InvokeInstruction instruction, int line, List<Optional<String>> slots) {}
+    /// @param argumentSlots the argument slots; empty where a slot is not a string constant
+    record Call(InvokeInstruction instruction, int line, List<Optional<String>> argumentSlots) {}
 
     private final List<Call> calls = new ArrayList<>();
     private final Map<Label, List<Optional<String>>> stacksByJumpTarget =
             new HashMap<>(); // never iterated
-    private List<Optional<String>> stack = new ArrayList<>();
+    private List<Optional<String>> operandStack = new ArrayList<>();
     private boolean fallsThrough = true;
-    private int line;
+    private int currentLine;
 
     private StringArguments() {}
 
     /// The calls of a method, in order.
-    static List<Call> of(CodeModel code) {
+    static List<Call> callsIn(CodeModel code) {
         var analysis = new StringArguments();
         for (var element : code) {
             switch (element) {
                 case ExceptionCatch handler ->
                         analysis.stacksByJumpTarget.put(
                                 handler.handler(), List.of(Optional.empty()));
-                case LineNumber number -> analysis.line = number.line();
+                case LineNumber number -> analysis.currentLine = number.line();
                 case LabelTarget target -> analysis.onLabel(target.label());
-                case Instruction instruction -> analysis.execute(instruction);
+                case Instruction instruction -> analysis.simulateInstruction(instruction);
                 default -> {}
             }
         }
@@ -80,12 +80,12 @@ final class StringArguments {
         if (fallsThrough) {
             recordJump(label);
         }
-        stack = new ArrayList<>(stacksByJumpTarget.getOrDefault(label, List.of()));
+        operandStack = new ArrayList<>(stacksByJumpTarget.getOrDefault(label, List.of()));
         fallsThrough = fallsThrough || stacksByJumpTarget.containsKey(label);
     }
 
     private void recordJump(Label target) {
-        stacksByJumpTarget.merge(target, List.copyOf(stack), StringArguments::mergeStacks);
+        stacksByJumpTarget.merge(target, List.copyOf(operandStack), StringArguments::mergeStacks);
     }
 
     private static List<Optional<String>> mergeStacks(
@@ -97,11 +97,11 @@ final class StringArguments {
         return common;
     }
 
-    private void execute(Instruction instruction) {
+    private void simulateInstruction(Instruction instruction) {
         fallsThrough = true;
         switch (instruction) {
             case ConstantInstruction it when it.constantValue() instanceof String text ->
-                    stack.add(Optional.of(text));
+                    operandStack.add(Optional.of(text));
             case ConstantInstruction it -> popAndPush(0, it.typeKind().slotSize());
             case LoadInstruction it -> popAndPush(0, it.typeKind().slotSize());
             case StoreInstruction it -> popAndPush(it.typeKind().slotSize(), 0);
@@ -117,12 +117,12 @@ final class StringArguments {
             case NewMultiArrayInstruction it -> popAndPush(it.dimensions(), 1);
             case MonitorInstruction _ -> popAndPush(1, 0);
             case OperatorInstruction it -> executeOperator(it);
-            case FieldInstruction it -> executeFieldAccess(it.opcode(), slots(it.typeSymbol()));
+            case FieldInstruction it -> executeFieldAccess(it.opcode(), slotCount(it.typeSymbol()));
             case StackInstruction it -> executeStackInstruction(it.opcode());
-            case InvokeDynamicInstruction it -> invoke(it.typeSymbol(), 0);
+            case InvokeDynamicInstruction it -> simulateCall(it.typeSymbol(), 0);
             case InvokeInstruction it -> {
                 int receiver = it.opcode() == Opcode.INVOKESTATIC ? 0 : 1;
-                calls.add(new Call(it, line, invoke(it.typeSymbol(), receiver)));
+                calls.add(new Call(it, currentLine, simulateCall(it.typeSymbol(), receiver)));
             }
             case BranchInstruction it -> executeBranch(it);
             case TableSwitchInstruction it -> executeSwitch(it.defaultTarget(), it.cases());
@@ -132,7 +132,7 @@ final class StringArguments {
         }
     }
 
-    private static int slots(ClassDesc type) {
+    private static int slotCount(ClassDesc type) {
         return TypeKind.from(type).slotSize();
     }
 
@@ -140,17 +140,19 @@ final class StringArguments {
     ///
     /// @return the popped slots, the top one last
     private List<Optional<String>> popAndPush(int popped, int pushed) {
-        stack.addAll(0, Collections.nCopies(Math.max(0, popped - stack.size()), Optional.empty()));
-        var top = stack.subList(stack.size() - popped, stack.size());
+        operandStack.addAll(
+                0,
+                Collections.nCopies(Math.max(0, popped - operandStack.size()), Optional.empty()));
+        var top = operandStack.subList(operandStack.size() - popped, operandStack.size());
         var values = List.copyOf(top);
         top.clear();
-        stack.addAll(Collections.nCopies(pushed, Optional.empty()));
+        operandStack.addAll(Collections.nCopies(pushed, Optional.empty()));
         return values;
     }
 
-    private List<Optional<String>> invoke(MethodTypeDesc type, int receiver) {
-        int arguments = type.parameterList().stream().mapToInt(StringArguments::slots).sum();
-        return popAndPush(receiver + arguments, slots(type.returnType()));
+    private List<Optional<String>> simulateCall(MethodTypeDesc type, int receiver) {
+        int arguments = type.parameterList().stream().mapToInt(StringArguments::slotCount).sum();
+        return popAndPush(receiver + arguments, slotCount(type.returnType()));
     }
 
     private void executeOperator(OperatorInstruction operator) {
@@ -176,20 +178,20 @@ final class StringArguments {
         switch (opcode) {
             case POP -> popAndPush(1, 0);
             case POP2 -> popAndPush(2, 0);
-            case DUP -> duplicate(1, 0);
-            case DUP_X1 -> duplicate(1, 1);
-            case DUP_X2 -> duplicate(1, 2);
-            case DUP2 -> duplicate(2, 0);
-            case DUP2_X1 -> duplicate(2, 1);
-            case DUP2_X2 -> duplicate(2, 2);
-            default -> stack.addAll(popAndPush(2, 0).reversed());
+            case DUP -> duplicateSlots(1, 0);
+            case DUP_X1 -> duplicateSlots(1, 1);
+            case DUP_X2 -> duplicateSlots(1, 2);
+            case DUP2 -> duplicateSlots(2, 0);
+            case DUP2_X1 -> duplicateSlots(2, 1);
+            case DUP2_X2 -> duplicateSlots(2, 2);
+            default -> operandStack.addAll(popAndPush(2, 0).reversed());
         }
     }
 
-    private void duplicate(int copied, int skipped) {
+    private void duplicateSlots(int copied, int skipped) {
         var top = popAndPush(copied + skipped, 0);
-        stack.addAll(top.subList(skipped, top.size()));
-        stack.addAll(top);
+        operandStack.addAll(top.subList(skipped, top.size()));
+        operandStack.addAll(top);
     }
 
     private void executeBranch(BranchInstruction branch) {

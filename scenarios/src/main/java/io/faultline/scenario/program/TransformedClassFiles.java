@@ -22,22 +22,22 @@ public final class TransformedClassFiles {
     /// The option for a worker JVM.
     ///
     /// @param jdk identifies the patched JDK
-    public static synchronized String option(String jdk) throws IOException {
+    public static synchronized String cacheJvmOption(String jdk) throws IOException {
         if (codeChecksum == null) {
             codeChecksum =
                     checksumOfModule(TransformedClasses.class)
                             + checksumOfModule(CallRedirector.class);
         }
         return TransformedClasses.jvmOption(
-                UserCache.folder().resolve("transformed").toAbsolutePath(),
+                UserCache.cacheDirectory().resolve("transformed").toAbsolutePath(),
                 jdk + "-" + codeChecksum);
     }
 
     /// Covers the whole jar or directory that contains a class of the transforming code.
     private static String checksumOfModule(Class<?> member) throws IOException {
-        var source = BundledClasses.location(member).orElseThrow().toRealPath();
+        var source = BundledClasses.jarOrDirectoryOf(member).orElseThrow().toRealPath();
         var checksum = new CRC32C();
-        for (var file : Directories.files(source).stream().sorted().toList()) {
+        for (var file : Directories.listFilesRecursively(source).stream().sorted().toList()) {
             checksum.update(Files.readAllBytes(file));
         }
         return Long.toHexString(checksum.getValue());

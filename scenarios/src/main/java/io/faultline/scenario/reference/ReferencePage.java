@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 ///
 /// @param name the name of the page and of its file
 /// @param description a one-line summary
-/// @param contents generates the sections
+/// @param sectionSupplier generates the sections
 public record ReferencePage(
-        String name, String description, Supplier<List<ReferenceSection>> contents) {
+        String name, String description, Supplier<List<ReferenceSection>> sectionSupplier) {
 
     public List<ReferenceSection> sections() {
-        return contents.get();
+        return sectionSupplier.get();
     }
 
     /// The page as Markdown.

@@ -11,13 +11,17 @@ import java.util.stream.IntStream;
 /// Texts are minimal Markdown: code spans and links. A cell may have several lines.
 ///
 /// @param title the heading
-/// @param path where the names appear in a scenario file, such as `topology.network`; empty if they
-///   are not scenario keys
-/// @param text the introduction; may be empty
+/// @param settingPath where the names appear in a scenario file, such as `topology.network`; empty
+///   if they are not scenario keys
+/// @param introduction the introduction; may be empty
 /// @param columns the column headings, with the name first and the description last
 /// @param rows one cell for each column
 public record ReferenceSection(
-        String title, String path, String text, List<String> columns, List<List<String>> rows) {
+        String title,
+        String settingPath,
+        String introduction,
+        List<String> columns,
+        List<List<String>> rows) {
 
     public ReferenceSection {
         columns = List.copyOf(columns);
@@ -31,13 +35,13 @@ public record ReferenceSection(
 
     /// A section whose names are not scenario keys.
     public ReferenceSection(
-            String title, String text, List<String> columns, List<List<String>> rows) {
-        this(title, "", text, columns, rows);
+            String title, String introduction, List<String> columns, List<List<String>> rows) {
+        this(title, "", introduction, columns, rows);
     }
 
     /// A copy with only the given rows.
     public ReferenceSection withRows(List<List<String>> some) {
-        return new ReferenceSection(title, path, text, columns, some);
+        return new ReferenceSection(title, settingPath, introduction, columns, some);
     }
 
     /// The link anchor of this section.
@@ -52,27 +56,27 @@ public record ReferenceSection(
 
     String markdown() {
         var table = new StringBuilder("## " + title + "\n");
-        if (!text.isEmpty()) {
-            table.append('\n').append(escaped(text)).append('\n');
+        if (!introduction.isEmpty()) {
+            table.append('\n').append(escapeMarkdown(introduction)).append('\n');
         }
         if (!rows.isEmpty()) {
-            table.append('\n').append(row(columns)).append("|---".repeat(columns.size()));
+            table.append('\n').append(markdownRow(columns)).append("|---".repeat(columns.size()));
             table.append("|\n");
-            rows.forEach(row -> table.append(row(row)));
+            rows.forEach(row -> table.append(markdownRow(row)));
         }
         return table.toString();
     }
 
-    private static String row(List<String> cells) {
+    private static String markdownRow(List<String> cells) {
         return cells.stream()
-                        .map(cell -> escaped(cell).replace("|", "\\|").replace("\n", "<br>"))
+                        .map(cell -> escapeMarkdown(cell).replace("|", "\\|").replace("\n", "<br>"))
                         .map(cell -> cell.isEmpty() ? "| " : "| " + cell + " ")
                         .collect(Collectors.joining())
                 + "|\n";
     }
 
     /// Escapes Markdown's special characters outside code spans.
-    private static String escaped(String text) {
+    private static String escapeMarkdown(String text) {
         var parts = text.split("`", -1);
         return IntStream.range(0, parts.length)
                 .mapToObj(i -> i % 2 == 1 ? parts[i] : parts[i].replaceAll("[<*]", "\\\\$0"))

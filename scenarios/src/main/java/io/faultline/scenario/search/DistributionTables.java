@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param summary the aggregated results of the runs
 record DistributionTables(SearchSummary summary) {
 
-    private static final int BINS = 40;
+    private static final int HISTOGRAM_BINS = 40;
 
     /// The ratio between the two ends of the logarithmic time axis.
     private static final double TIME_AXIS_RATIO = 1e4;
@@ -29,13 +29,14 @@ record DistributionTables(SearchSummary summary) {
 
     /// The table row of one metric.
     ///
-    /// @param texts the cells of the numeric columns
-    /// @param seed the seed of a run with the maximum
+    /// @param numberCells the cells of the numeric columns
+    /// @param seedOfMaximum the seed of a run with the maximum
     /// @param binCounts the histogram bins, in ascending order of value
-    private record Row(String name, List<String> texts, long seed, long[] binCounts) {}
+    private record Row(
+            String name, List<String> numberCells, long seedOfMaximum, long[] binCounts) {}
 
     void write(Html html) {
-        if (summary.runs() < 2 || summary.areRunsIdentical()) {
+        if (summary.runCount() < 2 || summary.areRunsIdentical()) {
             return; // One run has no distribution.
         }
         var drawn = new ArrayList<Row>();
@@ -48,7 +49,7 @@ record DistributionTables(SearchSummary summary) {
                     if (found instanceof Samples samples) {
                         spread.filter(it -> it.most() > 0)
                                 .map(it -> renderDurations(name, samples, it, axis))
-                                .ifPresent((isDrawn(name) ? drawn : others)::add);
+                                .ifPresent((isPlottedMetric(name) ? drawn : others)::add);
                     } else {
                         spread.filter(MetricDistribution::variesBySeed)
                                 .map(it -> countRow(name, it))
@@ -59,23 +60,23 @@ record DistributionTables(SearchSummary summary) {
             return;
         }
         CampaignHtml.writeSectionHeading(
-                "Distributions over " + Quantity.count(summary.runs(), "run"), html);
+                "Distributions over " + Quantity.count(summary.runCount(), "run"), html);
         if (drawn.size() + others.size() > 0) {
-            html.raw("<div class=\"card\">");
+            html.appendRaw("<div class=\"card\">");
             renderDurations(drawn, others, html);
-            html.element(
+            html.appendElement(
                     "p",
                     "Samples are pooled across runs. The histograms share one logarithmic axis, up"
                             + " to "
                             + Quantity.time(axis)
                             + ".");
-            html.raw("</div>\n");
+            html.appendRaw("</div>\n");
         }
         if (!numbers.isEmpty()) {
-            html.raw("<div class=\"card\">");
+            html.appendRaw("<div class=\"card\">");
             writeTable("Per run", COUNT_COLUMNS, numbers, html);
-            html.element("p", "Metrics with the same value in every run are omitted.");
-            html.raw("</div>\n");
+            html.appendElement("p", "Metrics with the same value in every run are omitted.");
+            html.appendRaw("</div>\n");
         }
         CampaignHtml.writeDefinitions(
                 Stream.of(drawn, others, numbers).flatMap(List::stream).map(Row::name).toList(),
@@ -87,15 +88,15 @@ record DistributionTables(SearchSummary summary) {
             writeTable("Duration", DURATION_COLUMNS, drawn, html);
         }
         if (!others.isEmpty()) {
-            html.raw("<details" + (drawn.isEmpty() ? " open" : "") + "><summary>");
-            html.text(Quantity.count(others.size(), "more duration"));
-            html.raw("</summary>");
+            html.appendRaw("<details" + (drawn.isEmpty() ? " open" : "") + "><summary>");
+            html.appendText(Quantity.count(others.size(), "more duration"));
+            html.appendRaw("</summary>");
             writeTable("Duration", DURATION_COLUMNS, others, html);
-            html.raw("</details>\n");
+            html.appendRaw("</details>\n");
         }
     }
 
-    private static boolean isDrawn(String name) {
+    private static boolean isPlottedMetric(String name) {
         return Metric.all().stream()
                 .filter(metric -> metric.key().equals(name))
                 .allMatch(metric -> metric.isLatency() && metric.isDrawn());
@@ -119,7 +120,7 @@ record DistributionTables(SearchSummary summary) {
                         Quantity.time(samples.percentile(99)),
                         Quantity.time(spread.most())),
                 spread.seed(),
-                bins(
+                countPerBin(
                         samples,
                         value -> 1 + Math.log(value / (double) axis) / Math.log(TIME_AXIS_RATIO)));
     }
@@ -135,32 +136,32 @@ record DistributionTables(SearchSummary summary) {
                         spread.format(values.percentile(50)),
                         spread.format(spread.most())),
                 spread.seed(),
-                bins(values, value -> (value - low) / width));
+                countPerBin(values, value -> (value - low) / width));
     }
 
     /// @param place maps a value to its position on the axis, from 0 to 1
-    private static long[] bins(Samples samples, LongToDoubleFunction place) {
-        long[] bins = new long[BINS];
+    private static long[] countPerBin(Samples samples, LongToDoubleFunction place) {
+        long[] bins = new long[HISTOGRAM_BINS];
         samples.counts()
                 .forEach((value, count) -> {
-                    int bin = (int) (place.applyAsDouble(value) * BINS);
-                    bins[Math.clamp(bin, 0, BINS - 1)] += count;
+                    int bin = (int) (place.applyAsDouble(value) * HISTOGRAM_BINS);
+                    bins[Math.clamp(bin, 0, HISTOGRAM_BINS - 1)] += count;
                 });
         return bins;
     }
 
     private static void writeTable(String what, List<String> columns, List<Row> rows, Html html) {
-        var table = html.table("numbers spreads", rows).textColumns(what);
+        var table = html.startTable("numbers spreads", rows).textColumns(what);
         columns.forEach(table::numberColumns);
         table.numberColumns("Seed of max").textColumns("Distribution");
         table.writeRows(row -> {
             html.write("<td><code>%s</code></td>", row.name());
             for (int i = 0; i < columns.size(); i++) {
-                html.numberCell(columns.get(i), row.texts().get(i));
+                html.numberCell(columns.get(i), row.numberCells().get(i));
             }
-            html.numberCell("Seed of max", Long.toString(row.seed()));
-            html.cell(() -> CampaignHtml.distribution(row.binCounts(), html));
+            html.numberCell("Seed of max", Long.toString(row.seedOfMaximum()));
+            html.appendCell(() -> CampaignHtml.distribution(row.binCounts(), html));
         });
-        html.raw("\n");
+        html.appendRaw("\n");
     }
 }

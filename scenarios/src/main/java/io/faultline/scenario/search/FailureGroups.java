@@ -34,14 +34,14 @@ final class FailureGroups {
     private static final double MIN_RELATIVE_SCORE = 0.4;
 
     /// A group's line occurs in at most this fraction of the passing runs,
-    private static final double MAX_FREQUENCY = 0.25;
+    private static final double MAX_FREQUENCY_IN_PASSING_RUNS = 0.25;
 
     /// is this many times as frequent among the failures,
-    private static final double MIN_LIFT = 3;
+    private static final double MIN_FAILING_TO_PASSING_RATIO = 3;
 
     /// and, unless no passing run has it, accounts for this fraction of them: among many failures,
     /// a few have any rare line by chance.
-    private static final double MIN_SUPPORT = 0.05;
+    private static final double MIN_FREQUENCY_IN_FAILURES = 0.05;
 
     /// A coincidence is no evidence if it is expected this often in a search.
     private static final double COINCIDENCE_THRESHOLD = 0.5;
@@ -53,25 +53,28 @@ final class FailureGroups {
     ///
     /// @param seeds in ascending order
     /// @param first the findings of the lowest seed, and the number of runs
-    /// @param line the log record that they have in common
-    record Group(List<Long> seeds, SearchSummary.Group first, Optional<CommonLine> line) {}
+    /// @param commonLine the log record that they have in common
+    record Group(List<Long> seeds, SearchSummary.Group first, Optional<CommonLine> commonLine) {}
 
     private record Failure(SearchSummary.Group run, List<SuspectLine> suspects) {}
 
-    /// @param votes by template; the best suspect has 1
-    /// @param templates of all its suspects, whether nominated or not
+    /// @param votesByTemplate by template; the best suspect has 1
+    /// @param suspectTemplates of all its suspects, whether nominated or not
     private record Ballot(
-            Failure failure, Map<Integer, Double> votes, SortedSet<Integer> templates) {}
+            Failure failure,
+            Map<Integer, Double> votesByTemplate,
+            SortedSet<Integer> suspectTemplates) {}
 
     private final PassingRuns passingRuns = new PassingRuns();
-    private final SortedMap<String, List<Failure>> failures = new TreeMap<>();
+    private final SortedMap<String, List<Failure>> failuresBySignature = new TreeMap<>();
 
     void add(RunRecord run) {
         if (run.signature().isClean()) {
-            run.log().ifPresent(it -> passingRuns.add(it.templates()));
+            run.log().ifPresent(it -> passingRuns.addRun(it.templates()));
         } else {
             var suspects = run.log().filter(_ -> run.isViolation()).map(LogProfile::suspects);
-            failures.computeIfAbsent(run.signature().text(), _ -> new ArrayList<>())
+            failuresBySignature
+                    .computeIfAbsent(run.signature().text(), _ -> new ArrayList<>())
                     .add(new Failure(SearchSummary.Group.of(run), suspects.orElse(List.of())));
         }
     }
@@ -81,15 +84,15 @@ final class FailureGroups {
     }
 
     /// The groups of each signature that has a common line, the largest first.
-    SortedMap<String, List<Group>> groups() {
+    SortedMap<String, List<Group>> groupsBySignature() {
         var all = new TreeMap<String, List<Group>>();
-        failures.forEach((signature, runs) -> all.put(signature, splitIntoGroups(runs)));
-        all.values().removeIf(groups -> groups.stream().allMatch(it -> it.line().isEmpty()));
+        failuresBySignature.forEach((signature, runs) -> all.put(signature, splitIntoGroups(runs)));
+        all.values().removeIf(groups -> groups.stream().allMatch(it -> it.commonLine().isEmpty()));
         return all;
     }
 
     private List<Group> splitIntoGroups(List<Failure> runs) {
-        var left = new ArrayList<>(runs.stream().map(this::ballot).toList());
+        var left = new ArrayList<>(runs.stream().map(this::voteForSuspectLines).toList());
         left.sort(Comparator.comparingLong(it -> it.failure.run.seed()));
         var elected = new LinkedHashMap<Integer, List<Ballot>>();
         while (elected.size() < MAX_GROUPS - 1) {
@@ -99,27 +102,31 @@ final class FailureGroups {
             }
             int template = winner.get();
             elected.put(
-                    template, left.stream().filter(it -> it.votes.containsKey(template)).toList());
-            left.removeIf(it -> it.votes.containsKey(template));
+                    template,
+                    left.stream().filter(it -> it.votesByTemplate.containsKey(template)).toList());
+            left.removeIf(it -> it.votesByTemplate.containsKey(template));
         }
         var groups = new ArrayList<Group>();
-        var shared = sharedLine(left, elected.values().stream().flatMap(List::stream).toList());
+        var shared =
+                rarestSharedTemplate(
+                        left, elected.values().stream().flatMap(List::stream).toList());
         var last = new ArrayList<>(left);
         elected.forEach((template, members) -> {
             var staying = new ArrayList<Ballot>();
             for (var ballot : members) {
                 boolean moves =
-                        shared.filter(ballot.templates::contains).isPresent()
+                        shared.filter(ballot.suspectTemplates::contains).isPresent()
                                 && members.size() > 1
-                                && similarity(ballot, left) > similarity(ballot, members);
+                                && meanLogSimilarity(ballot, left)
+                                        > meanLogSimilarity(ballot, members);
                 (moves ? last : staying).add(ballot);
             }
             if (!staying.isEmpty()) {
-                groups.add(group(staying, Optional.of(template)));
+                groups.add(buildGroup(staying, Optional.of(template)));
             }
         });
         if (!last.isEmpty()) {
-            groups.add(group(last, shared));
+            groups.add(buildGroup(last, shared));
         }
         groups.sort(
                 Comparator.comparingInt((Group it) -> -it.seeds().size())
@@ -127,7 +134,7 @@ final class FailureGroups {
         return groups;
     }
 
-    private Ballot ballot(Failure failure) {
+    private Ballot voteForSuspectLines(Failure failure) {
         var ranked = SuspectLine.ranked(failure.suspects, passingRuns, MAX_NOMINATIONS);
         var votes = new LinkedHashMap<Integer, Double>();
         for (var suspect : ranked) {
@@ -145,7 +152,7 @@ final class FailureGroups {
         var votes = new TreeMap<Integer, Double>();
         var voters = new HashMap<Integer, Integer>(); // looked up, never iterated
         for (var ballot : ballots) {
-            ballot.votes.forEach((template, vote) -> {
+            ballot.votesByTemplate.forEach((template, vote) -> {
                 votes.merge(template, vote, Double::sum);
                 voters.merge(template, 1, Integer::sum);
             });
@@ -160,44 +167,47 @@ final class FailureGroups {
                                 : 1);
         return votes.keySet().stream()
                 .filter(template -> voters.get(template) >= fewestVoters)
-                .filter(template -> isEvidence(template, (double) voters.get(template) / all))
+                .filter(template ->
+                        isTypicalOfFailures(template, (double) voters.get(template) / all))
                 .max(Comparator.comparingDouble(votes::get));
     }
 
-    private boolean isEvidence(int template, double support) {
-        double frequency = passingRuns.frequency(template);
-        return frequency <= MAX_FREQUENCY
-                && support >= MIN_LIFT * frequency
-                && (support >= MIN_SUPPORT || passingRuns.runsWithTemplate(template) == 0);
+    private boolean isTypicalOfFailures(int template, double support) {
+        double frequency = passingRuns.templateProbability(template);
+        return frequency <= MAX_FREQUENCY_IN_PASSING_RUNS
+                && support >= MIN_FAILING_TO_PASSING_RATIO * frequency
+                && (support >= MIN_FREQUENCY_IN_FAILURES
+                        || passingRuns.runsWithTemplate(template) == 0);
     }
 
     /// The rarest line that all remaining runs have and most grouped runs lack, unless that many
     /// runs are likely to share a line by coincidence.
-    private Optional<Integer> sharedLine(List<Ballot> left, List<Ballot> elected) {
+    private Optional<Integer> rarestSharedTemplate(List<Ballot> left, List<Ballot> elected) {
         if (left.size() < 2) {
             return Optional.empty();
         }
-        var candidates = left.getFirst().templates;
+        var candidates = left.getFirst().suspectTemplates;
         return candidates.stream()
-                .filter(it -> count(it, left) == left.size())
-                .filter(it -> 2 * count(it, elected) < elected.size())
-                .filter(it -> passingRuns.frequency(it) <= MAX_FREQUENCY)
-                .min(Comparator.comparingDouble(passingRuns::frequency))
+                .filter(it -> countRunsWithTemplate(it, left) == left.size())
+                .filter(it -> 2 * countRunsWithTemplate(it, elected) < elected.size())
+                .filter(it -> passingRuns.templateProbability(it) <= MAX_FREQUENCY_IN_PASSING_RUNS)
+                .min(Comparator.comparingDouble(passingRuns::templateProbability))
                 .filter(it ->
-                        StrictMath.pow(passingRuns.frequency(it), left.size()) * candidates.size()
+                        StrictMath.pow(passingRuns.templateProbability(it), left.size())
+                                        * candidates.size()
                                 < COINCIDENCE_THRESHOLD);
     }
 
-    private static long count(int template, List<Ballot> ballots) {
-        return ballots.stream().filter(it -> it.templates.contains(template)).count();
+    private static long countRunsWithTemplate(int template, List<Ballot> ballots) {
+        return ballots.stream().filter(it -> it.suspectTemplates.contains(template)).count();
     }
 
     /// The mean similarity of a run's log to those of the other runs of a group.
-    private double similarity(Ballot ballot, List<Ballot> group) {
+    private double meanLogSimilarity(Ballot ballot, List<Ballot> group) {
         return group.stream()
                 .filter(it -> it.failure.run.seed() != ballot.failure.run.seed())
                 .limit(MAX_COMPARED_RUNS)
-                .mapToDouble(it -> jaccardIndex(ballot.templates, it.templates))
+                .mapToDouble(it -> jaccardIndex(ballot.suspectTemplates, it.suspectTemplates))
                 .average()
                 .orElseThrow();
     }
@@ -209,14 +219,14 @@ final class FailureGroups {
         double common = 0;
         double all = 0;
         for (int template : union) {
-            double rarity = -StrictMath.log(passingRuns.frequency(template));
+            double rarity = -StrictMath.log(passingRuns.templateProbability(template));
             all += rarity;
             common += first.contains(template) && second.contains(template) ? rarity : 0;
         }
         return common / all;
     }
 
-    private Group group(List<Ballot> ballots, Optional<Integer> template) {
+    private Group buildGroup(List<Ballot> ballots, Optional<Integer> template) {
         var runs =
                 ballots.stream()
                         .map(Ballot::failure)

@@ -32,14 +32,14 @@ public final class FirstFailureReports {
 
     private static final int MAX_REPORTS = 10;
     private static final String SEED_PREFIX = "seed-";
-    private static final String PAGE = "report.html";
+    private static final String REPORT_FILE = "report.html";
 
     /// The files and directories that a failure may have.
     private static final List<String> OUTPUT_NAMES =
             List.of(
-                    PAGE,
+                    REPORT_FILE,
                     GuidedScenarios.NAME,
-                    InputCopies.DIRECTORY,
+                    InputCopies.DIRECTORY_NAME,
                     "inputs.json",
                     "machine.json",
                     "scenario.resolved.yaml",
@@ -85,29 +85,30 @@ public final class FirstFailureReports {
     /// The directory of a seed.
     ///
     /// @param folder the search's output directory
-    public static Path directory(Path folder, long seed) {
+    public static Path seedDirectory(Path folder, long seed) {
         return folder.resolve(DIRECTORY).resolve(SEED_PREFIX + seed);
     }
 
     /// The path of a seed's report, relative to the search's output directory.
     static String reportPath(long seed) {
-        return DIRECTORY + "/" + SEED_PREFIX + seed + "/" + PAGE;
+        return DIRECTORY + "/" + SEED_PREFIX + seed + "/" + REPORT_FILE;
     }
 
     /// Writes a run's report if the run may be among the first failures.
     public void writeIfFirstFailure(RunRecord record, Run run) {
-        if (record.signature().isClean() || !isFirst(record)) {
+        if (record.signature().isClean() || !claimFirstOfSignature(record)) {
             return;
         }
         try {
-            writer.write(record, run, Files.createDirectories(directory(folder, record.seed())));
+            writer.write(
+                    record, run, Files.createDirectories(seedDirectory(folder, record.seed())));
         } catch (IOException | UncheckedIOException _) {
             // The search continues without it. If the directory is unwritable, saving the results
             // fails.
         }
     }
 
-    private synchronized boolean isFirst(RunRecord record) {
+    private synchronized boolean claimFirstOfSignature(RunRecord record) {
         var signature = record.signature().text();
         long seed = record.seed();
         boolean isFirst =
@@ -126,9 +127,9 @@ public final class FirstFailureReports {
     ///
     /// @param from the directory of the source search
     /// @param to the directory of the merged search
-    public static void copy(Path from, Path to) throws IOException {
+    public static void copyReports(Path from, Path to) throws IOException {
         for (var place : seedDirectories(from)) {
-            var page = place.resolve(PAGE);
+            var page = place.resolve(REPORT_FILE);
             if (Files.exists(page)) {
                 var copy = to.resolve(from.relativize(page));
                 Files.createDirectories(copy.getParent());
@@ -143,13 +144,15 @@ public final class FirstFailureReports {
         if (report.ending() == Campaign.Ending.INTERRUPTED) {
             return;
         }
-        delete(
+        deleteReports(
                 folder,
-                seeds(report).stream().map(seed -> SEED_PREFIX + seed).collect(Collectors.toSet()));
+                reportedSeeds(report).stream()
+                        .map(seed -> SEED_PREFIX + seed)
+                        .collect(Collectors.toSet()));
     }
 
     /// The seeds whose reports are kept.
-    public static List<Long> seeds(SearchReport report) {
+    public static List<Long> reportedSeeds(SearchReport report) {
         return report.summary().groups().values().stream()
                 .map(SearchSummary.Group::seed)
                 .sorted()
@@ -158,15 +161,15 @@ public final class FirstFailureReports {
     }
 
     /// Deletes the reports of an earlier search, leaving unrelated files in place.
-    public static void delete(Path folder) throws IOException {
-        delete(folder, Set.of());
+    public static void deleteReports(Path folder) throws IOException {
+        deleteReports(folder, Set.of());
     }
 
-    private static void delete(Path folder, Set<String> kept) throws IOException {
+    private static void deleteReports(Path folder, Set<String> kept) throws IOException {
         for (var place : seedDirectories(folder)) {
             if (!kept.contains(place.getFileName().toString())) {
                 for (var name : OUTPUT_NAMES) {
-                    CacheEntry.delete(place.resolve(name));
+                    CacheEntry.deleteRecursively(place.resolve(name));
                 }
                 deleteIfEmpty(place);
             }

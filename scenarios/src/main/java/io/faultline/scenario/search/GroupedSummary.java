@@ -11,15 +11,17 @@ import java.util.TreeMap;
 /// [FailureGroups] has split is replaced by its groups. A group is named by its signature, plus a
 /// number if the signature has several groups.
 ///
-/// @param seeds the failing seeds, by group name
-/// @param causes the likely causes, by group name
+/// @param seedsByGroup the failing seeds, by group name
+/// @param causesByGroup the likely causes, by group name
 record GroupedSummary(
-        SearchSummary summary, SortedMap<String, Seeds> seeds, SortedMap<String, Cause> causes) {
+        SearchSummary summary,
+        SortedMap<String, Seeds> seedsByGroup,
+        SortedMap<String, Cause> causesByGroup) {
 
     static GroupedSummary of(Search search) {
         var summary = search.summary();
         var groups = new TreeMap<>(summary.groups());
-        var seeds = new TreeMap<>(search.seeds());
+        var seeds = new TreeMap<>(search.seedsBySignature());
         var causes = new TreeMap<String, Cause>();
         search.failureGroups()
                 .forEach((signature, parts) -> {
@@ -33,7 +35,7 @@ record GroupedSummary(
                                                 .formatted(signature, i + 1, parts.size());
                         groups.put(name, parts.get(i).first());
                         seeds.put(name, Seeds.of(parts.get(i).seeds()));
-                        causes.put(name, new Cause(signature, parts.get(i).line()));
+                        causes.put(name, new Cause(signature, parts.get(i).commonLine()));
                     }
                 });
         return new GroupedSummary(RecordCopier.in(summary, "groups", groups), seeds, causes);

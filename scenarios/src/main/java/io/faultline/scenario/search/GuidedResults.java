@@ -31,37 +31,37 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
 
     /// Collects the results, one run at a time.
     static final class Collector {
-        private final Set<Integer> features = new HashSet<>(); // only counted
-        private final List<Step> growth = new ArrayList<>();
-        private final Map<Long, SequencedMap<String, String>> settings = new HashMap<>();
+        private final Set<Integer> coveredFeatures = new HashSet<>(); // only counted
+        private final List<Step> coverageGrowth = new ArrayList<>();
+        private final Map<Long, SequencedMap<String, String>> settingsBySeed = new HashMap<>();
 
         /// @param before the summary of the earlier runs
         /// @return whether the run has increased the coverage
-        boolean add(RunRecord run, SearchSummary before) {
+        boolean addAndCheckNewCoverage(RunRecord run, SearchSummary before) {
             boolean isReported =
                     !run.signature().isClean()
                             || !before.found().keySet().containsAll(run.found().keySet());
             run.guidance()
                     .filter(_ -> isReported)
-                    .ifPresent(it -> settings.put(run.seed(), it.settings()));
+                    .ifPresent(it -> settingsBySeed.put(run.seed(), it.settings()));
             boolean hasGrown =
                     run.guidance()
                             .flatMap(Guidance::feedback)
                             .map(Feedback::features)
-                            .map(features::addAll)
+                            .map(coveredFeatures::addAll)
                             .orElse(false);
             if (hasGrown) {
-                growth.add(new Step(before.runs() + 1, features.size()));
+                coverageGrowth.add(new Step(before.runCount() + 1, coveredFeatures.size()));
             }
             return hasGrown;
         }
 
         GuidedResults results() {
-            return new GuidedResults(growth, settings);
+            return new GuidedResults(coverageGrowth, settingsBySeed);
         }
     }
 
-    private long features(long runs) {
+    private long featuresCoveredAfter(long runs) {
         return growth.stream()
                 .takeWhile(step -> step.runs() <= runs)
                 .reduce((_, later) -> later)
@@ -71,7 +71,7 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
 
     /// The coverage after all runs, and how much of it the last quarter added.
     String describeCoverage(long runs) {
-        long all = features(runs);
+        long all = featuresCoveredAfter(runs);
         if (all == 0) {
             return "none: no completed run had a log line, file operation or connection";
         }
@@ -80,10 +80,12 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
                 .formatted(
                         Quantity.count(all, "feature"),
                         recent == 1 ? "run" : Quantity.count(recent, "run"),
-                        Quantity.count(all - features(runs - recent)));
+                        Quantity.count(all - featuresCoveredAfter(runs - recent)));
     }
 
     JsonObject json() {
-        return new JsonObject().with("features", features(Long.MAX_VALUE)).with("growth", growth);
+        return new JsonObject()
+                .with("features", featuresCoveredAfter(Long.MAX_VALUE))
+                .with("growth", growth);
     }
 }

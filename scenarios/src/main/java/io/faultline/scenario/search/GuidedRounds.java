@@ -30,43 +30,44 @@ public final class GuidedRounds {
     private static final int ROUND_SIZE_DIVISOR = 4;
 
     private final Scenario scenario;
-    private final Iterator<Long> seeds;
-    private final SequencedMap<Long, GuidedPlan> round = new LinkedHashMap<>();
+    private final Iterator<Long> remainingSeeds;
+    private final SequencedMap<Long, GuidedPlan> currentRound = new LinkedHashMap<>();
     private GuidedPlanner planner;
     private int plannedRuns = SEEDS_PER_CORPUS;
 
-    GuidedRounds(Scenario scenario, Seeds seeds) {
+    GuidedRounds(Scenario scenario, Seeds remainingSeeds) {
         this.scenario = scenario;
-        this.seeds = seeds.iterator();
+        this.remainingSeeds = remainingSeeds.iterator();
     }
 
     /// The plans of the next round by seed; empty at the end of the search.
-    SequencedMap<Long, GuidedPlan> next() {
+    SequencedMap<Long, GuidedPlan> planNextRound() {
         if (plannedRuns == SEEDS_PER_CORPUS) {
             planner = new GuidedPlanner(scenario);
             plannedRuns = 0;
         }
-        round.clear();
+        currentRound.clear();
         int size =
                 Math.min(
                         Math.max(MIN_ROUND_SIZE, plannedRuns / ROUND_SIZE_DIVISOR),
                         SEEDS_PER_CORPUS - plannedRuns);
-        while (round.size() < size && seeds.hasNext()) {
-            long seed = seeds.next();
-            round.put(seed, planner.plan(seed));
+        while (currentRound.size() < size && remainingSeeds.hasNext()) {
+            long seed = remainingSeeds.next();
+            currentRound.put(seed, planner.generatePlan(seed));
         }
-        plannedRuns += round.size();
-        return Collections.unmodifiableSequencedMap(round);
+        plannedRuns += currentRound.size();
+        return Collections.unmodifiableSequencedMap(currentRound);
     }
 
     /// Passes a run's feedback to the guide. Failing runs are not mutated, since most mutations
     /// would fail in the same way. Neither is a stored run whose plan differs from the current one,
     /// as happens after a timed-out run has been rerun.
     void recordFeedback(RunRecord record) {
-        var plan = round.get(record.seed());
+        var plan = currentRound.get(record.seed());
         var settings = record.guidance().map(Guidance::settings);
         boolean isVaried =
-                record.signature().isClean() && settings.equals(Optional.of(plan.settings()));
+                record.signature().isClean()
+                        && settings.equals(Optional.of(plan.toSettingOverrides()));
         record.guidance()
                 .flatMap(Guidance::feedback)
                 .ifPresent(it -> planner.addToCorpus(Optional.of(plan).filter(_ -> isVaried), it));

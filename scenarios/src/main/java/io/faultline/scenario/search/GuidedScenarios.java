@@ -58,7 +58,7 @@ public final class GuidedScenarios {
     }
 
     /// A scenario with the settings of a guided run.
-    static Scenario apply(Scenario searched, Map<String, String> settings) {
+    static Scenario withGuidedSettings(Scenario searched, Map<String, String> settings) {
         return new ScenarioParser()
                 .parse(new Source(searched.name(), ScenarioWriter.write(searched)), settings);
     }
@@ -73,7 +73,7 @@ public final class GuidedScenarios {
             for (long seed : seeds) {
                 write(
                         Optional.of(settings.get(seed)),
-                        FirstFailureReports.directory(directory, seed));
+                        FirstFailureReports.seedDirectory(directory, seed));
             }
         }
     }
@@ -82,25 +82,25 @@ public final class GuidedScenarios {
     public synchronized void write(Optional<? extends Map<String, String>> settings, Path place)
             throws IOException {
         if (inputs == null) {
-            inputs = new InputCopies(paths(baseScenario.scenario()));
+            inputs = new InputCopies(inputPaths(baseScenario.scenario()));
         }
         inputs.writeTo(Files.createDirectories(place));
         if (settings.isPresent()) {
-            write(baseScenario.withSettings(settings.get()), place);
+            write(baseScenario.withOverrides(settings.get()), place);
         }
     }
 
     /// Everything that the programs name by path, except the installations of servers.
-    private static SortedSet<Path> paths(Scenario scenario) {
+    private static SortedSet<Path> inputPaths(Scenario scenario) {
         var paths = new TreeSet<Path>();
-        for (var classPath : ScenarioPathRewriter.paths(ScenarioWriter.write(scenario))) {
+        for (var classPath : ScenarioPathRewriter.programPaths(ScenarioWriter.write(scenario))) {
             Stream.of(classPath.split(File.pathSeparator))
                     .map(it -> Path.of(it.endsWith("*") ? it.substring(0, it.length() - 1) : it))
                     .filter(it -> it.isAbsolute() && Files.exists(it))
                     .forEach(paths::add);
         }
         for (var code : scenario.system().code()) {
-            if (code.settings().service().isEmpty() && !code.settings().isCommand()) {
+            if (code.settings().service().isEmpty() && !code.settings().isCommandOrImage()) {
                 code.allVersions().flatMap(ProgramCode::sourceFiles).forEach(paths::add);
             }
             code.settings()
@@ -136,7 +136,10 @@ public final class GuidedScenarios {
     private static boolean parsesTo(Path file, Scenario scenario) {
         try {
             return ScenarioWriter.write(
-                            new ScenarioParser().read(Source.of(file), Map.of()).build().scenario())
+                            new ScenarioParser()
+                                    .read(Source.of(file), Map.of())
+                                    .buildPrograms()
+                                    .scenario())
                     .equals(ScenarioWriter.write(scenario));
         } catch (ScenarioException _) {
             return false;

@@ -41,9 +41,9 @@ public final class Search implements Planner {
     private SearchSummary summary = SearchSummary.EMPTY;
     private final List<SearchSummary> unmergedSummaries = new ArrayList<>();
     private final List<SearchDiscovery> discoveries = new ArrayList<>();
-    private final Map<String, List<Long>> seeds = new HashMap<>();
-    private final Optional<BaselineFailure> baseline;
-    private final Optional<GuidedRounds> rounds;
+    private final Map<String, List<Long>> seedsBySignature = new HashMap<>();
+    private final Optional<BaselineFailure> baselineFailure;
+    private final Optional<GuidedRounds> guidedRounds;
     private final GuidedResults.Collector guidedResults = new GuidedResults.Collector();
     private final FailureGroups failureGroups = new FailureGroups();
     private long runsWithoutDiscovery;
@@ -74,19 +74,19 @@ public final class Search implements Planner {
 
         /// The description stored in the search's directory: everything that the runs depend on
         /// except their seeds. Guided runs also depend on the first seed.
-        public String text(String version) {
+        public String storedDescription(String version) {
             var guidance =
                     isGuided ? "# guided from seed " + seeds.ranges().getFirst().from() + "\n" : "";
             return "# by faultline " + version + "\n" + guidance + ScenarioWriter.write(scenario);
         }
     }
 
-    /// @param baseline the failure of a run without faults, if any
-    public Search(Plan plan, Optional<BaselineFailure> baseline) {
+    /// @param baselineFailure the failure of a run without faults, if any
+    public Search(Plan plan, Optional<BaselineFailure> baselineFailure) {
         this.plan = plan;
-        this.baseline = baseline;
+        this.baselineFailure = baselineFailure;
         this.scenarioText = ScenarioWriter.write(plan.scenario());
-        this.rounds =
+        this.guidedRounds =
                 Optional.of(plan)
                         .filter(Plan::isGuided)
                         .map(it -> new GuidedRounds(it.scenario(), it.seeds()));
@@ -121,19 +121,19 @@ public final class Search implements Planner {
     }
 
     /// The seeds of the runs that are not clean, by signature.
-    synchronized SortedMap<String, Seeds> seeds() {
+    synchronized SortedMap<String, Seeds> seedsBySignature() {
         var all = new TreeMap<String, Seeds>();
-        seeds.forEach((signature, list) -> all.put(signature, Seeds.of(list)));
+        seedsBySignature.forEach((signature, list) -> all.put(signature, Seeds.of(list)));
         return all;
     }
 
     /// Whether the programs cannot be tested even without faults, so that no seed is run.
     boolean isUntestable() {
-        return baseline.filter(it -> !it.isViolation()).isPresent();
+        return baselineFailure.filter(it -> !it.isViolation()).isPresent();
     }
 
     synchronized Optional<GuidedResults> guidedResults() {
-        return rounds.map(_ -> guidedResults.results());
+        return guidedRounds.map(_ -> guidedResults.results());
     }
 
     /// The log records of the passing runs so far.
@@ -143,16 +143,16 @@ public final class Search implements Planner {
 
     /// The groups into which the logs divide the failures of some signatures.
     synchronized SortedMap<String, List<FailureGroups.Group>> failureGroups() {
-        return failureGroups.groups();
+        return failureGroups.groupsBySignature();
     }
 
-    Optional<BaselineFailure> baseline() {
-        return baseline;
+    Optional<BaselineFailure> baselineFailure() {
+        return baselineFailure;
     }
 
     /// The number of failed runs so far.
-    public synchronized long failures() {
-        return summary.failures();
+    public synchronized long failureCount() {
+        return summary.failureCount();
     }
 
     /// The number of distinct signatures among the runs that are not clean.
@@ -165,26 +165,26 @@ public final class Search implements Planner {
         if (isPlanned || isUntestable()) {
             return List.of();
         }
-        if (rounds.isPresent()) {
-            return rounds.get().next().entrySet().stream()
-                    .map(it -> task(it.getKey(), it.getValue()))
+        if (guidedRounds.isPresent()) {
+            return guidedRounds.get().planNextRound().entrySet().stream()
+                    .map(it -> createTask(it.getKey(), it.getValue()))
                     .toList();
         }
         isPlanned = true;
         return () ->
                 StreamSupport.stream(plan.seeds().spliterator(), false)
-                        .map(seed -> task(seed, scenarioText, Optional.empty()))
+                        .map(seed -> createTask(seed, scenarioText, Optional.empty()))
                         .iterator();
     }
 
-    private Task task(long seed, GuidedPlan run) {
-        return task(
+    private Task createTask(long seed, GuidedPlan run) {
+        return createTask(
                 seed,
                 ScenarioWriter.write(run.applyTo(plan.scenario())),
-                Optional.of(new Task.Guided(run.settings())));
+                Optional.of(new Task.Guided(run.toSettingOverrides())));
     }
 
-    private Task task(long seed, String scenario, Optional<Task.Guided> guidance) {
+    private Task createTask(long seed, String scenario, Optional<Task.Guided> guidance) {
         boolean twice = Task.isSampled(seed, plan.recheck());
         return new Task(
                 0,
@@ -201,17 +201,18 @@ public final class Search implements Planner {
     public synchronized Optional<Ending> onResult(Supplier<RunRecord> run) {
         var record = run.get();
         var brought = SearchDiscovery.of(record, summary);
-        rounds.ifPresent(it -> it.recordFeedback(record));
+        guidedRounds.ifPresent(it -> it.recordFeedback(record));
         if (plan.scenario().system().isBlackBox()) {
             failureGroups.add(record);
         }
-        boolean coversMore = guidedResults.add(record, summary);
+        boolean coversMore = guidedResults.addAndCheckNewCoverage(record, summary);
         runsWithoutDiscovery = brought.isEmpty() && !coversMore ? runsWithoutDiscovery + 1 : 0;
         if (!brought.isEmpty()) {
             discoveries.add(brought);
         }
         if (!record.signature().isClean()) {
-            seeds.computeIfAbsent(record.signature().text(), _ -> new ArrayList<>())
+            seedsBySignature
+                    .computeIfAbsent(record.signature().text(), _ -> new ArrayList<>())
                     .add(record.seed());
         }
         var one = SearchSummary.of(record);
@@ -220,7 +221,7 @@ public final class Search implements Planner {
         if (unmergedSummaries.size() == MERGE_BATCH_SIZE) {
             mergeMeasurements();
         }
-        if (plan.failures().isPresent() && summary.failures() >= plan.failures().getAsLong()) {
+        if (plan.failures().isPresent() && summary.failureCount() >= plan.failures().getAsLong()) {
             return Optional.of(Ending.FAILURES);
         }
         return plan.stable().isPresent() && runsWithoutDiscovery >= plan.stable().getAsLong()

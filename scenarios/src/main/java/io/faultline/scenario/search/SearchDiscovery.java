@@ -26,7 +26,7 @@ public record SearchDiscovery(long runs, long seed, String signature, List<Strin
         var signature = run.signature();
         boolean isNew = !signature.isClean() && !before.groups().containsKey(signature.text());
         return new SearchDiscovery(
-                before.runs() + 1,
+                before.runCount() + 1,
                 run.seed(),
                 isNew ? signature.text() : "",
                 run.coverage().newTo(before.coverage()));

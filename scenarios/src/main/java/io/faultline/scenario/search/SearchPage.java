@@ -40,7 +40,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
 
     public String html() {
         var headline = report.headline();
-        return CampaignHtml.page(
+        return CampaignHtml.renderPage(
                 capitalise(headline.status()) + ": " + headline.details(),
                 progress,
                 this::writeBody);
@@ -50,11 +50,11 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         progress.ifPresentOrElse(
                 words ->
                         Banner.inProgress("search", report.plan().scenario().name(), words)
-                                .write(counts(), html),
+                                .write(runCountsByOutcome(), html),
                 () -> writeBanner(html));
         report.summary()
                 .impact()
-                .table(report.summary().runs())
+                .toTable(report.summary().runCount())
                 .ifPresent(table -> table.write(html));
         if (progress.isEmpty()) {
             writeFacts(html);
@@ -67,7 +67,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         new DistributionTables(report.summary()).write(html);
         AttemptHistogram.writeAll(
                 report.summary().measurements(),
-                report.plan().scenario().clients().map(Clients::timeouts).orElse(Map.of()),
+                report.plan().scenario().clients().map(Clients::attemptTimeouts).orElse(Map.of()),
                 html);
         report.guided()
                 .ifPresentOrElse(
@@ -77,17 +77,18 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                             writeGrowth(html);
                         });
         if (progress.isEmpty()) {
-            html.raw("<p class=\"note\">In this directory, <code>summary.json</code> contains ");
-            html.raw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
+            html.appendRaw(
+                    "<p class=\"note\">In this directory, <code>summary.json</code> contains ");
+            html.appendRaw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
         }
     }
 
-    private LinkedHashMap<String, Long> counts() {
+    private LinkedHashMap<String, Long> runCountsByOutcome() {
         var summary = report.summary();
         var counts = new LinkedHashMap<String, Long>();
-        counts.put("✗ failed", summary.failures());
-        counts.put("? inconclusive", summary.runs(2));
-        counts.put("✓ clean", summary.runs(0));
+        counts.put("✗ failed", summary.failureCount());
+        counts.put("? inconclusive", summary.runCount(2));
+        counts.put("✓ clean", summary.runCount(0));
         return counts;
     }
 
@@ -103,37 +104,37 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         capitalise(headline.status()),
                         headline.details(),
                         interpretation())
-                .write(counts(), html);
+                .write(runCountsByOutcome(), html);
     }
 
     /// A sentence that interprets the counts, and warns if the search proves nothing.
     private String interpretation() {
         var summary = report.summary();
-        long runs = summary.runs();
-        if (summary.failures() == 0 && report.hasFailures()) {
+        long runs = summary.runCount();
+        if (summary.failureCount() == 0 && report.hasFailures()) {
             return "No seed failed, but a run without faults did.";
         }
         if (runs == 0) {
             return "No run was counted: this search proves nothing.";
         }
-        if (summary.failures() > 0) {
+        if (summary.failureCount() > 0) {
             return "%s of %s failed, with %s."
                     .formatted(
-                            Quantity.count(summary.failures()),
+                            Quantity.count(summary.failureCount()),
                             Quantity.count(runs, "run"),
                             Quantity.count(
-                                    report.groups().stream()
+                                    report.failureGroups().stream()
                                             .filter(group -> group.getValue().exitCode() != 2)
                                             .count(),
                                     "distinct failure"));
         }
-        if (summary.runs(2) == runs) {
+        if (summary.runCount(2) == runs) {
             return "No run was conclusive (%s in total): this search proves nothing."
                     .formatted(Quantity.count(runs, "run"));
         }
-        return summary.runs(2) > 0
+        return summary.runCount(2) > 0
                 ? "No run failed, but the verdict was inconclusive for %s of %s."
-                        .formatted(Quantity.count(summary.runs(2)), Quantity.count(runs, "run"))
+                        .formatted(Quantity.count(summary.runCount(2)), Quantity.count(runs, "run"))
                 : report.failureProbability()
                         .map(share ->
                                 "No run failed: fewer than %s of all seeds fail, at 95 %% confidence."
@@ -149,30 +150,31 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var facts = new LinkedHashMap<String, String>();
         facts.put("Seeds", report.describeSeeds());
         facts.put("Failure rate", capitalise(report.describeFailureProbability()));
-        long different = summary.runs(RunRecord.NOT_REPEATABLE);
+        long different = summary.runCount(RunRecord.NOT_REPEATABLE);
         facts.put(
                 "Determinism",
                 different == 0
                         ? "%s of %s rerun, 0 diverged"
                                 .formatted(
                                         Quantity.count(summary.twice()),
-                                        Quantity.count(summary.runs(), "run"))
+                                        Quantity.count(summary.runCount(), "run"))
                         : Quantity.count(different, "run") + " diverged when rerun");
         facts.put("Version", report.version());
         CampaignHtml.writeFacts(facts, html);
     }
 
     private void writeGroups(Html html) {
-        var groups = report.groups();
+        var groups = report.failureGroups();
         CampaignHtml.writeSectionHeading("Failures", html);
         if (groups.isEmpty()) {
-            html.raw("<div class=\"card\">");
-            html.element("p", report.summary().runs() == 0 ? "Nothing was run." : "None.");
-            html.raw("</div>\n");
+            html.appendRaw("<div class=\"card\">");
+            html.appendElement(
+                    "p", report.summary().runCount() == 0 ? "Nothing was run." : "None.");
+            html.appendRaw("</div>\n");
         }
         groups.stream().limit(MAX_GROUPS).forEach(group -> writeGroup(group, html));
         if (groups.size() > MAX_GROUPS) {
-            html.element(
+            html.appendElement(
                     "p",
                     "… and "
                             + Quantity.count(groups.size() - MAX_GROUPS)
@@ -181,12 +183,12 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     private void writeUnexercised(Html html) {
-        if (!report.unexercisedKinds().isEmpty()) {
+        if (!report.unexercisedFaultKinds().isEmpty()) {
             CampaignHtml.writeSectionHeading("Faults that no seed exercised", html);
             html.write(
                     "<div class=\"card\"><p>%s. These took effect in no run; search more seeds, or"
                             + " name them in <code>swarm.kinds</code>.</p></div>\n",
-                    String.join(", ", report.unexercisedKinds()));
+                    String.join(", ", report.unexercisedFaultKinds()));
         }
     }
 
@@ -196,24 +198,24 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return;
         }
         CampaignHtml.writeSectionHeading("Assertions", html);
-        html.raw(
+        html.appendRaw(
                 "<div class=\"card\"><p>At least one run must satisfy each assertion, or the search"
                         + " is");
-        html.raw(" inconclusive.</p>");
+        html.appendRaw(" inconclusive.</p>");
         var table =
-                html.table("", runs.keySet())
-                        .focusable()
+                html.startTable("", runs.keySet())
+                        .keyboardScrollable()
                         .numberColumns("Runs")
                         .textColumns("Assertion");
         table.writeBody(
                 "",
                 name -> {
-                    html.raw("<tr>");
+                    html.appendRaw("<tr>");
                     html.numberCell(
                             "Runs", runs.get(name) == 0 ? "none" : Quantity.count(runs.get(name)));
                     html.write("<td><code>%s</code></td></tr>", name);
                 });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     /// Writes the findings that did not fail a run.
@@ -222,50 +224,53 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return;
         }
         CampaignHtml.writeSectionHeading("Other findings", html);
-        html.raw("<div class=\"card\">");
-        var table = html.table("", report.unexpectedFindings()).focusable().numberColumns("Runs");
+        html.appendRaw("<div class=\"card\">");
+        var table =
+                html.startTable("", report.unexpectedFindings())
+                        .keyboardScrollable()
+                        .numberColumns("Runs");
         table.textColumns("Finding", "First occurrence");
         table.writeBody(
                 "",
                 seen -> {
                     var first = seen.getValue();
                     var sentence = Html.withFullStop(Quantity.inMilliseconds(first.sentence()));
-                    html.raw("<tr>");
+                    html.appendRaw("<tr>");
                     html.numberCell("Runs", Quantity.count(first.count()));
                     html.write("<td><code>%s</code></td>", seen.getKey());
                     html.write("<td>Seed %s: %s</td></tr>\n", first.seed(), sentence);
                 });
-        html.raw("\n<p class=\"note\">No expectation covers these findings, so ");
-        html.raw(
+        html.appendRaw("\n<p class=\"note\">No expectation covers these findings, so ");
+        html.appendRaw(
                 "they did not fail the runs. Use <code>--strict</code> to fail on"
                         + " them.</p></div>\n");
     }
 
     private static void writeBaseline(BaselineFailure baseline, Html html) {
-        html.raw("<div class=\"card\"><h3>Fails without faults</h3>\n<p>");
-        html.text(Quantity.inMilliseconds(baseline.finding()));
-        html.raw("</p>\n<p>To reproduce it, run ");
-        html.element("code", BaselineFailure.SCENARIO_FILE);
-        html.raw(" in this directory.</p></div>\n");
+        html.appendRaw("<div class=\"card\"><h3>Fails without faults</h3>\n<p>");
+        html.appendText(Quantity.inMilliseconds(baseline.finding()));
+        html.appendRaw("</p>\n<p>To reproduce it, run ");
+        html.appendElement("code", BaselineFailure.SCENARIO_FILE);
+        html.appendRaw(" in this directory.</p></div>\n");
     }
 
     private void writeGroup(Map.Entry<String, SearchSummary.Group> entry, Html html) {
         var group = entry.getValue();
         boolean isOpen = group.exitCode() == 2;
-        html.raw("<div class=\"card\"><h3><span class=\"badge ");
-        html.raw(isOpen ? "inconclusive" : "violated");
-        html.raw("\">");
-        html.text(Quantity.count(group.count(), "run"));
-        html.raw("</span> ");
-        html.element("code", entry.getKey());
-        html.raw("</h3>\n");
+        html.appendRaw("<div class=\"card\"><h3><span class=\"badge ");
+        html.appendRaw(isOpen ? "inconclusive" : "violated");
+        html.appendRaw("\">");
+        html.appendText(Quantity.count(group.count(), "run"));
+        html.appendRaw("</span> ");
+        html.appendElement("code", entry.getKey());
+        html.appendRaw("</h3>\n");
         var findings = new ArrayList<>(group.findings().entrySet());
-        html.raw("<p>First seen with seed <b>" + group.seed() + "</b>");
-        html.text(
+        html.appendRaw("<p>First seen with seed <b>" + group.seed() + "</b>");
+        html.appendText(
                 findings.isEmpty()
                         ? "."
                         : ": " + Quantity.inMilliseconds(findings.getFirst().getValue()));
-        html.raw("</p>\n");
+        html.appendRaw("</p>\n");
         Optional.ofNullable(report.causes().get(entry.getKey()))
                 .flatMap(SearchReport.Cause::line)
                 .ifPresent(line ->
@@ -273,48 +278,50 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                 "<p>Their common log line is %s:</p>\n<pre>%s</pre>\n",
                                 line.describeRarity(), line.text()));
         if (group.count() > 1) {
-            html.raw("<p>Seeds: ");
-            html.text(report.seedList(entry.getKey()).replace(",", ", "));
-            html.raw("</p>\n");
+            html.appendRaw("<p>Seeds: ");
+            html.appendText(report.formatSeeds(entry.getKey()).replace(",", ", "));
+            html.appendRaw("</p>\n");
         }
         if (findings.size() > 1) {
-            html.raw("<details><summary>");
-            html.text(Quantity.count(findings.size() - 1, "more finding") + " in that run");
-            html.raw("</summary><ul>");
+            html.appendRaw("<details><summary>");
+            html.appendText(Quantity.count(findings.size() - 1, "more finding") + " in that run");
+            html.appendRaw("</summary><ul>");
             for (var finding : findings.subList(1, findings.size())) {
-                html.raw("<li>");
-                html.element("code", finding.getKey());
-                html.text(": " + Quantity.inMilliseconds(finding.getValue()));
-                html.raw("</li>");
+                html.appendRaw("<li>");
+                html.appendElement("code", finding.getKey());
+                html.appendText(": " + Quantity.inMilliseconds(finding.getValue()));
+                html.appendRaw("</li>");
             }
-            html.raw("</ul></details>\n");
+            html.appendRaw("</ul></details>\n");
         }
         var page = FirstFailureReports.reportPath(group.seed());
         if (folder.filter(it -> Files.exists(it.resolve(page))).isPresent()) {
-            html.raw("<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
+            html.appendRaw(
+                    "<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
         }
         var run = report.replayCommand(group.seed());
         boolean hasFile = report.guided().isPresent() && progress.isEmpty();
         if (hasFile) {
             var file = GuidedScenarios.file(group.seed());
-            html.raw(
+            html.appendRaw(
                     "<p>To reproduce or shrink it, pass <a href=\"" + file + "\">" + file + "</a>");
-            html.raw(" to <code>faultline run</code> or <code>faultline shrink</code>.</p>\n");
+            html.appendRaw(
+                    " to <code>faultline run</code> or <code>faultline shrink</code>.</p>\n");
         } else {
             CampaignHtml.writeCommand("Reproduce", run, html);
         }
         var shrunk = report.shrunk().get(entry.getKey());
         if (shrunk != null) {
-            html.raw("<p>The smallest scenario with the same failure needs ");
-            html.text(shrunk.line());
-            html.raw(": <a href=\"");
-            html.raw(SearchReport.shrunkDirectory(group.seed()) + "/" + ShrinkPage.NAME);
-            html.raw("\">see what was removed</a>.</p>\n");
+            html.appendRaw("<p>The smallest scenario with the same failure needs ");
+            html.appendText(shrunk.line());
+            html.appendRaw(": <a href=\"");
+            html.appendRaw(SearchReport.shrunkDirectory(group.seed()) + "/" + ShrinkPage.NAME);
+            html.appendRaw("\">see what was removed</a>.</p>\n");
             CampaignHtml.writeCopyableText("Smallest scenario", shrunk.yaml(), html);
-        } else if (!hasFile && report.firstFailures().containsKey(entry.getKey())) {
+        } else if (!hasFile && report.firstFailingSeeds().containsKey(entry.getKey())) {
             CampaignHtml.writeCommand("Shrink", replaceCommand(run, "shrink"), html);
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     /// Rewrites a `run` command line to use another command.
@@ -323,18 +330,19 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     private void writeFeatures(GuidedResults guided, Html html) {
-        long runs = report.summary().runs();
+        long runs = report.summary().runCount();
         var features = new TreeMap<Long, Long>();
         guided.growth().forEach(step -> features.put(step.runs(), step.features()));
         CampaignHtml.writeSectionHeading("Coverage by number of runs", html);
-        html.raw("<figure class=\"card\"><figcaption>");
-        html.element("p", capitalise(guided.describeCoverage(runs)) + ".");
-        html.raw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
-        html.raw(new CoverageCurve(features, runs).svg() + "</div>");
-        html.raw(
+        html.appendRaw("<figure class=\"card\"><figcaption>");
+        html.appendElement("p", capitalise(guided.describeCoverage(runs)) + ".");
+        html.appendRaw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
+        html.appendRaw(new CoverageCurve(features, runs).toSvg() + "</div>");
+        html.appendRaw(
                 "<p class=\"note\">A feature is a kind of log line, file operation or connection,");
-        html.raw(" or two of these in succession. While the curve rises, more runs are likely to");
-        html.raw(" reach new behaviour.</p></figure>\n");
+        html.appendRaw(
+                " or two of these in succession. While the curve rises, more runs are likely to");
+        html.appendRaw(" reach new behaviour.</p></figure>\n");
     }
 
     private void writeCoverage(Html html) {
@@ -343,82 +351,85 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var kinds = new TreeSet<>(coverage.runs().keySet());
         kinds.addAll(never.keySet());
         CampaignHtml.writeSectionHeading("Fault coverage by recovery phase", html);
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         if (kinds.isEmpty()) {
-            html.raw("<p>No faults were planned, so none overlapped a recovery.</p></div>\n");
+            html.appendRaw("<p>No faults were planned, so none overlapped a recovery.</p></div>\n");
             return;
         }
-        html.raw(
+        html.appendRaw(
                 "<p class=\"look\"><b>What to look for.</b> Each cell counts the runs in which a"
                         + " kind of fault ");
-        html.raw("was active during a recovery phase. A pair marked <b>never</b> was not ");
-        html.raw("tested.</p>\n");
-        var table = html.matrix(kinds).cornerCell().columns(Coverage.phases());
+        html.appendRaw("was active during a recovery phase. A pair marked <b>never</b> was not ");
+        html.appendRaw("tested.</p>\n");
+        var table = html.matrix(kinds).cornerCell().matrixColumns(Coverage.phases());
         table.writeRows(kind -> {
-            html.rowHeading(kind);
+            html.appendRowHeading(kind);
             for (var phase : Coverage.phases()) {
                 long runs =
                         coverage.runs().getOrDefault(kind, new TreeMap<>()).getOrDefault(phase, 0L);
-                double share = (double) runs / Math.max(1, report.summary().runs());
+                double share = (double) runs / Math.max(1, report.summary().runCount());
                 var shade = runs == 0 ? "no" : CampaignHtml.shadeClass(share);
-                html.cell(shade, runs == 0 ? "never" : Quantity.count(runs));
+                html.appendCell(shade, runs == 0 ? "never" : Quantity.count(runs));
             }
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeGrowth(Html html) {
         CampaignHtml.writeSectionHeading("New findings by seed", html);
-        html.raw("<div class=\"card\">");
-        html.element("p", outlook());
+        html.appendRaw("<div class=\"card\">");
+        html.appendElement("p", describeValueOfMoreSeeds());
         var news = report.news();
         if (news.isEmpty()) {
-            html.raw("</div>\n");
+            html.appendRaw("</div>\n");
             return;
         }
         long ways = signatureCount(Long.MAX_VALUE);
         long meetings = overlapCount(Long.MAX_VALUE);
         long known = -1;
         var shown = new ArrayList<Long>();
-        for (long runs : milestones(report.summary().runs())) {
+        for (long runs : runCountMilestones(report.summary().runCount())) {
             if (signatureCount(runs) + overlapCount(runs) != known
-                    || runs >= report.summary().runs()) {
+                    || runs >= report.summary().runCount()) {
                 shown.add(runs); // It has a new finding, or is the last row.
             }
             known = signatureCount(runs) + overlapCount(runs);
         }
-        var table = html.table("numbers growth", shown).numberColumns("Seeds", "Distinct failures");
+        var table =
+                html.startTable("numbers growth", shown)
+                        .numberColumns("Seeds", "Distinct failures");
         table.textColumns("").numberColumns("Fault–phase pairs").textColumns("");
         table.writeRows(runs -> {
             html.numberCell("Seeds", Quantity.count(runs));
             writeGrowthCells("Distinct failures", signatureCount(runs), ways, html);
             writeGrowthCells("Fault–phase pairs", overlapCount(runs), meetings, html);
         });
-        html.raw("\n<details><summary>All new findings</summary>");
+        html.appendRaw("\n<details><summary>All new findings</summary>");
         var first = news.subList(0, Math.min(MAX_DISCOVERIES, news.size()));
-        var findings = html.table("numbers", first).numberColumns("Seed").textColumns("New");
+        var findings = html.startTable("numbers", first).numberColumns("Seed").textColumns("New");
         findings.writeRows(one -> {
             html.numberCell("Seed", Long.toString(one.seed()));
             var all = new ArrayList<>(one.meetings());
             if (!one.signature().isEmpty()) {
                 all.addFirst(one.signature());
             }
-            html.element("td", String.join("; ", all));
+            html.appendElement("td", String.join("; ", all));
         });
         if (news.size() > MAX_DISCOVERIES) {
-            html.element("p", "… and " + Quantity.count(news.size() - MAX_DISCOVERIES) + " more.");
+            html.appendElement(
+                    "p", "… and " + Quantity.count(news.size() - MAX_DISCOVERIES) + " more.");
         }
-        html.raw("</details></div>\n");
+        html.appendRaw("</details></div>\n");
     }
 
     private static void writeGrowthCells(String column, long number, long all, Html html) {
         html.numberCell(column, Quantity.count(number));
-        html.cell(() -> CampaignHtml.writeBar(all == 0 ? 0 : (double) number / all, html));
+        html.appendCell(() -> CampaignHtml.writeBar(all == 0 ? 0 : (double) number / all, html));
     }
 
-    private String outlook() {
+    private String describeValueOfMoreSeeds() {
         var news = report.news();
-        long runs = report.summary().runs();
+        long runs = report.summary().runCount();
         if (news.isEmpty()) {
             return runs == 0 ? "Nothing was run." : "No seed found anything new.";
         }
@@ -443,7 +454,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     /// 1, 2, 5, 10, 20, … and the last.
-    private static List<Long> milestones(long last) {
+    private static List<Long> runCountMilestones(long last) {
         var milestones = new ArrayList<Long>();
         for (long power = 1; power < last; power *= 10) {
             for (long digit : new long[] {1, 2, 5}) {

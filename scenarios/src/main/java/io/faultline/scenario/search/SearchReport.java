@@ -106,23 +106,23 @@ public record SearchReport(
                 search.isUntestable() ? Campaign.Ending.BASELINE : ending,
                 version,
                 new TreeMap<>(),
-                grouping.seeds(),
-                search.baseline(),
+                grouping.seedsByGroup(),
+                search.baselineFailure(),
                 search.guidedResults(),
-                grouping.causes());
+                grouping.causesByGroup());
     }
 
     /// The exit code of the search. A violation without faults counts even if no seed shows it.
     public int exitCode() {
-        return withBaseline(summary.exitCode());
+        return exitCodeWithBaseline(summary.exitCode());
     }
 
     /// The exit code of the search if vacuous runs are allowed.
     public int exitCodeAllowingVacuous() {
-        return withBaseline(summary.exitCodeAllowingVacuous());
+        return exitCodeWithBaseline(summary.exitCodeAllowingVacuous());
     }
 
-    private int withBaseline(int code) {
+    private int exitCodeWithBaseline(int code) {
         return isViolatedWithoutFaults() ? RunRecord.worse(code, 1) : code;
     }
 
@@ -132,11 +132,11 @@ public record SearchReport(
 
     /// Whether a seed has failed, or a run without faults has violated a check.
     public boolean hasFailures() {
-        return summary.failures() > 0 || isViolatedWithoutFaults();
+        return summary.failureCount() > 0 || isViolatedWithoutFaults();
     }
 
     /// The seeds of a signature in `--seeds` syntax, truncated if there are many.
-    String seedList(String signature) {
+    String formatSeeds(String signature) {
         var all = failingSeeds.get(signature);
         if (all.ranges().size() <= MAX_SEED_RANGES) {
             return all.toString();
@@ -147,9 +147,9 @@ public record SearchReport(
 
     /// The seed of the first failure of each signature, most severe first. Omits runs that cannot
     /// be shrunk: inconclusive runs, nondeterministic runs, and runs that left no result.
-    public SequencedMap<String, Long> firstFailures() {
+    public SequencedMap<String, Long> firstFailingSeeds() {
         var seeds = new LinkedHashMap<String, Long>();
-        groups().stream()
+        failureGroups().stream()
                 .filter(group ->
                         !List.of(2, RunRecord.NOT_REPEATABLE).contains(group.getValue().exitCode()))
                 .filter(group -> !group.getValue().fingerprint().equals(RunRecord.NOTHING))
@@ -166,13 +166,13 @@ public record SearchReport(
     /// biased (the search was guided, or stopped because of its findings), no run was conclusive,
     /// or all runs were identical.
     public Optional<Confidence> failureProbability() {
-        long conclusive = summary.runs() - summary.runs(2);
+        long conclusive = summary.runCount() - summary.runCount(2);
         boolean unbiased =
                 guided.isEmpty()
                         && ending != Campaign.Ending.FAILURES
                         && ending != Campaign.Ending.STABLE;
         return unbiased && conclusive > 0 && !summary.areRunsIdentical()
-                ? Optional.of(Confidence.ofShare(summary.failures(), conclusive))
+                ? Optional.of(Confidence.ofShare(summary.failureCount(), conclusive))
                 : Optional.empty();
     }
 
@@ -193,11 +193,11 @@ public record SearchReport(
     }
 
     /// The kinds of fault that the swarm of programs may generate, and that took effect in no run.
-    List<String> unexercisedKinds() {
+    List<String> unexercisedFaultKinds() {
         var scenario = plan.scenario();
         return scenario
                 .swarm()
-                .filter(_ -> scenario.system().isBlackBox() && summary.runs() > 0)
+                .filter(_ -> scenario.system().isBlackBox() && summary.runCount() > 0)
                 .stream()
                 .flatMap(swarm -> swarm.generated(scenario).stream())
                 .filter(kind -> !summary.coverage().runs().containsKey(kind))
@@ -205,7 +205,7 @@ public record SearchReport(
     }
 
     /// The failure groups, ordered by severity and then by size.
-    List<Map.Entry<String, SearchSummary.Group>> groups() {
+    List<Map.Entry<String, SearchSummary.Group>> failureGroups() {
         return summary.groups().entrySet().stream()
                 .sorted(
                         Comparator.<Map.Entry<String, SearchSummary.Group>>comparingInt(
@@ -253,7 +253,9 @@ public record SearchReport(
 
     /// The scenario of a reported run.
     Scenario scenario(long seed) {
-        return guided.map(it -> GuidedScenarios.apply(plan.scenario(), it.settings().get(seed)))
+        return guided.map(it ->
+                        GuidedScenarios.withGuidedSettings(
+                                plan.scenario(), it.settings().get(seed)))
                 .orElseGet(() -> plan.scenario().withSeed(seed));
     }
 
@@ -266,13 +268,13 @@ public record SearchReport(
     public String json() {
         var runs =
                 new JsonObject()
-                        .with("all", summary.runs())
-                        .with("clean", summary.runs(0))
-                        .with("failed", summary.failures())
-                        .with("inconclusive", summary.runs(2))
+                        .with("all", summary.runCount())
+                        .with("clean", summary.runCount(0))
+                        .with("failed", summary.failureCount())
+                        .with("inconclusive", summary.runCount(2))
                         .with("vacuous", summary.vacuous())
                         .with("madeTwice", summary.twice())
-                        .with("notRepeatable", summary.runs(RunRecord.NOT_REPEATABLE));
+                        .with("notRepeatable", summary.runCount(RunRecord.NOT_REPEATABLE));
         var json =
                 new JsonObject()
                         .with("schemaVersion", SCHEMA_VERSION)
@@ -283,15 +285,16 @@ public record SearchReport(
                         .with("passed", exitCode() == 0 && ending != Campaign.Ending.INTERRUPTED)
                         .with("exitCode", exitCode())
                         .with("runs", runs)
-                        .with("impact", summary.impact().json())
+                        .with("impact", summary.impact().toJson())
                         .with(
                                 "groups",
-                                groups().stream().map(it -> json(it.getKey(), it.getValue())))
+                                failureGroups().stream()
+                                        .map(it -> json(it.getKey(), it.getValue())))
                         .with(
                                 "found",
                                 unexpectedFindings().stream()
                                         .map(it -> json(it.getKey(), it.getValue())))
-                        .with("assertions", summary.assertions().json())
+                        .with("assertions", summary.assertions().toJson())
                         .with(
                                 "failureProbability",
                                 failureProbability()
@@ -300,19 +303,19 @@ public record SearchReport(
                                                         .with("confidence", 0.95)
                                                         .with("low", it.low())
                                                         .with("high", it.high())))
-                        .with("coverage", coverage())
+                        .with("coverage", coverageJson())
                         .with("metrics", JsonResult.measurements(summary.measurements()))
                         .with("withoutFaults", baseline.map(SearchReport::json));
         return guided.map(it -> json.with("guided", it.json())).orElse(json).toIndentedJson();
     }
 
-    private JsonObject coverage() {
+    private JsonObject coverageJson() {
         var json =
                 new JsonObject()
                         .with("runs", summary.coverage().runs())
                         .with("never", uncoveredPhasesByFault());
         return plan.scenario().system().isBlackBox()
-                ? json.with("notExercised", unexercisedKinds())
+                ? json.with("notExercised", unexercisedFaultKinds())
                 : json;
     }
 
@@ -364,19 +367,19 @@ public record SearchReport(
         lines.add(headline().status() + "  " + headline().details());
         lines.add("");
         summary.impact()
-                .table(summary.runs())
+                .toTable(summary.runCount())
                 .ifPresent(table -> {
-                    lines.addAll(table.lines(MAX_FAULTS_SHOWN, "summary.html"));
+                    lines.addAll(table.terminalLines(MAX_FAULTS_SHOWN, "summary.html"));
                     lines.add("");
                 });
         lines.add("seeds          " + describeSeeds());
         lines.add(
                 "runs           %s clean, %s failed, %s inconclusive"
                         .formatted(
-                                Quantity.count(summary.runs(0)),
-                                Quantity.count(summary.failures()),
-                                Quantity.count(summary.runs(2))));
-        long different = summary.runs(RunRecord.NOT_REPEATABLE);
+                                Quantity.count(summary.runCount(0)),
+                                Quantity.count(summary.failureCount()),
+                                Quantity.count(summary.runCount(2))));
+        long different = summary.runCount(RunRecord.NOT_REPEATABLE);
         lines.add(
                 "determinism    "
                         + (different == 0
@@ -385,11 +388,12 @@ public record SearchReport(
                         + (wereFailuresRerun()
                                 ? "; the first failure of each kind was rerun in a fresh JVM"
                                 : ""));
-        if (!unexercisedKinds().isEmpty()) {
-            lines.add("not exercised  " + String.join(", ", unexercisedKinds()));
+        if (!unexercisedFaultKinds().isEmpty()) {
+            lines.add("not exercised  " + String.join(", ", unexercisedFaultKinds()));
         }
         summary.assertions().summary().ifPresent(it -> lines.add("assertions     " + it));
-        guided.ifPresent(it -> lines.add("coverage       " + it.describeCoverage(summary.runs())));
+        guided.ifPresent(
+                it -> lines.add("coverage       " + it.describeCoverage(summary.runCount())));
         lines.add("failure rate   " + describeFailureProbability());
         if (!uncoveredPhasesByFault().isEmpty()) {
             lines.add("never overlapped: " + describeMissingOverlaps());
@@ -400,9 +404,9 @@ public record SearchReport(
                     (it.isViolation() ? "violated" : "inconclusive")
                             + " without faults, in "
                             + BaselineFailure.SCENARIO_FILE);
-            lines.add(seedLine(it.scenario().seed(), truncate(it.finding(), true)));
+            lines.add(findingWithSeed(it.scenario().seed(), truncate(it.finding(), true)));
         });
-        for (var entry : groups()) {
+        for (var entry : failureGroups()) {
             var group = entry.getValue();
             lines.add("");
             lines.add(Quantity.count(group.count()) + " × " + entry.getKey());
@@ -410,7 +414,7 @@ public record SearchReport(
                     .limit(1)
                     .forEach(finding ->
                             lines.add(
-                                    seedLine(
+                                    findingWithSeed(
                                             group.seed(),
                                             truncate(
                                                     finding.getValue(),
@@ -418,9 +422,9 @@ public record SearchReport(
                                                             || new Signature(entry.getKey())
                                                                     .isProvisional()))));
             Optional.ofNullable(causes.get(entry.getKey()))
-                    .ifPresent(it -> lines.addAll(lines(it)));
+                    .ifPresent(it -> lines.addAll(describeCause(it)));
             if (group.count() > 1) {
-                lines.add("    seeds:     " + seedList(entry.getKey()));
+                lines.add("    seeds:     " + formatSeeds(entry.getKey()));
             }
             lines.add("    " + reproductionHint(group.seed(), directory));
             if (shrunk.containsKey(entry.getKey())) {
@@ -449,7 +453,7 @@ public record SearchReport(
         return String.join("\n", lines) + "\n";
     }
 
-    private static List<String> lines(Cause cause) {
+    private static List<String> describeCause(Cause cause) {
         if (cause.line().isEmpty()) {
             return List.of("    log line:  none that is common here and rare in passing runs");
         }
@@ -461,7 +465,7 @@ public record SearchReport(
     }
 
     /// A finding with its seed, which some findings already begin with.
-    private static String seedLine(long seed, String finding) {
+    private static String findingWithSeed(long seed, String finding) {
         var name = "seed " + seed;
         return "    " + (finding.startsWith(name + " ") ? finding : name + ": " + finding);
     }
@@ -469,7 +473,7 @@ public record SearchReport(
     /// Whether the first failures were rerun in a fresh JVM. Earlier releases did not do this.
     private boolean wereFailuresRerun() {
         return plan.scenario().system().isBlackBox()
-                && !firstFailures().isEmpty()
+                && !firstFailingSeeds().isEmpty()
                 && VersionStamp.parse(version).versions().size() == 1;
     }
 
@@ -515,22 +519,23 @@ public record SearchReport(
                     "%s, only %s of %s"
                             .formatted(
                                     name,
-                                    Quantity.count(summary.runs()),
+                                    Quantity.count(summary.runCount()),
                                     Quantity.count(all, "seed")));
         }
-        return new Headline(verdict, name + (isOneSeed() ? ", one seed only" : ""));
+        return new Headline(verdict, name + (hasSingleSeed() ? ", one seed only" : ""));
     }
 
-    private boolean isOneSeed() {
-        return plan.seeds().count() == 1 && summary.runs() == 1;
+    private boolean hasSingleSeed() {
+        return plan.seeds().count() == 1 && summary.runCount() == 1;
     }
 
     /// Describes the seeds that were run. A bare number in `--seeds` is one seed, which may not be
     /// what the user meant.
     String describeSeeds() {
-        if (!isOneSeed()) {
+        if (!hasSingleSeed()) {
             return "%s (%s counted): %s"
-                    .formatted(plan.seeds(), Quantity.count(summary.runs()), ending.description());
+                    .formatted(
+                            plan.seeds(), Quantity.count(summary.runCount()), ending.description());
         }
         long seed = plan.seeds().iterator().next();
         var one = "only seed " + seed + " was run";
@@ -548,7 +553,7 @@ public record SearchReport(
                 .orElse(
                         summary.areRunsIdentical()
                                 ? IDENTICAL_RUNS_MESSAGE
-                                : summary.runs() == summary.runs(2)
+                                : summary.runCount() == summary.runCount(2)
                                         ? "unknown, because no run was conclusive"
                                         : "not estimated, because the search stopped based on its"
                                                 + " findings");
@@ -556,10 +561,10 @@ public record SearchReport(
 
     private String formatInterval(Confidence bounds) {
         var ends = bounds.percent();
-        if (summary.failures() == 0) {
+        if (summary.failureCount() == 0) {
             return "%s: fewer than %s fail, at 95 %% confidence"
                     .formatted(
-                            Quantity.count(summary.runs(0), "clean independent seed"),
+                            Quantity.count(summary.runCount(0), "clean independent seed"),
                             ends.getLast());
         }
         return bounds.high() == 1

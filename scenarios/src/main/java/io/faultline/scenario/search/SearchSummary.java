@@ -163,8 +163,8 @@ public record SearchSummary(
                 groups,
                 found,
                 coverage.merge(other.coverage),
-                merged(List.of(this, other), SearchSummary::measurements, Measurement::merge),
-                merged(List.of(this, other), SearchSummary::spreads, MetricDistribution::merge),
+                mergeByKey(List.of(this, other), SearchSummary::measurements, Measurement::merge),
+                mergeByKey(List.of(this, other), SearchSummary::spreads, MetricDistribution::merge),
                 vacuous + other.vacuous,
                 twice + other.twice,
                 mergeFingerprints(fingerprints, other.fingerprints),
@@ -183,7 +183,7 @@ public record SearchSummary(
 
     /// Whether there are several runs and all have the same fingerprint, so the seed has no effect.
     public boolean areRunsIdentical() {
-        return runs() > 1
+        return runCount() > 1
                 && fingerprints.size() == 1
                 && !fingerprints.first().equals(RunRecord.NOTHING);
     }
@@ -208,14 +208,14 @@ public record SearchSummary(
         return RecordCopier.in(
                 this,
                 "measurements",
-                merged(all, SearchSummary::measurements, Measurement::merge),
+                mergeByKey(all, SearchSummary::measurements, Measurement::merge),
                 "spreads",
-                merged(all, SearchSummary::spreads, MetricDistribution::merge),
+                mergeByKey(all, SearchSummary::spreads, MetricDistribution::merge),
                 "impact",
                 ImpactDistribution.merge(all.stream().map(SearchSummary::impact).toList()));
     }
 
-    private static <T> SequencedMap<String, T> merged(
+    private static <T> SequencedMap<String, T> mergeByKey(
             List<SearchSummary> summaries,
             Function<SearchSummary, SequencedMap<String, T>> part,
             Function<List<T>, T> merge) {
@@ -231,18 +231,18 @@ public record SearchSummary(
         return merged;
     }
 
-    public long runs() {
+    public long runCount() {
         return exitCodes.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /// How many runs ended with an exit code.
-    public long runs(int exitCode) {
+    public long runCount(int exitCode) {
         return exitCodes.getOrDefault(exitCode, 0L);
     }
 
     /// How many runs failed: neither clean nor inconclusive.
-    public long failures() {
-        return runs() - runs(0) - runs(2);
+    public long failureCount() {
+        return runCount() - runCount(0) - runCount(2);
     }
 
     /// The exit code of all runs together; 2 if there were none, or if none satisfied an assertion.
@@ -254,7 +254,7 @@ public record SearchSummary(
     /// The combined exit code if vacuous runs are allowed; 2 if there were no runs.
     public int exitCodeAllowingVacuous() {
         return exitCodes.keySet().stream()
-                .map(code -> code == 2 && runs(2) == vacuous ? 0 : code)
+                .map(code -> code == 2 && runCount(2) == vacuous ? 0 : code)
                 .reduce(RunRecord::worse)
                 .orElse(2);
     }

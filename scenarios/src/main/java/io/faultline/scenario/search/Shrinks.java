@@ -28,7 +28,7 @@ public record Shrinks(LocalEngine engine, Duration budget) {
     /// The report with what the failures in it were shrunk to. Those for which no time was left are
     /// not shrunk.
     public SearchReport of(SearchReport report) {
-        var failures = report.firstFailures();
+        var failures = report.firstFailingSeeds();
         long end = System.nanoTime() + budget.toNanos();
         var left = new AtomicInteger(failures.size());
         var shrunk = new TreeMap<String, Future<Optional<Shrink.Shrunk>>>();

@@ -25,7 +25,7 @@ final class ClientGate implements SocketFilter {
     private final Sockets network;
     private final int port;
     private final Supplier<LoginInterceptor> loginInterceptors;
-    private final UnaryOperator<TcpCalls> tap;
+    private final UnaryOperator<TcpCalls> trafficTap;
     private final Provisioner provisioner;
     private final ClusterSetup cluster;
 
@@ -41,12 +41,12 @@ final class ClientGate implements SocketFilter {
             boolean isFirstStart,
             Supplier<LoginInterceptor> loginInterceptors,
             List<LoginInterceptor.Provision> clusterSetup,
-            UnaryOperator<TcpCalls> tap,
+            UnaryOperator<TcpCalls> trafficTap,
             Consumer<Runnable> later) {
         this.network = network;
         this.port = port;
         this.loginInterceptors = loginInterceptors;
-        this.tap = tap;
+        this.trafficTap = trafficTap;
         provisioner = new Provisioner(network, port, later);
         cluster = new ClusterSetup(provisioner, clusterSetup);
         if (isFirstStart) {
@@ -90,9 +90,12 @@ final class ClientGate implements SocketFilter {
         @Override
         public TcpCalls accept() {
             var accepted = holdingListener == this ? null : super.accept();
-            return accepted == null || localAddress().port() != port || provisioner.owns(accepted)
+            return accepted == null
+                            || localAddress().port() != port
+                            || provisioner.isAdminSession(accepted)
                     ? accepted
-                    : tap.apply(new LoginSocket(accepted, loginInterceptors.get(), provisioner));
+                    : trafficTap.apply(
+                            new LoginSocket(accepted, loginInterceptors.get(), provisioner));
         }
     }
 

@@ -15,34 +15,34 @@ final class ClusterSetup {
     private static final long MAX_RETRY_DELAY_NANOS = 2_000_000_000;
 
     private final Provisioner provisioner;
-    private final Deque<LoginInterceptor.Provision> requests;
-    private long delay = INITIAL_RETRY_DELAY_NANOS;
+    private final Deque<LoginInterceptor.Provision> pendingRequests;
+    private long retryDelayNanos = INITIAL_RETRY_DELAY_NANOS;
 
     /// [Long#MAX_VALUE] while a request is in progress.
     private long nextRequestTime;
 
-    ClusterSetup(Provisioner provisioner, List<LoginInterceptor.Provision> requests) {
+    ClusterSetup(Provisioner provisioner, List<LoginInterceptor.Provision> pendingRequests) {
         this.provisioner = provisioner;
-        this.requests = new ArrayDeque<>(requests);
+        this.pendingRequests = new ArrayDeque<>(pendingRequests);
     }
 
     /// Sends the next request, if it is due. A server is idle many times a second.
     void onServerIdle() {
-        if (requests.isEmpty() || Kronos.currentTime() < nextRequestTime) {
+        if (pendingRequests.isEmpty() || Kronos.currentTime() < nextRequestTime) {
             return;
         }
         nextRequestTime = Long.MAX_VALUE;
         provisioner.provision(
-                requests.getFirst(),
+                pendingRequests.getFirst(),
                 refusal -> {
                     if (refusal.isEmpty()) {
-                        requests.removeFirst();
+                        pendingRequests.removeFirst();
                     }
-                    delay =
+                    retryDelayNanos =
                             refusal.isEmpty()
                                     ? INITIAL_RETRY_DELAY_NANOS
-                                    : Math.min(2 * delay, MAX_RETRY_DELAY_NANOS);
-                    nextRequestTime = Kronos.currentTime() + delay;
+                                    : Math.min(2 * retryDelayNanos, MAX_RETRY_DELAY_NANOS);
+                    nextRequestTime = Kronos.currentTime() + retryDelayNanos;
                 });
     }
 }

@@ -22,7 +22,7 @@ public record ContainerServer(
     /// that nothing else needs tells an image with another name.
     public Optional<ServiceKind> kind() {
         return kindFromImageName.or(() ->
-                variable(
+                firstSetVariable(
                                 "MYSQL_ROOT_PASSWORD",
                                 "MARIADB_ROOT_PASSWORD",
                                 "MYSQL_ALLOW_EMPTY_PASSWORD",
@@ -36,19 +36,21 @@ public record ContainerServer(
             case POSTGRES ->
                     List.of(
                             new Account(
-                                    variable("POSTGRES_USER", "POSTGRESQL_USERNAME")
+                                    firstSetVariable("POSTGRES_USER", "POSTGRESQL_USERNAME")
                                             .orElse("postgres"),
-                                    variable("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")));
+                                    firstSetVariable("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")));
             case MARIADB -> {
                 var root =
                         new Account(
-                                "root", variable("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD"));
+                                "root",
+                                firstSetVariable("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD"));
                 var user =
-                        variable("MARIADB_USER", "MYSQL_USER")
+                        firstSetVariable("MARIADB_USER", "MYSQL_USER")
                                 .map(it ->
                                         new Account(
                                                 it,
-                                                variable("MARIADB_PASSWORD", "MYSQL_PASSWORD")));
+                                                firstSetVariable(
+                                                        "MARIADB_PASSWORD", "MYSQL_PASSWORD")));
                 yield Stream.concat(
                                 Stream.of(root)
                                         .filter(it -> it.password.isPresent() || user.isEmpty()),
@@ -56,21 +58,22 @@ public record ContainerServer(
                         .toList();
             }
             case MONGODB ->
-                    variable("MONGO_INITDB_ROOT_USERNAME")
-                            .map(it -> new Account(it, variable("MONGO_INITDB_ROOT_PASSWORD")))
+                    firstSetVariable("MONGO_INITDB_ROOT_USERNAME")
+                            .map(it ->
+                                    new Account(it, firstSetVariable("MONGO_INITDB_ROOT_PASSWORD")))
                             .stream()
                             .toList();
-            case REDIS -> List.of(new Account("default", requiredPassword()));
+            case REDIS -> List.of(new Account("default", redisPasswordOption()));
             case KAFKA, ZOOKEEPER, ETCD -> List.of();
         };
     }
 
-    private Optional<String> requiredPassword() {
+    private Optional<String> redisPasswordOption() {
         int at = command.indexOf("--requirepass");
         return at < 0 ? Optional.empty() : command.stream().skip(at + 1).findFirst();
     }
 
-    private Optional<String> variable(String... names) {
+    private Optional<String> firstSetVariable(String... names) {
         return Stream.of(names)
                 .map(environment::get)
                 .filter(it -> it != null && !it.isEmpty())

@@ -20,7 +20,8 @@ final class EtcdLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
+    Map<String, String> defaultSettings(
+            ServerInstallation installation, String host, List<String> hosts) {
         return orderedSettings(
                 "name",
                 host,
@@ -33,25 +34,25 @@ final class EtcdLaunch extends NativeServer {
                 "listen-peer-urls",
                 "http://0.0.0.0:2380",
                 "initial-advertise-peer-urls",
-                peer(host),
+                peerUrl(host),
                 "initial-cluster",
-                hosts.stream().map(it -> it + "=" + peer(it)).collect(Collectors.joining(",")));
+                hosts.stream().map(it -> it + "=" + peerUrl(it)).collect(Collectors.joining(",")));
     }
 
     @Override
-    public Optional<Map.Entry<String, RoleRule>> role() {
-        return role(
+    public Optional<Map.Entry<String, RoleRule>> writerRole() {
+        return writerRole(
                 "leader",
                 " became leader at term ",
                 Optional.of(" became (follower|pre-candidate|candidate) at term "));
     }
 
-    private static String peer(String host) {
+    private static String peerUrl(String host) {
         return "http://" + host + ":2380";
     }
 
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
-        return withOptions(installation, settings);
+        return commandWithOptions(installation, settings);
     }
 }

@@ -7,7 +7,7 @@ import io.faultline.linux.TcpInfo;
 /// A base class for decorators of a simulated TCP socket: forwards every call to a delegate unless
 /// a subclass overrides it.
 abstract class ForwardingSocket implements TcpCalls {
-    private Runnable watcher = () -> {};
+    private Runnable readinessListener = () -> {};
     private TcpCalls delegate;
 
     ForwardingSocket(TcpCalls delegate) {
@@ -18,16 +18,16 @@ abstract class ForwardingSocket implements TcpCalls {
     final void replaceDelegate(TcpCalls other) {
         delegate.close();
         delegate = other;
-        other.addReadinessListener(watcher);
+        other.addReadinessListener(readinessListener);
     }
 
     final void notifyWatcher() {
-        watcher.run();
+        readinessListener.run();
     }
 
     @Override
     public void addReadinessListener(Runnable changed) {
-        watcher = changed;
+        readinessListener = changed;
         delegate.addReadinessListener(changed);
     }
 

@@ -50,7 +50,7 @@ final class KafkaLaunch {
         return new ServiceLaunch(
                 KafkaStarter.class.getName(),
                 List.of(CONFIG_FILE),
-                Map.of(ServiceLaunch.LOG_LEVEL, "error"),
+                Map.of(ServiceLaunch.LOG_LEVEL_PROPERTY, "error"),
                 Map.of(CONFIG_FILE, settings + ServiceLaunch.formatProperties(overrides)));
     }
 }

@@ -8,21 +8,25 @@ import java.util.Optional;
 @FunctionalInterface
 interface LoginInterceptor {
     /// Forwards all bytes unchanged.
-    LoginInterceptor PASS_THROUGH = received -> Optional.of(Step.last(received));
+    LoginInterceptor PASS_THROUGH = received -> Optional.of(Step.forwardAllAndFinish(received));
 
     /// Processes the next message.
     ///
     /// @param received the client's bytes that no earlier step has consumed
     /// @return empty if the bytes do not contain a complete message yet
-    Optional<Step> next(byte[] received);
+    Optional<Step> processNextMessage(byte[] received);
 
     /// The handling of one client message.
     ///
-    /// @param forwarded the bytes that the server reads instead of the message
+    /// @param forwardedBytes the bytes that the server reads instead of the message
     /// @param provision a user or database to create before the server reads those bytes
-    /// @param isLast whether all later bytes pass without inspection
-    record Step(int consumed, byte[] forwarded, Optional<Provision> provision, boolean isLast) {
-        static Step last(byte[] received) {
+    /// @param endsInterception whether all later bytes pass without inspection
+    record Step(
+            int consumedByteCount,
+            byte[] forwardedBytes,
+            Optional<Provision> provision,
+            boolean endsInterception) {
+        static Step forwardAllAndFinish(byte[] received) {
             return new Step(received.length, received, Optional.empty(), true);
         }
     }
@@ -30,7 +34,7 @@ interface LoginInterceptor {
     /// Creates a user, a database or a cluster, in a separate administrator session.
     interface Provision {
         /// All client messages of the session, including any that ends it.
-        byte[] request();
+        byte[] requestBytes();
 
         /// Whether the session is over, although the server has not closed it.
         default boolean isResponseComplete(byte[] response) {
@@ -39,6 +43,6 @@ interface LoginInterceptor {
 
         /// @param response everything that the server sent in the session
         /// @return if the session failed, the error to send to the client before disconnecting it
-        Optional<byte[]> refusal(byte[] response);
+        Optional<byte[]> errorForClient(byte[] response);
     }
 }

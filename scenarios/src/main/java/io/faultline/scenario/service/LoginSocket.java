@@ -11,40 +11,40 @@ import java.util.Optional;
 /// messages through a [LoginInterceptor], and withholds them from the server until the
 /// [Provisioner] has created the requested user or database.
 final class LoginSocket extends ForwardingSocket {
-    private final LoginInterceptor login;
+    private final LoginInterceptor interceptor;
     private final Provisioner provisioner;
     private byte[] uninspectedBytes = {};
     private ByteBuffer releasedBytes = ByteBuffer.allocate(0);
     private boolean isLoggingIn = true;
-    private boolean isHeld;
+    private boolean isAwaitingProvision;
     private boolean isRefused;
     private boolean isClosed;
 
-    LoginSocket(TcpCalls socket, LoginInterceptor login, Provisioner provisioner) {
+    LoginSocket(TcpCalls socket, LoginInterceptor interceptor, Provisioner provisioner) {
         super(socket);
-        this.login = login;
+        this.interceptor = interceptor;
         this.provisioner = provisioner;
     }
 
     @Override
     public int readyEvents() {
-        return isHeld
-                ? OUT
-                : super.readyEvents() | (releasedBytes.hasRemaining() || isRefused ? IN : 0);
+        return isAwaitingProvision
+                ? POLLOUT
+                : super.readyEvents() | (releasedBytes.hasRemaining() || isRefused ? POLLIN : 0);
     }
 
     @Override
     public int available() {
-        return isHeld || isRefused ? 0 : releasedBytes.remaining() + super.available();
+        return isAwaitingProvision || isRefused ? 0 : releasedBytes.remaining() + super.available();
     }
 
     @Override
     public int read(byte[] to, int offset, int length) {
         if (isLoggingIn) {
-            inspect();
+            processLoginMessages();
         }
-        if (isHeld || isRefused) {
-            return isHeld ? -Errno.EAGAIN : 0;
+        if (isAwaitingProvision || isRefused) {
+            return isAwaitingProvision ? -Errno.EAGAIN : 0;
         }
         if (!releasedBytes.hasRemaining()) {
             return super.read(to, offset, length);
@@ -54,14 +54,14 @@ final class LoginSocket extends ForwardingSocket {
         return count;
     }
 
-    private void inspect() {
+    private void processLoginMessages() {
         int known = uninspectedBytes.length;
         uninspectedBytes = Arrays.copyOf(uninspectedBytes, known + super.available());
         if (uninspectedBytes.length > known) {
             super.read(uninspectedBytes, known, uninspectedBytes.length - known);
         }
         while (isLoggingIn && uninspectedBytes.length > 0) {
-            var step = login.next(uninspectedBytes);
+            var step = interceptor.processNextMessage(uninspectedBytes);
             if (step.isEmpty()) {
                 return;
             }
@@ -71,23 +71,24 @@ final class LoginSocket extends ForwardingSocket {
 
     private void applyStep(LoginInterceptor.Step step) {
         uninspectedBytes =
-                Arrays.copyOfRange(uninspectedBytes, step.consumed(), uninspectedBytes.length);
+                Arrays.copyOfRange(
+                        uninspectedBytes, step.consumedByteCount(), uninspectedBytes.length);
         releasedBytes =
-                ByteBuffer.allocate(releasedBytes.remaining() + step.forwarded().length)
+                ByteBuffer.allocate(releasedBytes.remaining() + step.forwardedBytes().length)
                         .put(releasedBytes)
-                        .put(step.forwarded())
+                        .put(step.forwardedBytes())
                         .flip();
-        isLoggingIn = !step.isLast();
+        isLoggingIn = !step.endsInterception();
         step.provision()
                 .filter(it -> !provisioner.isProvisioned(it))
                 .ifPresent(provision -> {
-                    isHeld = true;
+                    isAwaitingProvision = true;
                     provisioner.provision(provision, this::onProvisioned);
                 });
     }
 
     private void onProvisioned(Optional<byte[]> refusal) {
-        isHeld = false;
+        isAwaitingProvision = false;
         isRefused = refusal.isPresent();
         if (!isClosed) {
             refusal.ifPresent(error -> super.write(error, 0, error.length));

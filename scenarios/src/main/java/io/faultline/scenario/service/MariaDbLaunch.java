@@ -21,12 +21,13 @@ final class MariaDbLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
+    Map<String, String> defaultSettings(
+            ServerInstallation installation, String host, List<String> hosts) {
         return orderedSettings(
                 "datadir",
                 DATA_DIRECTORY,
                 "bind_address",
-                ALL_ADDRESSES,
+                WILDCARD_ADDRESS,
                 "socket",
                 "",
                 "skip_grant_tables",
@@ -45,7 +46,7 @@ final class MariaDbLaunch extends NativeServer {
 
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
-        return withOptions(
+        return commandWithOptions(
                 installation, settings, "--no-defaults", "--basedir=" + installation.guestHome());
     }
 
@@ -70,7 +71,7 @@ final class MariaDbLaunch extends NativeServer {
                         .formatted(
                                 ShellWords.quoted(installation.guestHome()),
                                 bootstrap,
-                                hasInitScript ? bootstrap + " < " + INIT_SCRIPT : ""));
+                                hasInitScript ? bootstrap + " < " + INIT_SCRIPT_PATH : ""));
     }
 
     @Override

@@ -21,27 +21,28 @@ final class MariaDbLogin implements LoginInterceptor {
     private static final byte UTF8MB4 = 45;
     private static final byte COM_QUIT = 1;
     private static final byte COM_QUERY = 3;
-    private static final byte ERROR = -1;
+    private static final byte ERROR_PACKET_HEADER = -1;
 
-    private static ByteBuffer wrap(byte[] bytes) {
+    private static ByteBuffer wrapLittleEndian(byte[] bytes) {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     private static int packetEnd(byte[] packets, int start) {
-        return start + HEADER_BYTES + (wrap(packets).getInt(start) & 0xFF_FFFF);
+        return start + HEADER_BYTES + (wrapLittleEndian(packets).getInt(start) & 0xFF_FFFF);
     }
 
     @Override
-    public Optional<Step> next(byte[] received) {
+    public Optional<Step> processNextMessage(byte[] received) {
         if (received.length < HEADER_BYTES || received.length < packetEnd(received, 0)) {
             return Optional.empty();
         }
-        return Optional.of(new Step(received.length, received, database(received), true));
+        return Optional.of(
+                new Step(received.length, received, provisionForRequestedDatabase(received), true));
     }
 
-    private static Optional<Provision> database(byte[] packet) {
+    private static Optional<Provision> provisionForRequestedDatabase(byte[] packet) {
         if (packet.length <= HEADER_BYTES + FIXED_FIELDS_BYTES
-                || (wrap(packet).getInt(HEADER_BYTES) & CONNECT_WITH_DB) == 0) {
+                || (wrapLittleEndian(packet).getInt(HEADER_BYTES) & CONNECT_WITH_DB) == 0) {
             return Optional.empty();
         }
         int password = indexOfNul(packet, HEADER_BYTES + FIXED_FIELDS_BYTES) + 1;
@@ -66,13 +67,13 @@ final class MariaDbLogin implements LoginInterceptor {
 
     private record Database(String name) implements Provision {
         @Override
-        public byte[] request() {
+        public byte[] requestBytes() {
             var user = "root\0\0".getBytes(StandardCharsets.US_ASCII);
             var query =
                     ("CREATE DATABASE IF NOT EXISTS `" + name.replace("`", "``") + "`")
                             .getBytes(StandardCharsets.UTF_8);
             var packets =
-                    wrap(
+                    wrapLittleEndian(
                             new byte
                                     [3 * HEADER_BYTES
                                             + FIXED_FIELDS_BYTES
@@ -90,10 +91,10 @@ final class MariaDbLogin implements LoginInterceptor {
 
         /// The server sends its greeting, and one packet each for the login and the query.
         @Override
-        public Optional<byte[]> refusal(byte[] response) {
+        public Optional<byte[]> errorForClient(byte[] response) {
             int count = 0;
             for (int at = 0; at + HEADER_BYTES < response.length; at = packetEnd(response, at)) {
-                if (response[at + HEADER_BYTES] == ERROR) {
+                if (response[at + HEADER_BYTES] == ERROR_PACKET_HEADER) {
                     var error = Arrays.copyOfRange(response, at, packetEnd(response, at));
                     error[HEADER_BYTES - 1] = 2; // The sequence number that the client expects.
                     return Optional.of(error);

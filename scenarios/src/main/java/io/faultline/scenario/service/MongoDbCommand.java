@@ -16,23 +16,23 @@ import java.util.stream.IntStream;
 /// BSON (bsonspec.org).
 ///
 /// @param document its values are strings, integers, booleans, lists and maps
-/// @param harmlessErrors the codes of the errors that count as success
-record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harmlessErrors)
+/// @param harmlessErrorCodes the codes of the errors that count as success
+record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harmlessErrorCodes)
         implements LoginInterceptor.Provision {
     private static final int OP_MSG = 2013;
 
     /// The standard header, the flags, and the kind of the one section.
     private static final int HEADER_BYTES = 21;
 
-    private static final int DOUBLE = 0x01;
-    private static final int STRING = 0x02;
-    private static final int DOCUMENT = 0x03;
-    private static final int ARRAY = 0x04;
-    private static final int BOOLEAN = 0x08;
-    private static final int INT32 = 0x10;
+    private static final int BSON_DOUBLE = 0x01;
+    private static final int BSON_STRING = 0x02;
+    private static final int BSON_DOCUMENT = 0x03;
+    private static final int BSON_ARRAY = 0x04;
+    private static final int BSON_BOOLEAN = 0x08;
+    private static final int BSON_INT32 = 0x10;
 
-    MongoDbCommand(String name, Object argument, Integer... harmlessErrors) {
-        this(commandDocument(name, argument), List.of(harmlessErrors));
+    MongoDbCommand(String name, Object argument, Integer... harmlessErrorCodes) {
+        this(commandDocument(name, argument), List.of(harmlessErrorCodes));
     }
 
     /// The server takes the first key for the name of the command.
@@ -43,9 +43,9 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     }
 
     @Override
-    public byte[] request() {
-        var body = encode(document);
-        return buffer(HEADER_BYTES + body.length)
+    public byte[] requestBytes() {
+        var body = encodeDocument(document);
+        return allocateLittleEndian(HEADER_BYTES + body.length)
                 .putInt(HEADER_BYTES + body.length)
                 .putInt(1)
                 .putInt(0)
@@ -63,57 +63,72 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     }
 
     @Override
-    public Optional<byte[]> refusal(byte[] response) {
-        return contains(response, element("ok", 1.0))
-                        || harmlessErrors.stream()
-                                .anyMatch(code -> contains(response, element("code", code)))
+    public Optional<byte[]> errorForClient(byte[] response) {
+        return containsElement(response, encodeElement("ok", 1.0))
+                        || harmlessErrorCodes.stream()
+                                .anyMatch(code ->
+                                        containsElement(response, encodeElement("code", code)))
                 ? Optional.empty()
                 : Optional.of(response);
     }
 
-    private static boolean contains(byte[] reply, byte[] element) {
+    private static boolean containsElement(byte[] reply, byte[] element) {
         return IntStream.rangeClosed(HEADER_BYTES, reply.length - element.length)
                 .anyMatch(at ->
                         Arrays.equals(reply, at, at + element.length, element, 0, element.length));
     }
 
-    private static ByteBuffer buffer(int size) {
+    private static ByteBuffer allocateLittleEndian(int size) {
         return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static byte[] encode(Map<?, ?> map) {
+    private static byte[] encodeDocument(Map<?, ?> map) {
         var elements = new ByteArrayOutputStream();
-        map.forEach((name, value) -> elements.writeBytes(element(name.toString(), value)));
+        map.forEach((name, value) -> elements.writeBytes(encodeElement(name.toString(), value)));
         int size = Integer.BYTES + elements.size() + 1;
-        return buffer(size).putInt(size).put(elements.toByteArray()).array();
+        return allocateLittleEndian(size).putInt(size).put(elements.toByteArray()).array();
     }
 
-    private static byte[] element(String name, Object value) {
+    private static byte[] encodeElement(String name, Object value) {
         return switch (value) {
             case Double number ->
-                    element(DOUBLE, name, buffer(Double.BYTES).putDouble(number).array());
+                    encodeElement(
+                            BSON_DOUBLE,
+                            name,
+                            allocateLittleEndian(Double.BYTES).putDouble(number).array());
             case Integer number ->
-                    element(INT32, name, buffer(Integer.BYTES).putInt(number).array());
-            case Boolean flag -> element(BOOLEAN, name, new byte[] {(byte) (flag ? 1 : 0)});
-            case Map<?, ?> map -> element(DOCUMENT, name, encode(map));
+                    encodeElement(
+                            BSON_INT32,
+                            name,
+                            allocateLittleEndian(Integer.BYTES).putInt(number).array());
+            case Boolean flag ->
+                    encodeElement(BSON_BOOLEAN, name, new byte[] {(byte) (flag ? 1 : 0)});
+            case Map<?, ?> map -> encodeElement(BSON_DOCUMENT, name, encodeDocument(map));
             case List<?> list -> {
                 var indexed = new LinkedHashMap<Integer, Object>();
                 list.forEach(it -> indexed.put(indexed.size(), it));
-                yield element(ARRAY, name, encode(indexed));
+                yield encodeElement(BSON_ARRAY, name, encodeDocument(indexed));
             }
             default -> {
                 var text = nulTerminated(value.toString());
-                yield element(
-                        STRING,
+                yield encodeElement(
+                        BSON_STRING,
                         name,
-                        buffer(Integer.BYTES + text.length).putInt(text.length).put(text).array());
+                        allocateLittleEndian(Integer.BYTES + text.length)
+                                .putInt(text.length)
+                                .put(text)
+                                .array());
             }
         };
     }
 
-    private static byte[] element(int type, String name, byte[] value) {
+    private static byte[] encodeElement(int type, String name, byte[] value) {
         var key = nulTerminated(name);
-        return buffer(1 + key.length + value.length).put((byte) type).put(key).put(value).array();
+        return allocateLittleEndian(1 + key.length + value.length)
+                .put((byte) type)
+                .put(key)
+                .put(value)
+                .array();
     }
 
     private static byte[] nulTerminated(String text) {

@@ -18,7 +18,7 @@ final class MongoDbLaunch extends NativeServer {
     /// The properties with this prefix are the `settings` of the replica set's configuration.
     private static final String REPLICA_SET_SETTING_PREFIX = "settings.";
 
-    private static final int ALREADY_INITIALIZED = 23;
+    private static final int ALREADY_INITIALIZED_ERROR = 23;
 
     MongoDbLaunch() {
         super(
@@ -30,13 +30,14 @@ final class MongoDbLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
+    Map<String, String> defaultSettings(
+            ServerInstallation installation, String host, List<String> hosts) {
         var settings =
                 orderedSettings(
                         "dbpath",
                         DATA_DIRECTORY,
                         "bind_ip",
-                        ALL_ADDRESSES,
+                        WILDCARD_ADDRESS,
                         "nounixsocket",
                         "true",
                         "quiet",
@@ -55,9 +56,9 @@ final class MongoDbLaunch extends NativeServer {
 
     /// Without `replSetStepUp`, the set would have no primary for an election timeout.
     @Override
-    List<LoginInterceptor.Provision> clusterSetup(
+    List<LoginInterceptor.Provision> clusterSetupRequests(
             Map<String, String> settings, Member member, boolean isFirstStart) {
-        if (member.isAlone() || !member.isFirst()) {
+        if (member.isOnlyHost() || !member.isFirstHost()) {
             return List.of();
         }
         var setSettings = new TreeMap<String, Object>();
@@ -69,10 +70,14 @@ final class MongoDbLaunch extends NativeServer {
             }
         });
         var members =
-                member.hosts().stream()
+                member.allHosts().stream()
                         .map(host ->
                                 new TreeMap<>(
-                                        Map.of("_id", member.hosts().indexOf(host), "host", host)))
+                                        Map.of(
+                                                "_id",
+                                                member.allHosts().indexOf(host),
+                                                "host",
+                                                host)))
                         .toList();
         var initiate =
                 new MongoDbCommand(
@@ -85,7 +90,7 @@ final class MongoDbLaunch extends NativeServer {
                                         members,
                                         "settings",
                                         setSettings)),
-                        ALREADY_INITIALIZED);
+                        ALREADY_INITIALIZED_ERROR);
         return isFirstStart
                 ? List.of(initiate, new MongoDbCommand("replSetStepUp", 1))
                 : List.of(initiate);
@@ -99,8 +104,8 @@ final class MongoDbLaunch extends NativeServer {
     }
 
     @Override
-    public Optional<Map.Entry<String, RoleRule>> role() {
-        return role(
+    public Optional<Map.Entry<String, RoleRule>> writerRole() {
+        return writerRole(
                 "primary",
                 "Transition to primary complete",
                 Optional.of("\"oldState\":\"PRIMARY\""));

@@ -28,55 +28,56 @@ public abstract class NativeServer {
     public static final String DATA_DIRECTORY = "/data";
 
     /// Where a set-up script finds the user's SQL.
-    public static final String INIT_SCRIPT = "/init.sql";
+    public static final String INIT_SCRIPT_PATH = "/init.sql";
 
-    static final String ALL_ADDRESSES = Address.format(Address.ANY);
+    static final String WILDCARD_ADDRESS = Address.format(Address.ANY);
 
-    private final Origin origin;
+    private final Origin installationSource;
 
     /// Where the server comes from.
     ///
-    /// @param products the name of the product for each name of the executable, the preferred first
+    /// @param productsByExecutable the name of the product for each name of the executable, the
+    ///   preferred first
     /// @param versionedDirectories directories that hold one installation for each version
     /// @param condaPackage its name on conda-forge, if it is there
     /// @param debianPackage its name in Debian, if it is there
     public record Origin(
-            List<Map.Entry<String, String>> products,
+            List<Map.Entry<String, String>> productsByExecutable,
             List<String> versionedDirectories,
             Optional<String> condaPackage,
             Optional<String> debianPackage) {
-        public String product() {
-            return products.getFirst().getValue();
+        public String preferredProduct() {
+            return productsByExecutable.getFirst().getValue();
         }
     }
 
     /// One host of a service.
     ///
-    /// @param hosts all hosts of the service; the first starts as the primary
-    /// @param hasSuperusers whether the accounts that are created for clients are superusers
-    public record Member(String host, List<String> hosts, boolean hasSuperusers) {
+    /// @param allHosts all hosts of the service; the first starts as the primary
+    /// @param createsSuperusers whether the accounts that are created for clients are superusers
+    public record Member(String host, List<String> allHosts, boolean createsSuperusers) {
 
-        boolean isAlone() {
-            return hosts.size() == 1;
+        boolean isOnlyHost() {
+            return allHosts.size() == 1;
         }
 
-        boolean isFirst() {
-            return host.equals(hosts.getFirst());
+        boolean isFirstHost() {
+            return host.equals(allHosts.getFirst());
         }
     }
 
-    NativeServer(Origin origin) {
-        this.origin = origin;
+    NativeServer(Origin installationSource) {
+        this.installationSource = installationSource;
     }
 
-    public Origin origin() {
-        return origin;
+    public Origin installationSource() {
+        return installationSource;
     }
 
     /// The settings that differ from a default installation.
     ///
     /// @param hosts all hosts of the service
-    abstract Map<String, String> defaults(
+    abstract Map<String, String> defaultSettings(
             ServerInstallation installation, String host, List<String> hosts);
 
     abstract List<String> command(ServerInstallation installation, Map<String, String> settings);
@@ -98,19 +99,19 @@ public abstract class NativeServer {
     }
 
     /// The administrator's requests that form the cluster, once the server accepts connections.
-    List<LoginInterceptor.Provision> clusterSetup(
+    List<LoginInterceptor.Provision> clusterSetupRequests(
             Map<String, String> settings, Member member, boolean isFirstStart) {
         return List.of();
     }
 
     /// The name of the role that accepts writes, and the log patterns that identify its holder.
-    public Optional<Map.Entry<String, RoleRule>> role() {
+    public Optional<Map.Entry<String, RoleRule>> writerRole() {
         return Optional.empty();
     }
 
     /// A role that lasts from a line that matches one regular expression to a line that matches
     /// another.
-    static Optional<Map.Entry<String, RoleRule>> role(
+    static Optional<Map.Entry<String, RoleRule>> writerRole(
             String name, String printed, Optional<String> until) {
         return Optional.of(
                 Map.entry(
@@ -122,7 +123,7 @@ public abstract class NativeServer {
     }
 
     /// The server's configuration files, by absolute path.
-    Map<String, String> files(Map<String, String> settings, Member member) {
+    Map<String, String> configFiles(Map<String, String> settings, Member member) {
         return Map.of();
     }
 
@@ -141,12 +142,12 @@ public abstract class NativeServer {
     }
 
     /// The default settings with the user's on top.
-    public final Map<String, String> settings(
+    public final Map<String, String> effectiveSettings(
             ServerInstallation installation,
             String host,
             List<String> hosts,
             Map<String, String> overrides) {
-        var settings = new LinkedHashMap<>(defaults(installation, host, hosts));
+        var settings = new LinkedHashMap<>(defaultSettings(installation, host, hosts));
         settings.putAll(overrides);
         return settings;
     }
@@ -159,7 +160,7 @@ public abstract class NativeServer {
     }
 
     /// @param port on which clients connect
-    public final NativeLaunch launch(
+    public final NativeLaunch buildLaunch(
             ServerInstallation installation,
             int port,
             Member member,
@@ -167,7 +168,8 @@ public abstract class NativeServer {
             Map<String, String> environment,
             FileTemplate template) {
         var words = command(installation, settings);
-        var join = member.isAlone() ? Optional.<String>empty() : joinScript(installation, member);
+        var join =
+                member.isOnlyHost() ? Optional.<String>empty() : joinScript(installation, member);
         var first = commandAfterScripts(join.stream(), installation, words, environment);
         var again =
                 commandAfterScripts(
@@ -180,14 +182,14 @@ public abstract class NativeServer {
                 again,
                 stopSignal(),
                 template,
-                files(settings, member),
+                configFiles(settings, member),
                 Optional.of((network, isFirstStart, later, log) ->
                         new ClientGate(
                                 network,
                                 port,
                                 isFirstStart,
                                 () -> loginInterceptor(settings, member),
-                                clusterSetup(settings, member, isFirstStart),
+                                clusterSetupRequests(settings, member, isFirstStart),
                                 socket ->
                                         log.recordsTransactions()
                                                 ? tapConnection(socket, network, log)
@@ -229,7 +231,7 @@ public abstract class NativeServer {
     }
 
     /// The executable, leading options, and each setting as `--name=value`.
-    static List<String> withOptions(
+    static List<String> commandWithOptions(
             ServerInstallation installation, Map<String, String> settings, String... leading) {
         var words = new ArrayList<>(List.of(installation.guestExecutable()));
         words.addAll(List.of(leading));

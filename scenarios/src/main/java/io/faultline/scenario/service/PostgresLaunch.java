@@ -20,8 +20,8 @@ final class PostgresLaunch extends NativeServer {
 
     private static final int FIRST_VERSION_WITH_STRATEGY = 15;
 
-    private static final String CONFIGURATION = "/etc/postgresql.conf";
-    private static final String CONFIG_FILE = "config_file";
+    private static final String CONFIG_FILE_PATH = "/etc/postgresql.conf";
+    private static final String CONFIG_FILE_SETTING = "config_file";
 
     PostgresLaunch() {
         super(
@@ -33,11 +33,12 @@ final class PostgresLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
+    Map<String, String> defaultSettings(
+            ServerInstallation installation, String host, List<String> hosts) {
         var settings =
                 orderedSettings(
                         "listen_addresses",
-                        ALL_ADDRESSES,
+                        WILDCARD_ADDRESS,
                         "unix_socket_directories",
                         "",
                         "shared_buffers",
@@ -70,39 +71,42 @@ final class PostgresLaunch extends NativeServer {
         return Optional.of(
                         "cd %s; test -e standby.created || { : > standby.signal; sync; : > standby.created; sync; }"
                                 .formatted(DATA_DIRECTORY))
-                .filter(_ -> !member.isFirst());
+                .filter(_ -> !member.isFirstHost());
     }
 
     @Override
-    public Optional<Map.Entry<String, RoleRule>> role() {
-        return role("primary", "database system is ready to accept connections", Optional.empty());
+    public Optional<Map.Entry<String, RoleRule>> writerRole() {
+        return writerRole(
+                "primary", "database system is ready to accept connections", Optional.empty());
     }
 
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
-        return withOptions(installation, Map.of(CONFIG_FILE, CONFIGURATION), "-D", DATA_DIRECTORY);
+        return commandWithOptions(
+                installation, Map.of(CONFIG_FILE_SETTING, CONFIG_FILE_PATH), "-D", DATA_DIRECTORY);
     }
 
     /// The settings follow the file that `initdb` has written. On the command line, they would
     /// override `ALTER SYSTEM`.
     @Override
-    Map<String, String> files(Map<String, String> settings, Member member) {
+    Map<String, String> configFiles(Map<String, String> settings, Member member) {
         var text =
                 new StringBuilder(
                         "include "
                                 + quoted(
                                         settings.getOrDefault(
-                                                CONFIG_FILE, DATA_DIRECTORY + "/postgresql.conf"))
+                                                CONFIG_FILE_SETTING,
+                                                DATA_DIRECTORY + "/postgresql.conf"))
                                 + "\n");
         settings.forEach((name, value) -> {
-            if (!name.equals(CONFIG_FILE)) {
+            if (!name.equals(CONFIG_FILE_SETTING)) {
                 text.append(name.replace('-', '_'))
                         .append(" = ")
                         .append(quoted(value))
                         .append('\n');
             }
         });
-        return Map.of(CONFIGURATION, text.toString());
+        return Map.of(CONFIG_FILE_PATH, text.toString());
     }
 
     private static String quoted(String value) {
@@ -122,7 +126,7 @@ final class PostgresLaunch extends NativeServer {
             steps.addAll(
                     List.of(
                             "-f",
-                            INIT_SCRIPT,
+                            INIT_SCRIPT_PATH,
                             "-c",
                             "\\connect template1 postgres",
                             "-c",
@@ -148,7 +152,8 @@ final class PostgresLaunch extends NativeServer {
                                 installation.quotedToolPath("initdb"),
                                 DATA_DIRECTORY,
                                 ShellWords.joined(
-                                        withOptions(installation, settings, "-D", DATA_DIRECTORY)),
+                                        commandWithOptions(
+                                                installation, settings, "-D", DATA_DIRECTORY)),
                                 installation.quotedToolPath("pg_isready"),
                                 installation.quotedToolPath("psql"),
                                 ShellWords.joined(steps)));
@@ -168,7 +173,7 @@ final class PostgresLaunch extends NativeServer {
 
     @Override
     LoginInterceptor loginInterceptor(Map<String, String> settings, Member member) {
-        return new PostgresLogin(member.hasSuperusers());
+        return new PostgresLogin(member.createsSuperusers());
     }
 
     @Override

@@ -18,8 +18,8 @@ final class PostgresLogin implements LoginInterceptor {
     static final List<String> SPARE_DATABASES =
             List.of("faultline_spare_1", "faultline_spare_2", "faultline_spare_3");
 
-    private static final String ADMINISTRATOR = "postgres";
-    private static final int PROTOCOL = 3;
+    private static final String ADMIN_USER = "postgres";
+    private static final int PROTOCOL_MAJOR_VERSION = 3;
     private static final int SSL_REQUEST = 80_877_103;
     private static final int GSS_REQUEST = 80_877_104;
     private static final int HEADER_BYTES = 8;
@@ -38,7 +38,7 @@ final class PostgresLogin implements LoginInterceptor {
     }
 
     @Override
-    public Optional<Step> next(byte[] received) {
+    public Optional<Step> processNextMessage(byte[] received) {
         if (received.length < HEADER_BYTES) {
             return Optional.empty();
         }
@@ -53,17 +53,22 @@ final class PostgresLogin implements LoginInterceptor {
                             Optional.empty(),
                             false));
         }
-        if (code >>> Short.SIZE != PROTOCOL
+        if (code >>> Short.SIZE != PROTOCOL_MAJOR_VERSION
                 || length < HEADER_BYTES
                 || length > MAX_STARTUP_PACKET_LENGTH) {
-            return Optional.of(Step.last(received));
+            return Optional.of(Step.forwardAllAndFinish(received));
         }
         return received.length < length
                 ? Optional.empty()
-                : Optional.of(new Step(received.length, received, account(received, length), true));
+                : Optional.of(
+                        new Step(
+                                received.length,
+                                received,
+                                provisionForRequestedAccount(received, length),
+                                true));
     }
 
-    private Optional<Provision> account(byte[] received, int length) {
+    private Optional<Provision> provisionForRequestedAccount(byte[] received, int length) {
         var words =
                 new String(received, HEADER_BYTES, length - HEADER_BYTES, StandardCharsets.UTF_8)
                         .split("\0", -1);
@@ -76,8 +81,7 @@ final class PostgresLogin implements LoginInterceptor {
         var account = new Account(user, database.isEmpty() ? user : database, createsSuperusers);
         return user.isEmpty()
                         || "true".equals(parameters.get("replication"))
-                        || account.equals(
-                                new Account(ADMINISTRATOR, ADMINISTRATOR, createsSuperusers))
+                        || account.equals(new Account(ADMIN_USER, ADMIN_USER, createsSuperusers))
                 ? Optional.empty()
                 : Optional.of(account);
     }
@@ -85,12 +89,15 @@ final class PostgresLogin implements LoginInterceptor {
     private record Account(String user, String database, boolean isSuperuser) implements Provision {
         /// Each query is a transaction, which fails harmlessly if an earlier one has done its work.
         /// The predefined roles exist from version 14 on.
-        private List<String> queries() {
-            var role = "CREATE ROLE " + quoted(user);
+        private List<String> creationQueries() {
+            var role = "CREATE ROLE " + quoteIdentifier(user);
             var owner =
                     isSuperuser
                             ? ""
-                            : "; ALTER DATABASE " + quoted(database) + " OWNER TO " + quoted(user);
+                            : "; ALTER DATABASE "
+                                    + quoteIdentifier(database)
+                                    + " OWNER TO "
+                                    + quoteIdentifier(user);
             var queries =
                     new ArrayList<>(
                             isSuperuser
@@ -102,22 +109,26 @@ final class PostgresLogin implements LoginInterceptor {
                                             role + " LOGIN"));
             SPARE_DATABASES.forEach(spare ->
                     queries.add(
-                            "ALTER DATABASE " + spare + " RENAME TO " + quoted(database) + owner));
+                            "ALTER DATABASE "
+                                    + spare
+                                    + " RENAME TO "
+                                    + quoteIdentifier(database)
+                                    + owner));
             queries.add(
                     "CREATE DATABASE "
-                            + quoted(database)
-                            + (isSuperuser ? "" : " OWNER " + quoted(user)));
+                            + quoteIdentifier(database)
+                            + (isSuperuser ? "" : " OWNER " + quoteIdentifier(user)));
             return queries;
         }
 
         @Override
-        public byte[] request() {
+        public byte[] requestBytes() {
             var messages = new ByteArrayOutputStream();
             var startup =
                     String.join(
                             "\0",
                             "\0\3\0\0user",
-                            ADMINISTRATOR,
+                            ADMIN_USER,
                             "database",
                             "template1",
                             "log_min_messages",
@@ -131,17 +142,18 @@ final class PostgresLogin implements LoginInterceptor {
                             "default_transaction_read_only",
                             "off",
                             "\0");
-            add(messages, "", startup);
-            queries().forEach(query -> add(messages, "Q", query + "\0"));
-            add(messages, "X", "");
+            appendMessage(messages, "", startup);
+            creationQueries().forEach(query -> appendMessage(messages, "Q", query + "\0"));
+            appendMessage(messages, "X", "");
             return messages.toByteArray();
         }
 
-        private static String quoted(String name) {
+        private static String quoteIdentifier(String name) {
             return '"' + name.replace("\"", "\"\"") + '"';
         }
 
-        private static void add(ByteArrayOutputStream messages, String type, String body) {
+        private static void appendMessage(
+                ByteArrayOutputStream messages, String type, String body) {
             var bytes = body.getBytes(StandardCharsets.UTF_8);
             messages.writeBytes(type.getBytes(StandardCharsets.US_ASCII));
             messages.writeBytes(
@@ -153,7 +165,7 @@ final class PostgresLogin implements LoginInterceptor {
 
         /// The client gets the server's own error, such as "the database system is starting up".
         @Override
-        public Optional<byte[]> refusal(byte[] response) {
+        public Optional<byte[]> errorForClient(byte[] response) {
             int answered = 0;
             var messages = ByteBuffer.wrap(response);
             for (int at = 0; at + Integer.BYTES < response.length; ) {
@@ -163,16 +175,18 @@ final class PostgresLogin implements LoginInterceptor {
                                 at + 1 + Integer.BYTES,
                                 response.length);
                 var message = Arrays.copyOfRange(response, at, end);
-                if (message[0] == 'E' && !isHarmless(message)) {
+                if (message[0] == 'E' && !isHarmlessError(message)) {
                     return Optional.of(message);
                 }
                 answered += message[0] == 'Z' ? 1 : 0;
                 at = end;
             }
-            return answered == queries().size() + 1 ? Optional.empty() : Optional.of(new byte[0]);
+            return answered == creationQueries().size() + 1
+                    ? Optional.empty()
+                    : Optional.of(new byte[0]);
         }
 
-        private static boolean isHarmless(byte[] error) {
+        private static boolean isHarmlessError(byte[] error) {
             var body = new String(error, StandardCharsets.ISO_8859_1).substring(1 + Integer.BYTES);
             return Stream.of(body.split("\0"))
                     .anyMatch(field ->

@@ -29,8 +29,9 @@ final class PostgresSession {
         SYNC
     }
 
-    /// @param formats the format codes of the result columns
-    private record Request(Kind kind, String text, List<String> parameters, List<Integer> formats) {
+    /// @param resultFormatCodes the format codes of the result columns
+    private record Request(
+            Kind kind, String text, List<String> parameters, List<Integer> resultFormatCodes) {
         static final Request SYNC = new Request(Kind.SYNC, "", List.of(), List.of());
         static final Request UNKNOWN = new Request(Kind.EXTENDED, "", List.of(), List.of());
     }
@@ -40,58 +41,59 @@ final class PostgresSession {
     private final String host;
     private final String client;
     private final int port;
-    private final Consumer<SqlTransaction> log;
+    private final Consumer<SqlTransaction> transactionLog;
 
     // Both by name; looked up, never iterated.
-    private final Map<String, Prepared> prepared = new HashMap<>();
+    private final Map<String, Prepared> preparedStatements = new HashMap<>();
     private final Map<String, Request> portals = new HashMap<>();
 
-    private final Queue<Request> pending = new ArrayDeque<>();
-    private final List<Statement> statements = new ArrayList<>();
+    private final Queue<Request> pendingRequests = new ArrayDeque<>();
+    private final List<Statement> transactionStatements = new ArrayList<>();
     private List<String> firstRowValues = List.of();
-    private boolean hasFailed;
+    private boolean hasTransactionFailed;
 
     /// Whether the server has answered a part of the first pending request.
     private boolean isPartlyAnswered;
 
-    PostgresSession(String host, String client, int port, Consumer<SqlTransaction> log) {
+    PostgresSession(String host, String client, int port, Consumer<SqlTransaction> transactionLog) {
         this.port = port;
         this.host = host;
         this.client = client;
-        this.log = log;
+        this.transactionLog = transactionLog;
     }
 
     /// A message of the client.
     void onClientMessage(char type, ByteBuffer body) {
         switch (type) {
             case 'Q' ->
-                    pending.add(
+                    pendingRequests.add(
                             new Request(
                                     Kind.SIMPLE,
                                     PostgresValues.readString(body),
                                     List.of(),
                                     List.of()));
             case 'P' ->
-                    prepared.put(
+                    preparedStatements.put(
                             PostgresValues.readString(body),
                             new Prepared(
                                     PostgresValues.readString(body),
                                     PostgresValues.readNumbers(body, Integer.BYTES)));
             case 'B' -> portals.put(PostgresValues.readString(body), parseBind(body));
             case 'E' ->
-                    pending.add(
+                    pendingRequests.add(
                             portals.getOrDefault(PostgresValues.readString(body), Request.UNKNOWN));
             case 'C' ->
-                    (body.get() == 'S' ? prepared : portals)
+                    (body.get() == 'S' ? preparedStatements : portals)
                             .remove(PostgresValues.readString(body));
-            case 'S', 'F' -> pending.add(Request.SYNC);
+            case 'S', 'F' -> pendingRequests.add(Request.SYNC);
             default -> {}
         }
     }
 
     private Request parseBind(ByteBuffer body) {
         var statement =
-                prepared.getOrDefault(PostgresValues.readString(body), new Prepared("", List.of()));
+                preparedStatements.getOrDefault(
+                        PostgresValues.readString(body), new Prepared("", List.of()));
         var formats = PostgresValues.readNumbers(body, Short.BYTES);
         var parameters = PostgresValues.readValues(body, formats, statement.types);
         return new Request(
@@ -103,21 +105,22 @@ final class PostgresSession {
 
     /// A message of the server.
     void onServerMessage(char type, ByteBuffer body, SimTime now) {
-        if (pending.isEmpty()) {
+        if (pendingRequests.isEmpty()) {
             return;
         }
         switch (type) {
             case 'D' -> {
                 if (firstRowValues.isEmpty()) {
                     firstRowValues =
-                            PostgresValues.readValues(body, pending.element().formats, List.of());
+                            PostgresValues.readValues(
+                                    body, pendingRequests.element().resultFormatCodes, List.of());
                 }
             }
             case 'C' -> onCommandComplete(PostgresValues.readString(body), now);
             case 'I', 's' -> onCommandComplete("", now);
             case 'E' -> {
-                hasFailed = true;
-                add(takeAnsweredRequest(), errorMessage(body), true, now);
+                hasTransactionFailed = true;
+                recordStatement(takeAnsweredRequest(), errorMessage(body), true, now);
             }
             case 'Z' -> onReadyForQuery((char) body.get(), now);
             default -> {}
@@ -137,8 +140,8 @@ final class PostgresSession {
 
     /// The request that the server has just answered.
     private Request takeAnsweredRequest() {
-        isPartlyAnswered = pending.element().kind != Kind.EXTENDED;
-        return isPartlyAnswered ? pending.element() : pending.remove();
+        isPartlyAnswered = pendingRequests.element().kind != Kind.EXTENDED;
+        return isPartlyAnswered ? pendingRequests.element() : pendingRequests.remove();
     }
 
     private void onCommandComplete(String tag, SimTime now) {
@@ -146,16 +149,16 @@ final class PostgresSession {
         if ("COMMIT".equals(tag)) {
             endTransaction(Ending.COMMITTED, now);
         } else if (!tag.isEmpty() && !"BEGIN".equals(tag) && !"ROLLBACK".equals(tag)) {
-            add(request, tag, false, now);
+            recordStatement(request, tag, false, now);
         }
         // ROLLBACK also answers ROLLBACK TO SAVEPOINT, and the COMMIT of a failed transaction.
-        hasFailed |= "ROLLBACK".equals(tag);
+        hasTransactionFailed |= "ROLLBACK".equals(tag);
         firstRowValues = List.of();
     }
 
-    private void add(Request request, String result, boolean isError, SimTime now) {
-        if (statements.size() < MAX_STATEMENTS) {
-            statements.add(
+    private void recordStatement(Request request, String result, boolean isError, SimTime now) {
+        if (transactionStatements.size() < MAX_STATEMENTS) {
+            transactionStatements.add(
                     new Statement(
                             now,
                             request.text,
@@ -170,31 +173,32 @@ final class PostgresSession {
     /// @param status `I` outside a transaction, `T` in one, and `E` in one that has failed
     private void onReadyForQuery(char status, SimTime now) {
         // After an error, the server skips all requests up to the next Sync.
-        var request = pending.poll();
+        var request = pendingRequests.poll();
         while (request != null && request.kind == Kind.EXTENDED) {
-            request = pending.poll();
+            request = pendingRequests.poll();
         }
         isPartlyAnswered = false;
         if (status == 'I') {
-            endTransaction(hasFailed ? Ending.ROLLED_BACK : Ending.COMMITTED, now);
+            endTransaction(hasTransactionFailed ? Ending.ROLLED_BACK : Ending.COMMITTED, now);
         }
-        hasFailed = status == 'E';
+        hasTransactionFailed = status == 'E';
     }
 
     /// The server has closed the connection, or has ended.
     void close(SimTime now) {
-        pending.stream()
+        pendingRequests.stream()
                 .skip(isPartlyAnswered ? 1 : 0)
                 .filter(it -> it.kind != Kind.SYNC)
-                .forEach(it -> add(it, "", false, now));
-        pending.clear();
+                .forEach(it -> recordStatement(it, "", false, now));
+        pendingRequests.clear();
         endTransaction(Ending.DISCONNECTED, now);
     }
 
     private void endTransaction(Ending ending, SimTime now) {
-        if (!statements.isEmpty()) {
-            log.accept(new SqlTransaction(host, client, port, statements, now, ending));
-            statements.clear();
+        if (!transactionStatements.isEmpty()) {
+            transactionLog.accept(
+                    new SqlTransaction(host, client, port, transactionStatements, now, ending));
+            transactionStatements.clear();
         }
     }
 }

@@ -13,15 +13,18 @@ import java.nio.BufferUnderflowException;
 final class PostgresTap extends ForwardingSocket {
 
     private final PostgresSession session;
-    private final PostgresFrames received;
-    private final PostgresFrames sent;
+    private final PostgresFrames receivedFrames;
+    private final PostgresFrames sentFrames;
     private boolean isParseable = true;
 
     PostgresTap(TcpCalls socket, PostgresSession session) {
         super(socket);
         this.session = session;
-        sent = PostgresFrames.ofServer((type, body) -> session.onServerMessage(type, body, now()));
-        received = PostgresFrames.ofClient(session::onClientMessage, sent::skipByte);
+        sentFrames =
+                PostgresFrames.ofServer((type, body) -> session.onServerMessage(type, body, now()));
+        receivedFrames =
+                PostgresFrames.ofClient(
+                        session::onClientMessage, sentFrames::skipEncryptionResponse);
     }
 
     private static SimTime now() {
@@ -31,7 +34,7 @@ final class PostgresTap extends ForwardingSocket {
     @Override
     public int read(byte[] to, int offset, int length) {
         int count = super.read(to, offset, length);
-        feed(received, to, offset, count);
+        feed(receivedFrames, to, offset, count);
         return count;
     }
 
@@ -39,14 +42,14 @@ final class PostgresTap extends ForwardingSocket {
     @Override
     public int write(byte[] from, int offset, int length) {
         int count = super.write(from, offset, length);
-        feed(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
+        feed(sentFrames, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
         return count;
     }
 
     private void feed(PostgresFrames frames, byte[] bytes, int offset, int count) {
         try {
             if (isParseable && count > 0) {
-                frames.add(bytes, offset, count);
+                frames.feed(bytes, offset, count);
             }
         } catch (BufferUnderflowException | IllegalArgumentException _) {
             isParseable = false; // The connection is encrypted, or violates the protocol.

@@ -12,7 +12,7 @@ import java.util.UUID;
 final class PostgresValues {
 
     private static final int MAX_VALUE_LENGTH = 2000;
-    private static final int BINARY = 1;
+    private static final int BINARY_FORMAT_CODE = 1;
     private static final int UUID_BYTES = 16;
 
     /// The OIDs of `bigint`, `smallint`, `integer` and `uuid`, and that of an unspecified type.
@@ -61,18 +61,19 @@ final class PostgresValues {
             var bytes = new byte[Math.clamp(length, 0, message.remaining())];
             message.get(bytes);
             boolean isBinary =
-                    !formats.isEmpty() && formats.get(Math.min(i, formats.size() - 1)) == BINARY;
+                    !formats.isEmpty()
+                            && formats.get(Math.min(i, formats.size() - 1)) == BINARY_FORMAT_CODE;
             values.add(
                     length < 0
                             ? "NULL"
                             : isBinary
                                     ? decodeBinary(bytes, i < types.size() ? types.get(i) : 0)
-                                    : text(bytes));
+                                    : decodeTruncated(bytes));
         }
         return values;
     }
 
-    private static String text(byte[] bytes) {
+    private static String decodeTruncated(byte[] bytes) {
         return new String(
                 bytes, 0, Math.min(bytes.length, MAX_VALUE_LENGTH), StandardCharsets.UTF_8);
     }
@@ -80,7 +81,7 @@ final class PostgresValues {
     /// Decodes a binary value. If the type is unspecified, printable bytes count as text, and other
     /// types are guessed from the length.
     private static String decodeBinary(byte[] bytes, int type) {
-        var text = text(bytes);
+        var text = decodeTruncated(bytes);
         if (TEXT_TYPE_OIDS.contains(type)
                 || type == 0 && text.chars().allMatch(it -> it >= ' ' && it <= '~')) {
             return text;

@@ -26,7 +26,7 @@ final class Provisioner {
     private final ByteArrayOutputStream response = new ByteArrayOutputStream();
 
     /// The connection for the first order; null if there is no order.
-    private TcpCalls session;
+    private TcpCalls adminSession;
 
     private ByteBuffer request;
 
@@ -44,51 +44,52 @@ final class Provisioner {
     }
 
     /// Whether an accepted connection is the current administrator session.
-    boolean owns(TcpCalls accepted) {
-        return session != null && session.localAddress().equals(accepted.remoteAddress());
+    boolean isAdminSession(TcpCalls accepted) {
+        return adminSession != null && adminSession.localAddress().equals(accepted.remoteAddress());
     }
 
     /// @param finished receives the refusal, if there is one, in a later event
     void provision(LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> finished) {
         pendingOrders.add(new Order(provision, finished));
-        if (session == null) {
-            connect();
+        if (adminSession == null) {
+            openAdminSession();
         }
     }
 
-    private void connect() {
+    private void openAdminSession() {
         response.reset();
-        request = ByteBuffer.wrap(pendingOrders.getFirst().provision.request());
-        session = network.tcp();
-        session.addReadinessListener(() -> scheduler.accept(this::exchangeMessages));
-        session.connect(Address.LOOPBACK, port);
+        request = ByteBuffer.wrap(pendingOrders.getFirst().provision.requestBytes());
+        adminSession = network.tcp();
+        adminSession.addReadinessListener(() -> scheduler.accept(this::exchangeMessages));
+        adminSession.connect(Address.LOOPBACK, port);
     }
 
     private void exchangeMessages() {
-        if (session == null) {
+        if (adminSession == null) {
             return;
         }
         if (request.hasRemaining()) {
-            int written = session.write(request.array(), request.position(), request.remaining());
+            int written =
+                    adminSession.write(request.array(), request.position(), request.remaining());
             request.position(request.position() + Math.max(0, written));
         }
-        var buffer = new byte[Math.max(1, session.available())];
-        int count = session.read(buffer, 0, buffer.length);
+        var buffer = new byte[Math.max(1, adminSession.available())];
+        int count = adminSession.read(buffer, 0, buffer.length);
         while (count > 0) {
             response.write(buffer, 0, count);
-            count = session.read(buffer, 0, buffer.length);
+            count = adminSession.read(buffer, 0, buffer.length);
         }
         if (count != -Errno.EAGAIN
                 || pendingOrders.getFirst().provision.isResponseComplete(response.toByteArray())) {
-            finish();
+            finishCurrentOrder();
         }
     }
 
-    private void finish() {
-        session.close();
-        session = null;
+    private void finishCurrentOrder() {
+        adminSession.close();
+        adminSession = null;
         var first = pendingOrders.remove();
-        var refusal = first.provision.refusal(response.toByteArray());
+        var refusal = first.provision.errorForClient(response.toByteArray());
         if (refusal.isEmpty()) {
             completedProvisions.add(first.provision);
         }
@@ -97,15 +98,15 @@ final class Provisioner {
             pendingOrders.remove().callback.accept(Optional.empty());
         }
         if (!pendingOrders.isEmpty()) {
-            connect();
+            openAdminSession();
         }
     }
 
     void close() {
         pendingOrders.clear();
-        if (session != null) {
-            session.close();
-            session = null;
+        if (adminSession != null) {
+            adminSession.close();
+            adminSession = null;
         }
     }
 }

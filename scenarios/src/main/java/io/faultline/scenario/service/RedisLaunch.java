@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 /// Configures and starts a real Redis or Valkey server on a simulated host. With several hosts, the
 /// first is the primary, the others are replicas, and each host also runs a Sentinel.
 final class RedisLaunch extends NativeServer {
-    private static final String CONFIGURATION = "/etc/redis.conf";
+    private static final String CONFIG_FILE_PATH = "/etc/redis.conf";
 
     /// The settings with this prefix are those of Sentinel.
     private static final String SENTINEL_PREFIX = "sentinel.";
 
-    private static final String MONITOR = SENTINEL_PREFIX + "monitor";
+    private static final String SENTINEL_MONITOR_SETTING = SENTINEL_PREFIX + "monitor";
 
     RedisLaunch() {
         super(
@@ -35,17 +35,18 @@ final class RedisLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
+    Map<String, String> defaultSettings(
+            ServerInstallation installation, String host, List<String> hosts) {
         var settings =
                 orderedSettings(
-                        "dir", DATA_DIRECTORY, "bind", ALL_ADDRESSES, "protected-mode", "no");
+                        "dir", DATA_DIRECTORY, "bind", WILDCARD_ADDRESS, "protected-mode", "no");
         if (hosts.size() > 1) {
             var primary = hosts.getFirst() + " " + ServiceKind.REDIS.port();
             if (!host.equals(hosts.getFirst())) {
                 settings.put("replicaof", primary);
             }
             settings.put("repl-diskless-sync-delay", "0");
-            settings.put(MONITOR, primary + " " + (hosts.size() / 2 + 1));
+            settings.put(SENTINEL_MONITOR_SETTING, primary + " " + (hosts.size() / 2 + 1));
         }
         return settings;
     }
@@ -66,8 +67,8 @@ final class RedisLaunch extends NativeServer {
 
     /// The letter after the process id is `M` in the log of a master, and `S` in that of a replica.
     @Override
-    public Optional<Map.Entry<String, RoleRule>> role() {
-        return role(
+    public Optional<Map.Entry<String, RoleRule>> writerRole() {
+        return writerRole(
                 "primary",
                 "^\\d+:M .* (Ready to accept connections|MASTER MODE enabled)",
                 Optional.of("^\\d+:S "));
@@ -77,15 +78,17 @@ final class RedisLaunch extends NativeServer {
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return List.of(
                 installation.guestExecutable(),
-                settings.containsKey(MONITOR) ? DATA_DIRECTORY + "/redis.conf" : CONFIGURATION);
+                settings.containsKey(SENTINEL_MONITOR_SETTING)
+                        ? DATA_DIRECTORY + "/redis.conf"
+                        : CONFIG_FILE_PATH);
     }
 
     @Override
-    Map<String, String> files(Map<String, String> settings, Member member) {
+    Map<String, String> configFiles(Map<String, String> settings, Member member) {
         var server = new StringBuilder();
         var sentinel = new StringBuilder("sentinel resolve-hostnames yes\n");
         settings.forEach((name, value) -> {
-            if (name.startsWith(SENTINEL_PREFIX) && !member.isAlone()) {
+            if (name.startsWith(SENTINEL_PREFIX) && !member.isOnlyHost()) {
                 sentinel.append(
                         "sentinel %s %s %s\n"
                                 .formatted(
@@ -97,12 +100,13 @@ final class RedisLaunch extends NativeServer {
             }
         });
         // Else a Sentinel learns of the replicas after ten seconds, and cannot fail over earlier.
-        for (var replica : member.hosts().subList(1, member.hosts().size())) {
+        for (var replica : member.allHosts().subList(1, member.allHosts().size())) {
             sentinel.append(
                     "sentinel known-replica mymaster %s %s\n"
                             .formatted(replica, ServiceKind.REDIS.port()));
         }
-        return Map.of(CONFIGURATION, server.toString(), "/etc/sentinel.conf", sentinel.toString());
+        return Map.of(
+                CONFIG_FILE_PATH, server.toString(), "/etc/sentinel.conf", sentinel.toString());
     }
 
     /// A power failure can leave zeros in the unsynced tail of the append-only file, on which the

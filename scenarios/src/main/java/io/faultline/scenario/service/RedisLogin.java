@@ -21,27 +21,31 @@ final class RedisLogin implements LoginInterceptor {
     /// No command of a handshake is longer.
     private static final int MAX_COMMAND_LENGTH = 1 << 16;
 
-    private String text;
-    private int position;
+    private String receivedText;
+    private int parsePosition;
 
     @Override
-    public Optional<Step> next(byte[] received) {
-        text = new String(received, StandardCharsets.ISO_8859_1);
-        position = 0;
+    public Optional<Step> processNextMessage(byte[] received) {
+        receivedText = new String(received, StandardCharsets.ISO_8859_1);
+        parsePosition = 0;
         try {
             var words = readCommand();
             if (words.isEmpty()) {
                 return received.length > MAX_COMMAND_LENGTH
-                        ? Optional.of(Step.last(received))
+                        ? Optional.of(Step.forwardAllAndFinish(received))
                         : Optional.empty();
             }
             return Optional.of(
                     HANDSHAKE_COMMANDS.contains(words.getFirst().toUpperCase(Locale.ROOT))
                             ? new Step(
-                                    position, encode(asDefaultUser(words)), Optional.empty(), false)
-                            : Step.last(received));
+                                    parsePosition,
+                                    encode(rewriteToDefaultUser(words)),
+                                    Optional.empty(),
+                                    false)
+                            : Step.forwardAllAndFinish(received));
         } catch (NumberFormatException _) {
-            return Optional.of(Step.last(received)); // An inline command, or an invalid one.
+            return Optional.of(
+                    Step.forwardAllAndFinish(received)); // An inline command, or an invalid one.
         }
     }
 
@@ -51,33 +55,33 @@ final class RedisLogin implements LoginInterceptor {
         int count = readLength('*', 1);
         while (words.size() < count) {
             int length = readLength('$', 0);
-            if (length < 0 || length > text.length() - position - CRLF.length()) {
+            if (length < 0 || length > receivedText.length() - parsePosition - CRLF.length()) {
                 return List.of();
             }
-            words.add(text.substring(position, position + length));
-            position += length + CRLF.length();
+            words.add(receivedText.substring(parsePosition, parsePosition + length));
+            parsePosition += length + CRLF.length();
         }
         return words;
     }
 
     /// Parses a length prefix; -1 if its line is incomplete.
     private int readLength(char type, int least) {
-        int end = text.indexOf(CRLF, position);
-        if (position < text.length() && text.charAt(position) != type) {
+        int end = receivedText.indexOf(CRLF, parsePosition);
+        if (parsePosition < receivedText.length() && receivedText.charAt(parsePosition) != type) {
             throw new NumberFormatException();
         }
         if (end < 0) {
             return -1;
         }
-        int length = Integer.parseInt(text, position + 1, end, 10);
+        int length = Integer.parseInt(receivedText, parsePosition + 1, end, 10);
         if (length < least) {
             throw new NumberFormatException();
         }
-        position = end + CRLF.length();
+        parsePosition = end + CRLF.length();
         return length;
     }
 
-    private static List<String> asDefaultUser(List<String> words) {
+    private static List<String> rewriteToDefaultUser(List<String> words) {
         var name = words.getFirst();
         if (name.equalsIgnoreCase("AUTH") && (words.size() == 2 || words.size() == 3)) {
             return List.of(name, DEFAULT_USER, words.getLast());

@@ -29,24 +29,24 @@ final class RedisTap extends ForwardingSocket {
     private final String host;
     private final String client;
     private final int port;
-    private final Consumer<SqlTransaction> log;
-    private final Queue<List<String>> pending = new ArrayDeque<>();
-    private final RespValues received = new RespValues(it -> pending.add(it.words()));
-    private final RespValues sent = new RespValues(this::onReply);
+    private final Consumer<SqlTransaction> commandLog;
+    private final Queue<List<String>> pendingCommands = new ArrayDeque<>();
+    private final RespValues receivedValues = new RespValues(it -> pendingCommands.add(it.words()));
+    private final RespValues sentValues = new RespValues(this::onReply);
     private boolean isParseable = true;
 
-    RedisTap(TcpCalls socket, String host, String client, Consumer<SqlTransaction> log) {
+    RedisTap(TcpCalls socket, String host, String client, Consumer<SqlTransaction> commandLog) {
         super(socket);
         this.host = host;
         this.client = client;
         this.port = socket.remoteAddress().port();
-        this.log = log;
+        this.commandLog = commandLog;
     }
 
     @Override
     public int read(byte[] to, int offset, int length) {
         int count = super.read(to, offset, length);
-        feed(received, to, offset, count);
+        feed(receivedValues, to, offset, count);
         return count;
     }
 
@@ -54,14 +54,14 @@ final class RedisTap extends ForwardingSocket {
     @Override
     public int write(byte[] from, int offset, int length) {
         int count = super.write(from, offset, length);
-        feed(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
+        feed(sentValues, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
         return count;
     }
 
     private void feed(RespValues values, byte[] bytes, int offset, int count) {
         try {
             if (isParseable && count > 0) {
-                values.add(bytes, offset, count);
+                values.feed(bytes, offset, count);
             }
         } catch (IllegalArgumentException _) {
             isParseable = false; // The connection is encrypted, or violates the protocol.
@@ -69,8 +69,8 @@ final class RedisTap extends ForwardingSocket {
     }
 
     private void onReply(RespValues.Value reply) {
-        if (isParseable && !pending.isEmpty()) {
-            var command = pending.element();
+        if (isParseable && !pendingCommands.isEmpty()) {
+            var command = pendingCommands.element();
             isParseable =
                     command.isEmpty()
                             || !STREAMING_COMMANDS.contains(
@@ -83,15 +83,15 @@ final class RedisTap extends ForwardingSocket {
                                                                     0,
                                                                     Math.min(2, command.size()))));
             if (isParseable && reply.type() != '>') { // A push is no reply.
-                add(
-                        pending.remove(),
+                logCommand(
+                        pendingCommands.remove(),
                         reply.words().isEmpty() ? "(empty)" : String.join(" ", reply.words()),
                         reply.type() == '-' || reply.type() == '!');
             }
         }
     }
 
-    private void add(List<String> command, String result, boolean isError) {
+    private void logCommand(List<String> command, String result, boolean isError) {
         if (!command.isEmpty()
                 && !LOGIN_COMMANDS.contains(command.getFirst().toUpperCase(Locale.ROOT))) {
             var now = new SimTime(Kronos.currentTime());
@@ -103,7 +103,7 @@ final class RedisTap extends ForwardingSocket {
                             List.of(),
                             result,
                             isError);
-            log.accept(
+            commandLog.accept(
                     new SqlTransaction(host, client, port, List.of(statement), now, Ending.NONE));
         }
     }
@@ -111,8 +111,8 @@ final class RedisTap extends ForwardingSocket {
     @Override
     public void close() {
         if (isParseable && Kronos.isInRun()) {
-            pending.forEach(it -> add(it, "", false));
-            pending.clear();
+            pendingCommands.forEach(it -> logCommand(it, "", false));
+            pendingCommands.clear();
         }
         super.close();
     }

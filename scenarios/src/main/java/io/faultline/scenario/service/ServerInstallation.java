@@ -31,18 +31,18 @@ public record ServerInstallation(Path executable, String product, String version
 
     /// The guest's name of another executable of this installation, quoted for a shell.
     String quotedToolPath(String name) {
-        return ShellWords.quoted(guestName(executable.resolveSibling(name)));
+        return ShellWords.quoted(guestPathOf(executable.resolveSibling(name)));
     }
 
     String guestExecutable() {
-        return guestName(executable);
+        return guestPathOf(executable);
     }
 
     String guestHome() {
-        return guestName(home());
+        return guestPathOf(home());
     }
 
-    private String guestName(Path real) {
+    private String guestPathOf(Path real) {
         return new Installations(List.of(home())).guestName(real);
     }
 

@@ -55,7 +55,7 @@ public enum ServiceKind {
 
     /// A package of conda-forge with its default version.
     public static String condaSpecification(String name) {
-        return name + "=" + version(name);
+        return name + "=" + defaultVersionOf(name);
     }
 
     /// Whether Faultline has a Java substitute for the native server.
@@ -64,7 +64,7 @@ public enum ServiceKind {
     }
 
     /// The package of the Faultline classes that run on the service's hosts, if any.
-    public Optional<String> ownPackage() {
+    public Optional<String> faultlinePackage() {
         return switch (this) {
             case POSTGRES, REDIS -> Optional.of("io.faultline.substitute");
             case KAFKA -> Optional.of(KafkaStarter.class.getPackageName());
@@ -73,42 +73,44 @@ public enum ServiceKind {
     }
 
     /// The service's Maven libraries, each as `group:artifact:version`.
-    public List<String> libraries() {
-        var logger = "org.slf4j:slf4j-simple:" + version("slf4j");
+    public List<String> mavenLibraries() {
+        var logger = "org.slf4j:slf4j-simple:" + defaultVersionOf("slf4j");
         return switch (this) {
             case MARIADB, MONGODB, ETCD -> List.of();
-            case POSTGRES -> List.of(library("com.h2database", "h2"));
-            case REDIS -> List.of(logger, library("com.github.fppt", "jedis-mock"));
-            case KAFKA -> List.of(logger, "org.apache.kafka:kafka_2.13:" + version("kafka"));
+            case POSTGRES -> List.of(mavenCoordinates("com.h2database", "h2"));
+            case REDIS -> List.of(logger, mavenCoordinates("com.github.fppt", "jedis-mock"));
+            case KAFKA ->
+                    List.of(logger, "org.apache.kafka:kafka_2.13:" + defaultVersionOf("kafka"));
             case ZOOKEEPER ->
                     List.of(
                             logger,
-                            library("org.apache.zookeeper", "zookeeper"),
-                            library("io.dropwizard.metrics", "metrics-core"),
-                            library("org.xerial.snappy", "snappy-java"));
+                            mavenCoordinates("org.apache.zookeeper", "zookeeper"),
+                            mavenCoordinates("io.dropwizard.metrics", "metrics-core"),
+                            mavenCoordinates("org.xerial.snappy", "snappy-java"));
         };
     }
 
     /// The client library of the same release as [#KAFKA], as `group:artifact:version`.
     public static String kafkaClientsCoordinates() {
-        return "org.apache.kafka:kafka-clients:" + version("kafka");
+        return "org.apache.kafka:kafka-clients:" + defaultVersionOf("kafka");
     }
 
     /// The client library for [#REDIS], as `group:artifact:version`.
     public static String jedis() {
-        return library("redis.clients", "jedis");
+        return mavenCoordinates("redis.clients", "jedis");
     }
 
     /// The client library for [#MONGODB], as `group:artifact:version`.
     public static String mongoDbDriverCoordinates() {
-        return library("org.mongodb", "mongodb-driver-sync");
+        return mavenCoordinates("org.mongodb", "mongodb-driver-sync");
     }
 
     /// The JDBC driver as `group:artifact:version`, if the service is a SQL database.
     public Optional<String> jdbcDriverCoordinates() {
         return switch (this) {
-            case POSTGRES -> Optional.of("org.postgresql:postgresql:" + version("pgjdbc"));
-            case MARIADB -> Optional.of(library("org.mariadb.jdbc", "mariadb-java-client"));
+            case POSTGRES -> Optional.of("org.postgresql:postgresql:" + defaultVersionOf("pgjdbc"));
+            case MARIADB ->
+                    Optional.of(mavenCoordinates("org.mariadb.jdbc", "mariadb-java-client"));
             case REDIS, KAFKA, ZOOKEEPER, MONGODB, ETCD -> Optional.empty();
         };
     }
@@ -127,12 +129,15 @@ public enum ServiceKind {
     /// @param host the name of the host to start
     /// @param hosts all hosts of the service, in the order of their replica numbers
     /// @param overrides settings for the configuration file of Kafka or ZooKeeper
-    public ServiceLaunch launch(String host, List<String> hosts, Map<String, String> overrides) {
+    public ServiceLaunch javaLaunch(
+            String host, List<String> hosts, Map<String, String> overrides) {
 
         return switch (this) {
-            case POSTGRES -> substitute("postgres.PostgresServer", Map.of());
+            case POSTGRES -> substituteLaunch("postgres.PostgresServer", Map.of());
             case REDIS ->
-                    substitute("redis.RedisSubstitute", Map.of(ServiceLaunch.LOG_LEVEL, "off"));
+                    substituteLaunch(
+                            "redis.RedisSubstitute",
+                            Map.of(ServiceLaunch.LOG_LEVEL_PROPERTY, "off"));
             case MARIADB, MONGODB, ETCD ->
                     throw new IllegalStateException(this + " is no Java program");
             case KAFKA -> KafkaLaunch.of(host, hosts, port, overrides);
@@ -141,7 +146,7 @@ public enum ServiceKind {
     }
 
     /// @throws IllegalArgumentException if a setting does not apply to this service
-    public void check(ServerSettings settings) {
+    public void checkServerSettings(ServerSettings settings) {
         var name = name().toLowerCase(Locale.ROOT);
         if (nativeServer().isEmpty()) {
             throw new IllegalArgumentException(
@@ -162,7 +167,7 @@ public enum ServiceKind {
         }
     }
 
-    private ServiceLaunch substitute(String main, Map<String, String> properties) {
+    private ServiceLaunch substituteLaunch(String main, Map<String, String> properties) {
         return new ServiceLaunch(
                 "io.faultline.substitute." + main,
                 List.of(Integer.toString(port), "/data"),
@@ -170,11 +175,11 @@ public enum ServiceKind {
                 Map.of());
     }
 
-    private static String library(String group, String artifact) {
-        return group + ":" + artifact + ":" + version(artifact);
+    private static String mavenCoordinates(String group, String artifact) {
+        return group + ":" + artifact + ":" + defaultVersionOf(artifact);
     }
 
-    private static String version(String name) {
+    private static String defaultVersionOf(String name) {
         try (var in = ServiceKind.class.getResourceAsStream("versions.properties")) {
             var versions = new Properties();
             versions.load(

@@ -15,19 +15,19 @@ import java.util.stream.Collectors;
 /// ZooKeeper, or one of Faultline's substitutes.
 ///
 /// @param main the fully qualified name of the main class
-/// @param properties system properties
+/// @param systemProperties system properties
 /// @param files the initial contents of the host's root directory, by file name
 public record ServiceLaunch(
         String main,
         List<String> arguments,
-        Map<String, String> properties,
+        Map<String, String> systemProperties,
         Map<String, String> files) {
 
-    static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
+    static final String LOG_LEVEL_PROPERTY = "org.slf4j.simpleLogger.defaultLogLevel";
 
     public ServiceLaunch {
         arguments = List.copyOf(arguments);
-        properties = Collections.unmodifiableMap(new TreeMap<>(properties));
+        systemProperties = Collections.unmodifiableMap(new TreeMap<>(systemProperties));
         files = Collections.unmodifiableMap(new TreeMap<>(files));
     }
 

@@ -31,7 +31,7 @@ final class ZooKeeperLaunch {
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 List.of(CONFIG_FILE),
                 Map.of(
-                        ServiceLaunch.LOG_LEVEL,
+                        ServiceLaunch.LOG_LEVEL_PROPERTY,
                         "error",
                         "zookeeper.preAllocSize",
                         "64",

@@ -97,7 +97,7 @@ public final class Shrink {
 
     private Shrink(ShrinkState reduced) {
         this.reduced = reduced;
-        this.isBlackBox = reduced.scenario().system().isBlackBox();
+        this.isBlackBox = reduced.smallestScenario().system().isBlackBox();
     }
 
     /// Shrinks a scenario whose run is not clean. An interrupt ends it with the best result so far.
@@ -134,10 +134,10 @@ public final class Shrink {
                 new Shrunk(
                         scenario,
                         reduced.signature(),
-                        reduced.draft().yaml(),
-                        reduced.scenario(),
+                        reduced.smallestDraft().yaml(),
+                        reduced.smallestScenario(),
                         reduced.run(),
-                        reduced.runs(),
+                        reduced.runCount(),
                         reduced.isComplete()));
     }
 
@@ -191,7 +191,7 @@ public final class Shrink {
     }
 
     private Draft draft() {
-        return reduced.draft();
+        return reduced.smallestDraft();
     }
 
     private boolean take(Draft candidate) {
@@ -216,7 +216,9 @@ public final class Shrink {
     }
 
     private List<String> kinds() {
-        return reduced.scenario().faults().stream().map(it -> Kind.name(it.fault())).toList();
+        return reduced.smallestScenario().faults().stream()
+                .map(it -> Kind.name(it.fault()))
+                .toList();
     }
 
     /// Leaves out entries of a list: many at once, then fewer. The last ones come first, since the
@@ -248,7 +250,7 @@ public final class Shrink {
         }
         for (int i = draft().size(FAULTS) - 1; i >= 0; i--) {
             var without = draft().without(FAULTS.then(i));
-            long seed = reduced.scenario().seed();
+            long seed = reduced.smallestScenario().seed();
             reduced.first(
                     LongStream.rangeClosed(1, SEEDS)
                             .mapToObj(n -> without.with(SEED, Long.toString(seed + n))));
@@ -309,7 +311,9 @@ public final class Shrink {
         int size = draft().size(list);
         return size > 0
                 ? IntStream.range(0, size).mapToObj(i -> draft().text(list.then(i)).get()).toList()
-                : reduced.scenario().topology().nodeIds().stream().map(NodeId::name).toList();
+                : reduced.smallestScenario().topology().nodeIds().stream()
+                        .map(NodeId::name)
+                        .toList();
     }
 
     /// The nodes of those whom a fault concerned.

@@ -35,7 +35,7 @@ public record ShrinkPage(ShrinkReport report) {
     String html() {
         var shrunk = report.shrunk();
         var name = shrunk.original().name() + ", seed " + shrunk.original().seed();
-        return CampaignHtml.page(
+        return CampaignHtml.renderPage(
                 "shrunk: " + name,
                 html -> {
                     new Banner(
@@ -56,7 +56,7 @@ public record ShrinkPage(ShrinkReport report) {
                                             ? "; nothing more can be removed."
                                             : "; the time budget ran out, so the scenario may not"
                                                     + " be minimal."));
-                    html.raw("\n");
+                    html.appendRaw("\n");
                     writeMinimalScenario(html);
                     writeRemovedParts(html);
                 });
@@ -64,14 +64,15 @@ public record ShrinkPage(ShrinkReport report) {
 
     private void writeMinimalScenario(Html html) {
         CampaignHtml.writeSectionHeading("Smallest scenario", html);
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         CampaignHtml.writeCopyableText("Smallest scenario", report.yaml(), html);
-        html.raw("<p>The scenario is saved as <code>shrunk.yaml</code> next to this report. ");
-        html.raw("Run it from that directory:</p>\n");
+        html.appendRaw(
+                "<p>The scenario is saved as <code>shrunk.yaml</code> next to this report. ");
+        html.appendRaw("Run it from that directory:</p>\n");
         CampaignHtml.writeCommand("Run", "faultline run shrunk.yaml", html);
-        html.raw("<details><summary>As a JUnit test</summary>");
+        html.appendRaw("<details><summary>As a JUnit test</summary>");
         CampaignHtml.writeCopyableText("Test", report.test(), html);
-        html.raw("</details></div>\n");
+        html.appendRaw("</details></div>\n");
     }
 
     private void writeRemovedParts(Html html) {
@@ -80,42 +81,48 @@ public record ShrinkPage(ShrinkReport report) {
         CampaignHtml.writeSectionHeading("Removed", html);
         var struck =
                 differenceRows(
-                        counts(before.faults().stream().map(fault -> Kind.name(fault.fault()))),
-                        counts(after.faults().stream().map(fault -> Kind.name(fault.fault()))),
+                        countsByKind(
+                                before.faults().stream().map(fault -> Kind.name(fault.fault()))),
+                        countsByKind(
+                                after.faults().stream().map(fault -> Kind.name(fault.fault()))),
                         "0");
         var scripted =
                 differenceRows(
-                        counts(before.script().stream().map(action -> Kind.name(action.action()))),
-                        counts(after.script().stream().map(action -> Kind.name(action.action()))),
+                        countsByKind(
+                                before.script().stream().map(action -> Kind.name(action.action()))),
+                        countsByKind(
+                                after.script().stream().map(action -> Kind.name(action.action()))),
                         "0");
-        var settings = differenceRows(settings(before), settings(after), EMPTY_CELL);
+        var settings = differenceRows(settingsByPath(before), settingsByPath(after), EMPTY_CELL);
         if (struck.isEmpty() && scripted.isEmpty() && settings.isEmpty()) {
-            html.raw("<div class=\"card\"><p>Nothing could be removed.</p></div>\n");
+            html.appendRaw("<div class=\"card\"><p>Nothing could be removed.</p></div>\n");
         }
         writeTable("Faults", struck, html);
         writeTable("Scripted actions", scripted, html);
         writeTable("Settings (those not needed show their defaults)", settings, html);
-        html.raw("<div class=\"card\"><details><summary>Original scenario, with every default ");
-        html.raw("spelled out</summary>");
+        html.appendRaw(
+                "<div class=\"card\"><details><summary>Original scenario, with every default ");
+        html.appendRaw("spelled out</summary>");
         CampaignHtml.writeCopyableText("Original scenario", ScenarioWriter.write(before), html);
-        html.raw("</details></div>\n");
+        html.appendRaw("</details></div>\n");
     }
 
     private static void writeTable(String title, List<Row> rows, Html html) {
         if (rows.isEmpty()) {
             return;
         }
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         if (!title.isEmpty()) {
-            html.element("h3", title);
+            html.appendElement("h3", title);
         }
-        var table = html.table("numbers", rows).textColumns("").numberColumns("Before", "Needed");
+        var table =
+                html.startTable("numbers", rows).textColumns("").numberColumns("Before", "Needed");
         table.writeRows(row -> {
-            html.element("td", row.label());
+            html.appendElement("td", row.label());
             html.numberCell("Before", row.before());
             html.numberCell("Needed", row.after());
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     /// One row for each entry that differs between before and after.
@@ -134,7 +141,7 @@ public record ShrinkPage(ShrinkReport report) {
         return rows;
     }
 
-    private static SequencedMap<String, String> counts(Stream<String> kinds) {
+    private static SequencedMap<String, String> countsByKind(Stream<String> kinds) {
         var counts = new LinkedHashMap<String, Integer>();
         kinds.forEach(kind -> counts.merge(kind, 1, Integer::sum));
         var texts = new LinkedHashMap<String, String>();
@@ -144,21 +151,21 @@ public record ShrinkPage(ShrinkReport report) {
 
     /// The settings by path, including defaults. A list is one setting, shown as its items if they
     /// are scalars and otherwise as their number.
-    private static SequencedMap<String, String> settings(Scenario scenario) {
+    private static SequencedMap<String, String> settingsByPath(Scenario scenario) {
         var draft = Draft.of(ScenarioWriter.write(scenario.withoutParams()));
         var settings = new LinkedHashMap<String, String>();
         for (var path : draft.paths()) {
             boolean isSetting = path.steps().stream().allMatch(String.class::isInstance);
             if (isSetting && !path.isBelow("faults") && !path.isBelow("script")) {
                 draft.at(path)
-                        .flatMap(ShrinkPage::text)
+                        .flatMap(ShrinkPage::displayValue)
                         .ifPresent(text -> settings.put(path.toString(), text));
             }
         }
         return settings;
     }
 
-    private static Optional<String> text(Yaml value) {
+    private static Optional<String> displayValue(Yaml value) {
         return switch (value) {
             case Scalar scalar -> Optional.of(scalar.text());
             case Sequence(_, var items) when items.stream().allMatch(Scalar.class::isInstance) ->

@@ -35,55 +35,56 @@ final class ShrinkState {
     private static final Run.Options OPTIONS = new Run.Options("the same scenario and seed", "");
 
     private final LocalEngine engine;
-    private final int jobs;
+    private final int parallelism;
     private final List<Path> protectedPaths;
     private final BooleanSupplier budgetExhausted;
     private final Signature originalSignature;
     private final Optional<String> violatedCheck;
     private final Set<String> triedCandidates = new HashSet<>();
-    private Draft draft;
-    private Scenario scenario;
+    private Draft smallestDraft;
+    private Scenario smallestScenario;
     private Run run;
-    private int runs = 1;
+    private int runCount = 1;
     private boolean complete = true;
 
     /// A candidate that parses as a valid scenario.
     ///
-    /// @param meant the parsed scenario
+    /// @param parsedScenario the parsed scenario
     /// @param run the scenario's run; empty if the candidate only omits a default, or the time is
     ///   up
-    private record Trial(Draft draft, Scenario meant, Optional<FutureTask<Optional<Run>>> run) {}
+    private record Trial(
+            Draft draft, Scenario parsedScenario, Optional<FutureTask<Optional<Run>>> run) {}
 
-    /// @param jobs the number of candidates that run in parallel
+    /// @param parallelism the number of candidates that run in parallel
     /// @param protectedPaths the paths that must stay unmodified, with everything below them
     /// @param budgetExhausted checked before each run: whether the time budget is used up
     /// @throws IllegalArgumentException if one of the paths in `protectedPaths` does not exist
     ShrinkState(
-            Scenario scenario,
+            Scenario smallestScenario,
             Run run,
             LocalEngine engine,
-            int jobs,
+            int parallelism,
             List<Path> protectedPaths,
             BooleanSupplier budgetExhausted) {
         this.engine = engine;
-        this.jobs = jobs;
+        this.parallelism = parallelism;
         this.protectedPaths = protectedPaths;
         this.budgetExhausted = budgetExhausted;
-        this.scenario = scenario.withoutParams();
-        this.draft = Draft.of(ScenarioWriter.write(this.scenario));
+        this.smallestScenario = smallestScenario.withoutParams();
+        this.smallestDraft = Draft.of(ScenarioWriter.write(this.smallestScenario));
         this.run = run;
         this.originalSignature = Signature.of(run);
         this.violatedCheck = Signature.first(run.result().verdict()).map(Judgement::name);
         for (var path : protectedPaths) {
-            if (draft.at(path).isEmpty()) {
+            if (smallestDraft.at(path).isEmpty()) {
                 throw new IllegalArgumentException(
                         "the path '%s' does not exist in %s%s"
                                 .formatted(
                                         path,
-                                        scenario.name(),
+                                        smallestScenario.name(),
                                         Names.hint(
                                                 path.toString(),
-                                                draft.paths().stream()
+                                                smallestDraft.paths().stream()
                                                         .map(Path::toString)
                                                         .toList())));
             }
@@ -95,12 +96,12 @@ final class ShrinkState {
         return engine.run(scenario, OPTIONS);
     }
 
-    Draft draft() {
-        return draft;
+    Draft smallestDraft() {
+        return smallestDraft;
     }
 
-    Scenario scenario() {
-        return scenario;
+    Scenario smallestScenario() {
+        return smallestScenario;
     }
 
     Run run() {
@@ -113,8 +114,8 @@ final class ShrinkState {
     }
 
     /// The number of runs so far.
-    int runs() {
-        return runs;
+    int runCount() {
+        return runCount;
     }
 
     /// False once shrinking was cut short by the time budget or an interrupt.
@@ -132,10 +133,10 @@ final class ShrinkState {
     /// @return the candidate's index, or -1
     int first(Stream<Draft> candidates) {
         var rest = candidates.iterator();
-        for (int from = 0; rest.hasNext() && complete; from += jobs) {
+        for (int from = 0; rest.hasNext() && complete; from += parallelism) {
             var trials = new ArrayList<Optional<Trial>>();
-            while (rest.hasNext() && trials.size() < jobs) {
-                trials.add(trial(rest.next()));
+            while (rest.hasNext() && trials.size() < parallelism) {
+                trials.add(prepareTrial(rest.next()));
             }
             startRuns(trials.stream().flatMap(Optional::stream).flatMap(it -> it.run().stream()));
             for (int i = 0; i < trials.size() && complete; i++) {
@@ -154,10 +155,11 @@ final class ShrinkState {
         all.stream().limit(1).forEach(FutureTask::run);
     }
 
-    private Optional<Trial> trial(Draft candidate) {
+    private Optional<Trial> prepareTrial(Draft candidate) {
         return parseCandidate(candidate)
                 .map(meant -> {
-                    boolean isMade = !meant.equals(scenario) && !budgetExhausted.getAsBoolean();
+                    boolean isMade =
+                            !meant.equals(smallestScenario) && !budgetExhausted.getAsBoolean();
                     var run = new FutureTask<>(() -> runCandidate(meant));
                     return new Trial(candidate, meant, Optional.of(run).filter(_ -> isMade));
                 });
@@ -177,21 +179,21 @@ final class ShrinkState {
         if (triedCandidates.contains(text)) {
             return false; // An identical candidate was in the same batch.
         }
-        if (!trial.meant().equals(scenario)) {
-            var again = trial.run().flatMap(ShrinkState::result);
+        if (!trial.parsedScenario().equals(smallestScenario)) {
+            var again = trial.run().flatMap(ShrinkState::awaitResult);
             if (trial.run().isEmpty() || engine.isInterrupted()) {
                 complete = false;
                 return false;
             }
-            runs++;
+            runCount++;
             if (again.filter(this::showsSameFailure).isEmpty()) {
                 triedCandidates.add(text);
                 return false;
             }
             run = again.get();
         }
-        scenario = trial.meant();
-        draft = trial.draft();
+        smallestScenario = trial.parsedScenario();
+        smallestDraft = trial.draft();
         triedCandidates.add(text); // Prevents cycles.
         return true;
     }
@@ -200,7 +202,7 @@ final class ShrinkState {
     /// check is violated: other violations, and their order, depend on thread scheduling.
     private boolean showsSameFailure(Run again) {
         return Signature.of(again).equals(originalSignature)
-                || scenario.system().isBlackBox()
+                || smallestScenario.system().isBlackBox()
                         && again.failure().isEmpty()
                         && again.result().verdict().judgements().stream()
                                 .filter(judgement -> judgement.answer() == Answer.VIOLATED)
@@ -208,7 +210,7 @@ final class ShrinkState {
                                         violatedCheck.equals(Optional.of(judgement.name())));
     }
 
-    private static <T> T result(FutureTask<T> run) {
+    private static <T> T awaitResult(FutureTask<T> run) {
         try {
             return run.get();
         } catch (ExecutionException e) {
@@ -221,11 +223,11 @@ final class ShrinkState {
 
     /// Removes settings that equal their defaults, without running the scenario.
     void removeDefaults(Predicate<Path> which) {
-        for (var path : draft.paths()) {
-            if (which.test(path) && draft.at(path).isPresent()) {
-                var shorter = draft.without(path);
-                if (parseCandidate(shorter).filter(scenario::equals).isPresent()) {
-                    draft = shorter;
+        for (var path : smallestDraft.paths()) {
+            if (which.test(path) && smallestDraft.at(path).isPresent()) {
+                var shorter = smallestDraft.without(path);
+                if (parseCandidate(shorter).filter(smallestScenario::equals).isPresent()) {
+                    smallestDraft = shorter;
                 }
             }
         }
@@ -236,7 +238,7 @@ final class ShrinkState {
     private Optional<Scenario> parseCandidate(Draft candidate) {
         if (!complete
                 || protectedPaths.stream()
-                        .anyMatch(path -> !candidate.at(path).equals(draft.at(path)))) {
+                        .anyMatch(path -> !candidate.at(path).equals(smallestDraft.at(path)))) {
             return Optional.empty();
         }
         var text = candidate.yaml();
@@ -245,7 +247,7 @@ final class ShrinkState {
         }
         try {
             var meant = new ScenarioParser(Judge.VOCABULARY).parse(new Source("", text), Map.of());
-            if (meant.equals(scenario) || keepsProgramsUnchanged(meant)) {
+            if (meant.equals(smallestScenario) || keepsProgramsUnchanged(meant)) {
                 return Optional.of(meant);
             }
         } catch (ScenarioException _) {
@@ -259,11 +261,11 @@ final class ShrinkState {
     /// show what the programs need, and removing it would make the expectations fail for the wrong
     /// reason.
     private boolean keepsProgramsUnchanged(Scenario changed) {
-        return !scenario.system().isBlackBox()
-                || changed.system().equals(scenario.system())
-                        && changed.clients().equals(scenario.clients())
-                        && changed.topology().equals(scenario.topology())
-                        && changed.phases().equals(scenario.phases())
-                        && changed.expect().equals(scenario.expect());
+        return !smallestScenario.system().isBlackBox()
+                || changed.system().equals(smallestScenario.system())
+                        && changed.clients().equals(smallestScenario.clients())
+                        && changed.topology().equals(smallestScenario.topology())
+                        && changed.phases().equals(smallestScenario.phases())
+                        && changed.expect().equals(smallestScenario.expect());
     }
 }

@@ -54,7 +54,7 @@ public record BuildManifest(List<Entry> files) {
     /// @param name the file's role in the scenario and its relative path; the same on every machine
     /// @param path the file's location, for messages
     public record Entry(String name, String path, String sha256) {
-        private List<String> identity() {
+        private List<String> nameAndHash() {
             return List.of(name, sha256);
         }
     }
@@ -63,18 +63,18 @@ public record BuildManifest(List<Entry> files) {
     public static BuildManifest of(Stream<Scenario> scenarios) {
         var all = scenarios.toList();
         var files =
-                all.stream().flatMap(ProgramInput::of).distinct().flatMap(BuildManifest::entries);
+                all.stream().flatMap(ProgramInput::of).distinct().flatMap(BuildManifest::hashInput);
         var images =
                 all.stream()
                         .flatMap(it -> it.system().code().stream())
                         .flatMap(ProgramCode::allVersions)
-                        .flatMap(it -> image(it).stream())
+                        .flatMap(it -> imageEntry(it).stream())
                         .distinct();
         return new BuildManifest(Stream.concat(files, images).toList());
     }
 
     /// An image is identified by its ID, which covers its configuration and its layers.
-    private static Optional<Entry> image(ProgramCode code) {
+    private static Optional<Entry> imageEntry(ProgramCode code) {
         return code.settings()
                 .image()
                 .map(settings -> {
@@ -87,7 +87,7 @@ public record BuildManifest(List<Entry> files) {
                             ImageStore.isPath(name)
                                     ? displayPath(Path.of(name))
                                     : name
-                                            + image.digest()
+                                            + image.registryDigest()
                                                     .filter(it -> !name.endsWith(it))
                                                     .map("@"::concat)
                                                     .orElse(""),
@@ -100,15 +100,16 @@ public record BuildManifest(List<Entry> files) {
         return (file.startsWith(here) ? here.relativize(file) : file).toString();
     }
 
-    private static Stream<Entry> entries(ProgramInput input) {
+    private static Stream<Entry> hashInput(ProgramInput input) {
         var root = input.path();
         return Files.isDirectory(root)
-                ? filesUnder(root).stream().sorted().map(file -> entry(input, root, file))
-                : Stream.of(entry(input, root.getParent(), root));
+                ? filesUnder(root).stream().sorted().map(file -> hashEntry(input, root, file))
+                : Stream.of(hashEntry(input, root.getParent(), root));
     }
 
-    private static Entry entry(ProgramInput input, Path root, Path file) {
-        return new Entry(input.role() + "/" + root.relativize(file), displayPath(file), hash(file));
+    private static Entry hashEntry(ProgramInput input, Path root, Path file) {
+        return new Entry(
+                input.role() + "/" + root.relativize(file), displayPath(file), hashFile(file));
     }
 
     /// A directory of a project may contain its repository and Faultline's own results, which
@@ -121,7 +122,8 @@ public record BuildManifest(List<Entry> files) {
                     public FileVisitResult preVisitDirectory(
                             Path directory, BasicFileAttributes ignored) {
                         return !directory.equals(root)
-                                        && (directory.endsWith(".git") || hasResults(directory))
+                                        && (directory.endsWith(".git")
+                                                || containsRunResults(directory))
                                 ? FileVisitResult.SKIP_SUBTREE
                                 : FileVisitResult.CONTINUE;
                     }
@@ -150,7 +152,7 @@ public record BuildManifest(List<Entry> files) {
         }
     }
 
-    private static boolean hasResults(Path directory) {
+    private static boolean containsRunResults(Path directory) {
         return Stream.of(CampaignDirectory.Kind.values())
                 .anyMatch(kind -> Files.exists(directory.resolve(kind.planFile())));
     }
@@ -160,10 +162,10 @@ public record BuildManifest(List<Entry> files) {
                 && file.getFileName().toString().startsWith("index.");
     }
 
-    private static String hash(Path file) {
+    private static String hashFile(Path file) {
         try {
             var digest = MessageDigest.getInstance("SHA-256");
-            return file.toString().endsWith(".jar") && addEntries(file, digest)
+            return file.toString().endsWith(".jar") && tryDigestJarEntries(file, digest)
                     ? HexFormat.of().formatHex(digest.digest())
                     : FileHashes.sha256(file);
         } catch (IOException e) {
@@ -177,7 +179,7 @@ public record BuildManifest(List<Entry> files) {
     /// classes changes nothing, and large jars are hashed quickly.
     ///
     /// @return whether the file is a jar
-    private static boolean addEntries(Path file, MessageDigest digest) throws IOException {
+    private static boolean tryDigestJarEntries(Path file, MessageDigest digest) throws IOException {
         try (var jar = new ZipFile(file.toFile())) {
             jar.stream()
                     .sorted(Comparator.comparing(ZipEntry::getName))
@@ -225,14 +227,14 @@ public record BuildManifest(List<Entry> files) {
     /// same build, even if its files have moved.
     public Optional<String> describeChanges(BuildManifest later) {
         var changes = new LinkedHashMap<String, String>();
-        var names = names();
-        var laterNames = later.names();
-        for (var file : later.without(this)) {
+        var names = fileNames();
+        var laterNames = later.fileNames();
+        for (var file : later.entriesMissingFrom(this)) {
             changes.put(
                     file.name,
                     file.path + (names.contains(file.name) ? " has changed" : " is new"));
         }
-        for (var file : without(later)) {
+        for (var file : entriesMissingFrom(later)) {
             changes.putIfAbsent(
                     file.name,
                     file.path
@@ -251,12 +253,12 @@ public record BuildManifest(List<Entry> files) {
         return Optional.of(Printable.sanitize(named + more)).filter(_ -> !changes.isEmpty());
     }
 
-    private Set<String> names() {
+    private Set<String> fileNames() {
         return files.stream().map(Entry::name).collect(Collectors.toSet());
     }
 
-    private List<Entry> without(BuildManifest other) {
-        var known = other.files.stream().map(Entry::identity).collect(Collectors.toSet());
-        return files.stream().filter(file -> !known.contains(file.identity())).toList();
+    private List<Entry> entriesMissingFrom(BuildManifest other) {
+        var known = other.files.stream().map(Entry::nameAndHash).collect(Collectors.toSet());
+        return files.stream().filter(file -> !known.contains(file.nameAndHash())).toList();
     }
 }

@@ -90,7 +90,8 @@ public record CampaignDirectory(Path path, Kind kind) {
                 i++;
             }
             return this == SEARCH
-                    ? "stored '%s', requested '%s'".formatted(line(theirs, i), line(ours, i))
+                    ? "stored '%s', requested '%s'"
+                            .formatted(planLineAt(theirs, i), planLineAt(ours, i))
                     : "see line %s of %s".formatted(i + 1, planFile);
         }
 
@@ -102,7 +103,7 @@ public record CampaignDirectory(Path path, Kind kind) {
                     .toList();
         }
 
-        private static String line(List<String> lines, int i) {
+        private static String planLineAt(List<String> lines, int i) {
             return i < lines.size() ? lines.get(i).replaceFirst("^# ", "").strip() : "";
         }
 
@@ -135,7 +136,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// @throws DirectoryLock.InUse if another command is using the directory
     public RunLog begin(String plan) throws IOException {
         return openLocked(() -> {
-            discard();
+            deleteFinishedCampaign();
             write(kind.planFile, ScenarioPathRewriter.toRelative(path, plan));
             return RunLog.open(path.resolve(RUNS_FILE));
         });
@@ -159,7 +160,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     }
 
     /// Deletes the files of a finished campaign.
-    private void discard() throws IOException {
+    private void deleteFinishedCampaign() throws IOException {
         if (Files.exists(path.resolve(Recorded.RESULT))) {
             throw new IllegalArgumentException(
                     path
@@ -178,7 +179,7 @@ public record CampaignDirectory(Path path, Kind kind) {
                 Files.deleteIfExists(path.resolve(name));
             }
             Shrinks.delete(path);
-            FirstFailureReports.delete(path);
+            FirstFailureReports.deleteReports(path);
             Files.delete(runs);
         }
     }
@@ -204,7 +205,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     ///
     /// @param plan the plan with which the campaign was begun
     /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
-    public RunLog open(String plan) throws IOException {
+    public RunLog openForMerge(String plan) throws IOException {
         checkPlan(plan);
         return RunLog.open(path.resolve(RUNS_FILE));
     }
@@ -212,7 +213,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// The versions of Faultline that executed the runs.
     public VersionStamp versionStamp() throws IOException {
         return Files.exists(path.resolve(kind.planFile))
-                ? VersionStamp.in(plan())
+                ? VersionStamp.in(readPlan())
                 : new VersionStamp(List.of());
     }
 
@@ -220,11 +221,11 @@ public record CampaignDirectory(Path path, Kind kind) {
     public void recordVersions(VersionStamp others) throws IOException {
         var all = versionStamp().union(others);
         if (!all.equals(versionStamp())) {
-            write(kind.planFile, all.applyTo(plan()));
+            write(kind.planFile, all.applyTo(readPlan()));
         }
     }
 
-    private String plan() throws IOException {
+    private String readPlan() throws IOException {
         return new String(Files.readAllBytes(path.resolve(kind.planFile)), StandardCharsets.UTF_8);
     }
 
@@ -233,7 +234,7 @@ public record CampaignDirectory(Path path, Kind kind) {
         if (!Files.exists(path.resolve(kind.planFile)) || !Files.exists(path.resolve(RUNS_FILE))) {
             throw new IllegalArgumentException("no " + kind.noun() + " found in " + path);
         }
-        var there = ScenarioPathRewriter.toAbsolute(path, VersionStamp.removeFrom(plan()));
+        var there = ScenarioPathRewriter.toAbsolute(path, VersionStamp.removeFrom(readPlan()));
         var here = VersionStamp.removeFrom(plan);
         if (!there.equals(here)) {
             var then = kind.normalisePlan(there);
@@ -259,11 +260,11 @@ public record CampaignDirectory(Path path, Kind kind) {
     ///
     /// @param samples whether every sample of every run is also written
     public void write(SweepReport report, boolean samples) throws IOException {
-        write("runs.csv", report.tables()::writeRuns);
-        write("cells.csv", report.tables()::writeCells);
+        write("runs.csv", report.csvTables()::writeRuns);
+        write("cells.csv", report.csvTables()::writeCells);
         if (samples) {
             write(LatencyLog.NAME, report.latencies()::write);
-            write("samples.csv", report.tables()::writeSamples);
+            write("samples.csv", report.csvTables()::writeSamples);
         }
         write(SweepPage.NAME, report.html(Optional.empty()));
         write(kind.resultsFile, report::writeJson);
@@ -287,7 +288,7 @@ public record CampaignDirectory(Path path, Kind kind) {
                     run ->
                             run.log()
                                     .filter(_ -> run.signature().isClean())
-                                    .ifPresent(it -> passing.add(it.templates())));
+                                    .ifPresent(it -> passing.addRun(it.templates())));
         }
         return passing;
     }

@@ -53,7 +53,7 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
     }
 
     private Scenario scenario(long seed, Optional<? extends Map<String, String>> settings) {
-        return settings.map(it -> scenarios.baseScenario().withSettings(it).scenario())
+        return settings.map(it -> scenarios.baseScenario().withOverrides(it).scenario())
                 .orElseGet(() -> scenarios.baseScenario().scenario().withSeed(seed).drawn());
     }
 
@@ -63,10 +63,10 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
     public void writeMissingResults(
             SearchReport report, PassingRuns passing, LocalEngine engine, Consumer<String> remarks)
             throws IOException {
-        for (var first : report.firstFailures().entrySet()) {
+        for (var first : report.firstFailingSeeds().entrySet()) {
             long seed = first.getValue();
-            var directory = FirstFailureReports.directory(scenarios.directory(), seed);
-            if (!FirstFailureReports.seeds(report).contains(seed)
+            var directory = FirstFailureReports.seedDirectory(scenarios.directory(), seed);
+            if (!FirstFailureReports.reportedSeeds(report).contains(seed)
                     || passing.runCount() == 0
                             && Files.exists(directory.resolve(Recorded.RESULT))) {
                 continue;

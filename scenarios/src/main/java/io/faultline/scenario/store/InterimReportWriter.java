@@ -23,7 +23,7 @@ public final class InterimReportWriter implements AutoCloseable {
     private final Supplier<String> htmlSupplier;
     private final Runnable afterFirstWrite;
     private final CountDownLatch stopSignal = new CountDownLatch(1);
-    private final Thread writer;
+    private final Thread writerThread;
 
     /// @param file the report, which is replaced atomically
     /// @param htmlSupplier renders the current report
@@ -37,10 +37,11 @@ public final class InterimReportWriter implements AutoCloseable {
         this.file = file;
         this.htmlSupplier = htmlSupplier;
         this.afterFirstWrite = afterFirstWrite;
-        this.writer = Thread.ofPlatform().daemon().name("draft").start(() -> write(pause));
+        this.writerThread =
+                Thread.ofPlatform().daemon().name("draft").start(() -> rewriteUntilStopped(pause));
     }
 
-    private void write(Duration least) {
+    private void rewriteUntilStopped(Duration least) {
         long pause = least.toNanos();
         boolean isFirst = true;
         try {
@@ -70,9 +71,9 @@ public final class InterimReportWriter implements AutoCloseable {
     public void close() {
         stopSignal.countDown();
         boolean called = false;
-        while (writer.isAlive()) {
+        while (writerThread.isAlive()) {
             try {
-                writer.join();
+                writerThread.join();
             } catch (InterruptedException _) {
                 called = true;
             }

@@ -15,28 +15,29 @@ import java.util.Set;
 /// [MachineManifest] of all its runs. Thread-safe.
 public final class MachineLog {
 
-    private final Set<MachineInputs.OpenedFile> files = new HashSet<>(); // sorted when written
-    private Optional<MachineInputs> latest = Optional.empty();
+    private final Set<MachineInputs.OpenedFile> openedFiles =
+            new HashSet<>(); // sorted when written
+    private Optional<MachineInputs> latestInputs = Optional.empty();
 
     public synchronized void add(Run run) {
         run.remains()
                 .machine()
                 .ifPresent(it -> {
-                    files.addAll(it.files());
-                    latest = Optional.of(it);
+                    openedFiles.addAll(it.files());
+                    latestInputs = Optional.of(it);
                 });
     }
 
     /// @param isResumed whether the directory's manifest describes earlier runs of the same search
-    public synchronized void write(Path folder, boolean isResumed) throws IOException {
+    public synchronized void writeManifest(Path folder, boolean isResumed) throws IOException {
         var earlier = isResumed ? MachineManifest.in(folder) : Optional.<MachineManifest>empty();
-        if (latest.isPresent()) {
+        if (latestInputs.isPresent()) {
             var own =
                     MachineManifest.of(
                             new MachineInputs(
-                                    latest.get().kernel(),
-                                    latest.get().processor(),
-                                    List.copyOf(files)));
+                                    latestInputs.get().kernel(),
+                                    latestInputs.get().processor(),
+                                    List.copyOf(openedFiles)));
             earlier.map(own::union).orElse(own).write(folder);
         } else if (!isResumed) {
             Files.deleteIfExists(folder.resolve(MachineManifest.NAME));

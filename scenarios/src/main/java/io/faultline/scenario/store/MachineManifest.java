@@ -53,17 +53,17 @@ public record MachineManifest(String kernel, String processor, List<Entry> files
                 inputs.processor(),
                 inputs.files().stream()
                         .distinct()
-                        .map(it -> new Entry(it.name(), hash(it.path())))
+                        .map(it -> new Entry(it.name(), hashFile(it.path())))
                         .toList());
     }
 
     /// Empty for a file that cannot be read any more.
-    private static String hash(String path) {
+    private static String hashFile(String path) {
         try {
             var file = Path.of(path);
             return Files.isDirectory(file)
                     ? FileHashes.sha256(
-                            Directories.entries(file).stream()
+                            Directories.listEntries(file).stream()
                                     .map(it -> it.getFileName().toString())
                                     .filter(it -> !it.equals(PythonBytecode.CACHE_DIRECTORY))
                                     .sorted()
@@ -119,7 +119,7 @@ public record MachineManifest(String kernel, String processor, List<Entry> files
         // The loader's cache changes with any library, but matters only through those that it
         // names.
         others.stream()
-                .filter(it -> names.contains(it) && !it.equals(InstalledFiles.LOADER_CACHE))
+                .filter(it -> names.contains(it) && !it.equals(InstalledFiles.LOADER_CACHE_PATH))
                 .forEach(it -> changes.add(it + " has changed"));
         if (!processor.equals(rerun.processor)) {
             changes.add(

@@ -100,7 +100,7 @@ public record Recorded(
             var fields = Fields.read(Files.readString(result));
             long recorded = fields.number("seed");
             boolean isMeant = seed.orElse(recorded) == recorded;
-            var answer = StoredRuns.answer(fields.text("verdict"));
+            var answer = StoredRuns.parseAnswer(fields.text("verdict"));
             return new Recorded(
                     scenario,
                     seed.orElse(recorded),

@@ -66,9 +66,9 @@ public final class StoredRuns {
     private final Path path;
     private final Made kind;
     private final Predicate<String> nameFilter;
-    private final SequencedMap<String, Integer> names = new LinkedHashMap<>();
+    private final SequencedMap<String, Integer> numberNames = new LinkedHashMap<>();
     private final List<Cell> cells = new ArrayList<>();
-    private String name = "";
+    private String scenarioName = "";
     private VersionStamp versionStamp = new VersionStamp(List.of());
 
     /// The command that produced the runs.
@@ -86,24 +86,28 @@ public final class StoredRuns {
     /// The runs with the same settings.
     ///
     /// @param number the cell's index in a sweep, from 0
-    /// @param values the settings that a sweep varies, by path
+    /// @param variedSettings the settings that a sweep varies, by path
     /// @param scenario the scenario with all defaults spelled out; empty if unknown
     /// @param rows the runs, in seed order
     public record Cell(
-            int number, SequencedMap<String, String> values, String scenario, List<Row> rows) {
+            int number,
+            SequencedMap<String, String> variedSettings,
+            String scenario,
+            List<Row> rows) {
 
         public Cell {
-            values = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
+            variedSettings =
+                    Collections.unmodifiableSequencedMap(new LinkedHashMap<>(variedSettings));
             rows = List.copyOf(rows);
         }
 
         /// The values without the quotes that a scenario file needs.
-        public List<String> plainValues() {
-            return values.sequencedValues().stream().map(SweepTables::unquoted).toList();
+        public List<String> unquotedValues() {
+            return variedSettings.sequencedValues().stream().map(SweepTables::unquoted).toList();
         }
 
         /// Every setting, by its path in the current version; empty if the scenario is unknown.
-        public SequencedMap<String, String> settings() {
+        public SequencedMap<String, String> allSettings() {
             return scenario.isEmpty()
                     ? new LinkedHashMap<>()
                     : PlanNormalizer.flattenSettings(PlanNormalizer.withAllSettings(scenario));
@@ -114,7 +118,7 @@ public final class StoredRuns {
     ///
     /// @param signature the failure signature; empty for a clean run
     /// @param findings the findings of the checks that did not hold, by name
-    /// @param numbers indexed like the names of the numbers; NaN where the run has no value
+    /// @param measuredValues indexed like the names of the numbers; NaN where the run has no value
     /// @param impact the impact of the run's faults, if recorded
     public record Row(
             long seed,
@@ -123,7 +127,7 @@ public final class StoredRuns {
             String signature,
             String fingerprint,
             SequencedMap<String, String> findings,
-            double[] numbers,
+            double[] measuredValues,
             Optional<Impact> impact) {
 
         /// Whether the run was neither clean nor inconclusive.
@@ -175,23 +179,24 @@ public final class StoredRuns {
             throw ScenarioException.missing(path.toString(), "no such file or directory");
         }
         if (!Files.isDirectory(path)) {
-            return ofFile(path, statistics, wanted);
+            return readSingleFile(path, statistics, wanted);
         }
         if (Files.exists(path.resolve(Recorded.RESULT))) {
-            return ofResult(path, path.resolve(Recorded.RESULT), wanted);
+            return readRunResult(path, path.resolve(Recorded.RESULT), wanted);
         }
         if (Files.exists(path.resolve(CampaignDirectory.RUNS_FILE))) {
-            return ofLog(path, path.resolve(CampaignDirectory.RUNS_FILE), statistics, wanted);
+            return readCampaignLog(
+                    path, path.resolve(CampaignDirectory.RUNS_FILE), statistics, wanted);
         }
         if (Files.exists(path.resolve(SWEEP_FILE))) {
-            return ofSweep(path, path.resolve(SWEEP_FILE), wanted);
+            return readSweepJson(path, path.resolve(SWEEP_FILE), wanted);
         }
         throw ScenarioException.missing(
                 path.toString(), "the directory contains no results of a run, search or sweep");
     }
 
     /// Detects the format of a single file, which may have been moved or renamed.
-    private static StoredRuns ofFile(
+    private static StoredRuns readSingleFile(
             Path file, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
         var folder = file.toAbsolutePath().getParent();
@@ -203,14 +208,14 @@ public final class StoredRuns {
                         CampaignDirectory.RUNS_FILE,
                         CampaignDirectory.Kind.SWEEP.planFile());
         if (ours.contains(file.getFileName().toString()) && Files.exists(log)) {
-            return ofLog(file, log, statistics, wanted);
+            return readCampaignLog(file, log, statistics, wanted);
         }
         if (file.toString().endsWith(".ndjson")) {
-            return ofLog(file, file, statistics, wanted);
+            return readCampaignLog(file, file, statistics, wanted);
         }
-        var fields = fields(file);
+        var fields = readJsonFields(file);
         if (fields.values().containsKey("cells")) {
-            return ofSweep(file, file, wanted);
+            return readSweepJson(file, file, wanted);
         }
         if (fields.values().containsKey("groups")) {
             throw ScenarioException.missing(
@@ -218,10 +223,10 @@ public final class StoredRuns {
                     "contains only a summary; the individual runs are in "
                             + CampaignDirectory.RUNS_FILE);
         }
-        return ofResult(file, file, wanted);
+        return readRunResult(file, file, wanted);
     }
 
-    private static Fields fields(Path file) throws IOException {
+    private static Fields readJsonFields(Path file) throws IOException {
         try {
             var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             return Fields.read(text);
@@ -230,14 +235,14 @@ public final class StoredRuns {
         }
     }
 
-    private static StoredRuns ofResult(Path path, Path file, Predicate<String> wanted)
+    private static StoredRuns readRunResult(Path path, Path file, Predicate<String> wanted)
             throws IOException {
         var runs = new StoredRuns(path, Made.RUN, wanted);
-        var fields = fields(file);
+        var fields = readJsonFields(file);
         try {
-            runs.name = fields.text("scenario");
+            runs.scenarioName = fields.text("scenario");
             runs.versionStamp = VersionStamp.parse(fields.text("version"));
-            var answer = answer(fields.text("verdict"));
+            var answer = parseAnswer(fields.text("verdict"));
             var findings = new LinkedHashMap<String, String>();
             var guilty = new ArrayList<String>();
             for (var item : fields.list("judgements")) {
@@ -245,14 +250,14 @@ public final class StoredRuns {
                 if (!judgement.flag("passed")) {
                     findings.put(judgement.text("name"), judgement.text("finding"));
                 }
-                if (answer != Answer.HELD && answer(judgement.text("answer")) == answer) {
+                if (answer != Answer.HELD && parseAnswer(judgement.text("answer")) == answer) {
                     guilty.add(judgement.text("name"));
                 }
             }
             var numbers = new LinkedHashMap<String, Double>();
             fields.fields("metrics")
                     .values()
-                    .forEach((metric, found) -> add(numbers, metric, (Fields) found));
+                    .forEach((metric, found) -> addMetricNumbers(numbers, metric, (Fields) found));
             var row =
                     new Row(
                             fields.number("seed"),
@@ -263,12 +268,12 @@ public final class StoredRuns {
                                     : Kind.name(answer) + ": " + String.join(", ", guilty),
                             fields.text("fingerprint"),
                             findings,
-                            runs.numbers(numbers),
+                            runs.toNumberArray(numbers),
                             Optional.ofNullable((Fields) fields.values().get("impact"))
                                     .map(it -> it.as(Impact.class)));
             var scenario = file.resolveSibling(CampaignDirectory.Kind.SEARCH.planFile());
             boolean isOurs = file.getFileName().toString().equals(Recorded.RESULT);
-            var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
+            var text = isOurs && Files.exists(scenario) ? readWithAbsolutePaths(scenario) : "";
             runs.cells.add(new Cell(0, new LinkedHashMap<>(), text, List.of(row)));
             return runs;
         } catch (IllegalArgumentException | ClassCastException e) {
@@ -277,7 +282,8 @@ public final class StoredRuns {
     }
 
     /// Adds the numbers of a metric, except for a ratio with a denominator of zero.
-    private static void add(SequencedMap<String, Double> numbers, String metric, Fields found) {
+    private static void addMetricNumbers(
+            SequencedMap<String, Double> numbers, String metric, Fields found) {
         if (!Long.valueOf(0).equals(found.values().get("of"))) {
             RESULT_STATISTIC_NAMES.forEach((name, statistic) -> {
                 if (found.values().get(name) instanceof Number number) {
@@ -287,17 +293,17 @@ public final class StoredRuns {
         }
     }
 
-    private static StoredRuns ofLog(
+    private static StoredRuns readCampaignLog(
             Path path, Path log, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
         var plan = log.resolveSibling(CampaignDirectory.Kind.SWEEP.planFile());
         boolean isOurs = log.getFileName().toString().equals(CampaignDirectory.RUNS_FILE);
         boolean isSweep = isOurs && Files.exists(plan);
         var runs = new StoredRuns(path, isSweep ? Made.SWEEP : Made.SEARCH, wanted);
-        var rows = runs.rows(log, statistics);
+        var rows = runs.readRowsByCellAndSeed(log, statistics);
         if (isSweep) {
-            runs.versionStamp = VersionStamp.in(text(plan));
-            for (var line : text(plan).lines().toList()) {
+            runs.versionStamp = VersionStamp.in(readWithAbsolutePaths(plan));
+            for (var line : readWithAbsolutePaths(plan).lines().toList()) {
                 runs.addCell(plan, line, rows);
             }
             return runs;
@@ -307,8 +313,8 @@ public final class StoredRuns {
                     log, "it contains the runs of a sweep, but the sweep's plan is missing");
         }
         var scenario = log.resolveSibling(CampaignDirectory.Kind.SEARCH.planFile());
-        var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
-        runs.name = scenarioNameIn(text);
+        var text = isOurs && Files.exists(scenario) ? readWithAbsolutePaths(scenario) : "";
+        runs.scenarioName = scenarioNameIn(text);
         runs.versionStamp = VersionStamp.in(text);
         runs.cells.add(
                 new Cell(
@@ -324,17 +330,17 @@ public final class StoredRuns {
             var cell = Fields.read(line);
             if (cell.text("skipped").isEmpty()) {
                 var text = cell.text("scenario");
-                name = scenarioNameIn(text);
+                scenarioName = scenarioNameIn(text);
                 int number = (int) cell.number("cell");
                 var found = rows.getOrDefault(number, new TreeMap<>()).values();
-                cells.add(new Cell(number, values(cell), text, List.copyOf(found)));
+                cells.add(new Cell(number, settingValues(cell), text, List.copyOf(found)));
             }
         } catch (IllegalArgumentException | ClassCastException e) {
             throw new DamagedResults(plan, "not a valid sweep plan");
         }
     }
 
-    private static SequencedMap<String, String> values(Fields cell) {
+    private static SequencedMap<String, String> settingValues(Fields cell) {
         var values = new LinkedHashMap<String, String>();
         cell.fields("values").values().forEach((path, value) -> values.put(path, (String) value));
         return values;
@@ -342,8 +348,8 @@ public final class StoredRuns {
 
     /// Reads a run log, by cell and seed. The last line may be truncated, if the writer was killed
     /// or is still writing.
-    private TreeMap<Integer, TreeMap<Long, Row>> rows(Path log, LinkedHashSet<Statistic> statistics)
-            throws IOException {
+    private TreeMap<Integer, TreeMap<Long, Row>> readRowsByCellAndSeed(
+            Path log, LinkedHashSet<Statistic> statistics) throws IOException {
         var rows = new TreeMap<Integer, TreeMap<Long, Row>>();
         try (var in =
                 new BufferedReader(
@@ -354,7 +360,7 @@ public final class StoredRuns {
                 try {
                     var record = RunRecord.ofJson(line);
                     rows.computeIfAbsent(record.cell(), _ -> new TreeMap<>())
-                            .putIfAbsent(record.seed(), row(record, statistics));
+                            .putIfAbsent(record.seed(), toRow(record, statistics));
                 } catch (IllegalArgumentException e) {
                     if (next != null || number == 1) {
                         throw new DamagedResults(
@@ -367,7 +373,7 @@ public final class StoredRuns {
         return rows;
     }
 
-    private Row row(RunRecord record, LinkedHashSet<Statistic> statistics) {
+    private Row toRow(RunRecord record, LinkedHashSet<Statistic> statistics) {
         return new Row(
                 record.seed(),
                 record.answer(),
@@ -375,23 +381,23 @@ public final class StoredRuns {
                 record.signature().text(),
                 record.fingerprint(),
                 record.findings(),
-                numbers(SweepCells.numbers(record, statistics)),
+                toNumberArray(SweepCells.numbers(record, statistics)),
                 record.impact());
     }
 
-    private static StoredRuns ofSweep(Path path, Path file, Predicate<String> wanted)
+    private static StoredRuns readSweepJson(Path path, Path file, Predicate<String> wanted)
             throws IOException {
         var runs = new StoredRuns(path, Made.SWEEP, wanted);
-        var fields = fields(file);
+        var fields = readJsonFields(file);
         try {
-            runs.name = fields.text("scenario");
+            runs.scenarioName = fields.text("scenario");
             runs.versionStamp = VersionStamp.parse(fields.text("version"));
             for (var item : fields.list("cells")) {
                 var cell = (Fields) item;
                 if (!cell.values().containsKey("skipped")) {
-                    var rows = cell.list("runs").stream().map(run -> runs.row((Fields) run));
+                    var rows = cell.list("runs").stream().map(run -> runs.toRow((Fields) run));
                     int number = (int) cell.number("cell");
-                    runs.cells.add(new Cell(number, values(cell), "", rows.toList()));
+                    runs.cells.add(new Cell(number, settingValues(cell), "", rows.toList()));
                 }
             }
             return runs;
@@ -400,32 +406,33 @@ public final class StoredRuns {
         }
     }
 
-    private Row row(Fields run) {
+    private Row toRow(Fields run) {
         var numbers = new LinkedHashMap<String, Double>();
         run.fields("numbers")
                 .values()
                 .forEach((number, value) -> numbers.put(number, ((Number) value).doubleValue()));
         return new Row(
                 run.number("seed"),
-                answer(run.text("answer")),
+                parseAnswer(run.text("answer")),
                 (int) run.number("exitCode"),
                 run.text("signature"),
                 run.text("fingerprint"),
                 new LinkedHashMap<>(),
-                numbers(numbers),
+                toNumberArray(numbers),
                 Optional.empty());
     }
 
-    private double[] numbers(SequencedMap<String, Double> found) {
+    private double[] toNumberArray(SequencedMap<String, Double> found) {
         found.keySet().removeIf(nameFilter.negate());
-        found.sequencedKeySet().forEach(number -> names.putIfAbsent(number, names.size()));
-        var numbers = new double[names.size()];
+        found.sequencedKeySet()
+                .forEach(number -> numberNames.putIfAbsent(number, numberNames.size()));
+        var numbers = new double[numberNames.size()];
         Arrays.fill(numbers, Double.NaN);
-        found.forEach((number, value) -> numbers[names.get(number)] = value);
+        found.forEach((number, value) -> numbers[numberNames.get(number)] = value);
         return numbers;
     }
 
-    private static String text(Path file) throws IOException {
+    private static String readWithAbsolutePaths(Path file) throws IOException {
         var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         return ScenarioPathRewriter.toAbsolute(file.resolveSibling(""), text);
     }
@@ -438,7 +445,7 @@ public final class StoredRuns {
                 .orElse("");
     }
 
-    static Answer answer(String name) {
+    static Answer parseAnswer(String name) {
         return Answer.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
@@ -457,8 +464,8 @@ public final class StoredRuns {
     }
 
     /// The name of the scenario; empty if it is not known.
-    public String name() {
-        return name;
+    public String scenarioName() {
+        return scenarioName;
     }
 
     /// The runnable cells of a sweep; a single cell for a run or search.
@@ -467,16 +474,18 @@ public final class StoredRuns {
     }
 
     /// The names of the numbers that any run has, in order of first appearance.
-    public SequencedCollection<String> names() {
-        return Collections.unmodifiableSequencedMap(names).sequencedKeySet();
+    public SequencedCollection<String> numberNames() {
+        return Collections.unmodifiableSequencedMap(numberNames).sequencedKeySet();
     }
 
     /// A number of a run, if the run has it.
-    public OptionalDouble number(Row row, String name) {
-        var at = names.get(name);
-        return at == null || at >= row.numbers().length || Double.isNaN(row.numbers()[at])
+    public OptionalDouble measuredValue(Row row, String name) {
+        var at = numberNames.get(name);
+        return at == null
+                        || at >= row.measuredValues().length
+                        || Double.isNaN(row.measuredValues()[at])
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(row.numbers()[at]);
+                : OptionalDouble.of(row.measuredValues()[at]);
     }
 
     /// The seeds of all runs.

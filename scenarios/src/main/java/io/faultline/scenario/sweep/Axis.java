@@ -25,17 +25,17 @@ import java.util.stream.Stream;
 /// One dimension of a parameter sweep: a setting and the values to try. Written as `path=lo..hi:n`
 /// for n evenly spaced values including both ends, or as `path=a,b,c`.
 ///
-/// @param path the setting, in the syntax of `--set`
+/// @param settingPath the setting, in the syntax of `--set`
 /// @param values the values, in scenario syntax
 /// @param range the range from which the values were generated, if any
-public record Axis(String path, List<String> values, Optional<Range> range) {
+public record Axis(String settingPath, List<String> values, Optional<Range> range) {
 
-    private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+):(\\d+)");
-    private static final Pattern NUMBER = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(.*)");
-    private static final Pattern TIME =
+    private static final Pattern RANGE_PATTERN = Pattern.compile("(.+?)\\.\\.(.+):(\\d+)");
+    private static final Pattern NUMBER_PATTERN = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(.*)");
+    private static final Pattern DURATION_PATTERN =
             Pattern.compile(
                     "(?<![A-Za-z0-9_.])(?:\\d+(?:\\.\\d+)?(?:ns|us|ms|s|m|h))+(?![A-Za-z0-9_])");
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\(?(\\w+)");
+    private static final Pattern PARAMETER_REFERENCE_PATTERN = Pattern.compile("\\$\\(?(\\w+)");
     private static final int MAX_DIGITS = 6;
     private static final MathContext PRECISION = new MathContext(4);
 
@@ -46,8 +46,8 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     record Range(BigDecimal low, BigDecimal high, String unit, boolean isIntegral) {
 
         static Range of(String low, String high) {
-            var from = NUMBER.matcher(low.strip());
-            var to = NUMBER.matcher(high.strip());
+            var from = NUMBER_PATTERN.matcher(low.strip());
+            var to = NUMBER_PATTERN.matcher(high.strip());
             if (!from.matches() || !to.matches()) {
                 throw new IllegalArgumentException(
                         "both ends of a range must be numbers; got '%s' and '%s'"
@@ -127,9 +127,9 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         }
         var path = text.substring(0, equals).strip();
         var spec = text.substring(equals + 1);
-        var matcher = RANGE.matcher(spec);
+        var matcher = RANGE_PATTERN.matcher(spec);
         if (!matcher.matches()) {
-            return new Axis(path, split(spec), Optional.empty());
+            return new Axis(path, splitAtTopLevelCommas(spec), Optional.empty());
         }
         int n = matcher.group(3).length() > MAX_DIGITS ? 0 : Integer.parseInt(matcher.group(3));
         if (n < 2) {
@@ -165,7 +165,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     }
 
     private static boolean isPositiveNumber(String text) {
-        var parts = NUMBER.matcher(text);
+        var parts = NUMBER_PATTERN.matcher(text);
         return parts.matches() && parts.group(2).isEmpty() && new BigDecimal(text).signum() > 0;
     }
 
@@ -187,11 +187,11 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     }
 
     /// The size of a value that is a duration or begins with a number, for sorting.
-    public static OptionalDouble magnitude(String value) {
-        if (TIME.matcher(value).matches()) {
+    public static OptionalDouble magnitudeForSorting(String value) {
+        if (DURATION_PATTERN.matcher(value).matches()) {
             return OptionalDouble.of(Durations.parse(value).toNanos());
         }
-        var parts = NUMBER.matcher(value);
+        var parts = NUMBER_PATTERN.matcher(value);
         return parts.matches()
                 ? OptionalDouble.of(Double.parseDouble(parts.group(1)))
                 : OptionalDouble.empty();
@@ -200,29 +200,29 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     /// Like [#aroundCurrentValues], but only for durations, and returns an empty list instead of
     /// throwing.
     static List<Axis> durationAxes(Scenario scenario, Source written, String path) {
-        var settings = settings(scenario);
+        var settings = settingsByPath(scenario);
         var references = PlanNormalizer.flattenSettings(written.text());
         var current = ScenarioParser.FORMER_KEYS.currentPath(path);
         return settings.sequencedKeySet().stream()
                 .filter(name -> name.equals(current) || name.startsWith(current + "."))
-                .flatMap(name -> parameters(name, references, scenario))
+                .flatMap(name -> referencedParametersOrSelf(name, references, scenario))
                 .distinct()
                 .filter(name -> isDuration(settings.get(name)))
                 .map(name ->
                         new Axis(
                                 name.equals(current) ? path : name,
                                 Stream.of(0.5, 1.0, 2.0)
-                                        .map(factor -> scaled(settings.get(name), factor))
+                                        .map(factor -> scaleDurations(settings.get(name), factor))
                                         .toList(),
                                 Optional.empty()))
                 .toList();
     }
 
     /// The parameters that a setting refers to, or else the setting itself.
-    private static Stream<String> parameters(
+    private static Stream<String> referencedParametersOrSelf(
             String name, Map<String, String> references, Scenario scenario) {
         var used =
-                REFERENCE
+                PARAMETER_REFERENCE_PATTERN
                         .matcher(references.getOrDefault(name, ""))
                         .results()
                         .map(it -> it.group(1))
@@ -232,7 +232,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     }
 
     /// The settings of a scenario by their paths, its parameters first.
-    public static SequencedMap<String, String> settings(Scenario scenario) {
+    public static SequencedMap<String, String> settingsByPath(Scenario scenario) {
         var settings = new LinkedHashMap<String, String>();
         scenario.params().forEach((name, value) -> settings.put(name, value.text()));
         PlanNormalizer.flattenSettings(ScenarioWriter.write(scenario))
@@ -241,12 +241,16 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     }
 
     private static boolean isDuration(String value) {
-        return TIME.matcher(value).results().anyMatch(it -> !Durations.parse(it.group()).isZero());
+        return DURATION_PATTERN
+                .matcher(value)
+                .results()
+                .anyMatch(it -> !Durations.parse(it.group()).isZero());
     }
 
     /// Multiplies every duration in a value, which may be a range or distribution, by a factor.
-    private static String scaled(String value, double factor) {
-        return TIME.matcher(value)
+    private static String scaleDurations(String value, double factor) {
+        return DURATION_PATTERN
+                .matcher(value)
                 .replaceAll(it ->
                         Durations.print(
                                 Duration.ofNanos(
@@ -255,7 +259,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     }
 
     /// Splits a list at the commas that are outside brackets and quotes.
-    private static List<String> split(String spec) {
+    private static List<String> splitAtTopLevelCommas(String spec) {
         var values = new ArrayList<String>();
         var value = new StringBuilder();
         int depth = 0;

@@ -40,34 +40,36 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
             return;
         }
         CampaignHtml.writeSectionHeading("Latencies pooled across runs", html);
-        html.raw("<div class=\"tables\">\n");
+        html.appendRaw("<div class=\"tables\">\n");
         latencies.forEach(metric -> writeTable(metric, html));
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeTable(String metric, Html html) {
-        html.raw("<div class=\"card\">");
-        html.element("h3", metric);
+        html.appendRaw("<div class=\"card\">");
+        html.appendElement("h3", metric);
         var shown = new ArrayList<>(cells.subList(0, Math.min(MAX_ROWS, cells.size())));
         shown.removeIf(found -> !(found.pooled().get(metric) instanceof Samples));
-        var table = html.matrix(shown).columns(cells.getFirst().cell().values().sequencedKeySet());
-        table.columns(List.of("samples")).columns(COLUMNS);
+        var table =
+                html.matrix(shown)
+                        .matrixColumns(cells.getFirst().cell().values().sequencedKeySet());
+        table.matrixColumns(List.of("samples")).matrixColumns(COLUMNS);
         table.writeRows(found -> writeRow(found, (Samples) found.pooled().get(metric), html));
         if (cells.size() > MAX_ROWS) {
-            html.element(
+            html.appendElement(
                     "p",
                     "… and %s; see cells.csv."
                             .formatted(Quantity.count(cells.size() - MAX_ROWS, "more cell")));
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void writeRow(Found found, Samples samples, Html html) {
-        found.cell().values().sequencedValues().forEach(html::rowHeading);
-        html.cell("gap", Quantity.count(samples.count()));
+        found.cell().values().sequencedValues().forEach(html::appendRowHeading);
+        html.appendCell("gap", Quantity.count(samples.count()));
         for (var statistic : COLUMNS) {
             var value = samples.value(statistic);
-            html.element(
+            html.appendElement(
                     "td",
                     samples.isEmpty() || value.isEmpty()
                             ? "–"

@@ -23,17 +23,17 @@ import java.util.Optional;
 /// and ranks them by effect size.
 ///
 /// @param metric the metric's name
-/// @param name the statistic that represents the metric, such as `detection.latency mean`
+/// @param statisticName the statistic that represents the metric, such as `detection.latency mean`
 /// @param unit whether the statistic is a duration, a fraction or a plain number
-/// @param cells the statistic in each runnable cell; empty where no run has it
+/// @param statisticByCell the statistic in each runnable cell; empty where no run has it
 /// @param identicalStatistics the names of other statistics with identical values in every cell
 /// @param effectSize the effect size, from 0 to 1: the relative difference between the largest and
 ///   the smallest mean, times the fraction of the variance that is between cells
 record MetricDifference(
         String metric,
-        String name,
+        String statisticName,
         ValueUnit unit,
-        List<Optional<Number>> cells,
+        List<Optional<Number>> statisticByCell,
         List<String> identicalStatistics,
         double effectSize) {
 
@@ -48,7 +48,7 @@ record MetricDifference(
     /// Each statistic is tested with an analysis of variance, and the procedure of Benjamini and
     /// Hochberg (1995) controls the false discovery rate. If each cell has only one run, the noise
     /// is unknown and every difference counts.
-    static List<MetricDifference> of(SweepCells cells) {
+    static List<MetricDifference> findSignificant(SweepCells cells) {
         var found = cells.runnable();
         var numbers = found.stream().map(cells::numbers).toList();
         var metrics = new LinkedHashMap<String, Measurement>();
@@ -68,19 +68,19 @@ record MetricDifference(
             best.merge(
                     candidate.difference().metric(),
                     candidate.difference(),
-                    MetricDifference::better);
+                    MetricDifference::preferredStatistic);
         }
         var different = new LinkedHashMap<List<List<Double>>, MetricDifference>();
         for (var contrast : best.values()) {
-            different.merge(contrast.values(), contrast, MetricDifference::mergeIdentical);
+            different.merge(contrast.runValuesByCell(), contrast, MetricDifference::mergeIdentical);
         }
         return different.values().stream()
                 .sorted(Comparator.comparingDouble(contrast -> -contrast.effectSize()))
                 .toList();
     }
 
-    private List<List<Double>> values() {
-        return cells.stream()
+    private List<List<Double>> runValuesByCell() {
+        return statisticByCell.stream()
                 .map(cell ->
                         cell.stream()
                                 .flatMapToDouble(number -> Arrays.stream(number.values()))
@@ -91,12 +91,17 @@ record MetricDifference(
 
     /// Merges two statistics with identical values, preferring the name that is not a sample count.
     private MetricDifference mergeIdentical(MetricDifference other) {
-        boolean isCount = name.equals(SweepCells.name(metric, Statistic.Plain.COUNT));
+        boolean isCount = statisticName.equals(SweepCells.name(metric, Statistic.Plain.COUNT));
         var names = new ArrayList<>(identicalStatistics);
-        names.add(isCount ? name : other.name());
+        names.add(isCount ? statisticName : other.statisticName());
         var first = isCount ? other : this;
         return new MetricDifference(
-                first.metric(), first.name(), first.unit(), cells, names, effectSize);
+                first.metric(),
+                first.statisticName(),
+                first.unit(),
+                statisticByCell,
+                names,
+                effectSize);
     }
 
     /// A statistic that is not constant, with its p-value under the hypothesis that no cell
@@ -158,7 +163,8 @@ record MetricDifference(
         return asked.stream().filter(candidate -> candidate.pValue() <= least).toList();
     }
 
-    private static MetricDifference better(MetricDifference one, MetricDifference other) {
+    private static MetricDifference preferredStatistic(
+            MetricDifference one, MetricDifference other) {
         if (one.isMean() || other.isMean()) {
             return one.isMean() ? one : other;
         }
@@ -166,7 +172,7 @@ record MetricDifference(
     }
 
     private boolean isMean() {
-        return name.equals(SweepCells.name(metric, Statistic.Plain.MEAN));
+        return statisticName.equals(SweepCells.name(metric, Statistic.Plain.MEAN));
     }
 
     private static ValueUnit unit(Measurement measurement, Statistic statistic) {
@@ -179,7 +185,7 @@ record MetricDifference(
 
     /// The confidence interval of a cell's mean, clamped to possible values: measurements are not
     /// negative, and fractions do not exceed 1.
-    Confidence interval(Number number) {
+    Confidence confidenceInterval(Number number) {
         double mean = number.mean();
         var interval = number.interval().orElse(new Confidence(mean, mean));
         return new Confidence(
@@ -188,8 +194,9 @@ record MetricDifference(
     }
 
     /// A cell's mean and the half-width of its confidence interval: `3.402s ± 12.1ms`.
-    String text(int cell) {
-        return cells.get(cell)
+    String formatCellMean(int cell) {
+        return statisticByCell
+                .get(cell)
                 .map(number -> unit.format(number.mean()) + formatMarginOfError(number))
                 .orElse("–");
     }

@@ -103,7 +103,7 @@ public final class ParameterSweep implements Planner {
             var chosen = points.stream().filter(wanted).toList();
             var cells =
                     IntStream.range(0, chosen.size())
-                            .mapToObj(i -> cell(i, chosen.get(i), read, replay))
+                            .mapToObj(i -> createCell(i, chosen.get(i), read, replay))
                             .toList();
             return new Plan(name, classPath, cells, points.size() - chosen.size(), seeds);
         }
@@ -116,15 +116,15 @@ public final class ParameterSweep implements Planner {
         public Plan after(ParsedScenario written, List<Axis> axes, String replay) {
             var scenario = written.scenario();
             var text = ScenarioWriter.write(scenario);
-            var settings = Axis.settings(scenario);
+            var settings = Axis.settingsByPath(scenario);
             var values = new LinkedHashMap<String, String>();
             settings.putAll(new SystemAxes(written).currentValues(axes));
             for (var axis : axes) {
-                var whole = written.places().value(axis.path()).orElse("default");
+                var whole = written.places().value(axis.settingPath()).orElse("default");
                 values.put(
-                        axis.path(),
+                        axis.settingPath(),
                         settings.getOrDefault(
-                                ScenarioParser.FORMER_KEYS.currentPath(axis.path()), whole));
+                                ScenarioParser.FORMER_KEYS.currentPath(axis.settingPath()), whole));
             }
             var all = new ArrayList<Cell>();
             all.add(new Cell(0, values, text, replay, ""));
@@ -167,7 +167,7 @@ public final class ParameterSweep implements Planner {
         }
 
         /// The total number of runs.
-        public long size() {
+        public long totalRuns() {
             return cells.stream()
                     .filter(cell -> !cell.isSkipped())
                     .mapToLong(cell -> seeds(cell).count())
@@ -185,7 +185,7 @@ public final class ParameterSweep implements Planner {
 
         /// The plan as stored in the sweep's directory, one line per cell: everything that the runs
         /// depend on except their seeds.
-        public String text(String version) {
+        public String storedDescription(String version) {
             return cells.stream()
                     .map(cell ->
                             new JsonObject()
@@ -205,7 +205,7 @@ public final class ParameterSweep implements Planner {
         this.plan = plan;
     }
 
-    private static Cell cell(
+    private static Cell createCell(
             int number,
             SequencedMap<String, String> values,
             Function<Map<String, String>, Scenario> read,

@@ -20,7 +20,7 @@ public enum Sampler {
                 for (var point : points) {
                     for (var value : axis.values()) {
                         var next = new LinkedHashMap<>(point);
-                        next.put(axis.path(), value);
+                        next.put(axis.settingPath(), value);
                         longer.add(next);
                     }
                 }
@@ -41,7 +41,7 @@ public enum Sampler {
             }
             var streams = new RandomStreams(seed);
             for (var axis : axes) {
-                var random = streams.stream("sweep/" + axis.path());
+                var random = streams.stream("sweep/" + axis.settingPath());
                 var layers = new int[n];
                 for (int i = 0; i < n; i++) {
                     int other = random.nextInt(i + 1);
@@ -50,7 +50,7 @@ public enum Sampler {
                 }
                 for (int i = 0; i < n; i++) {
                     double share = (layers[i] + random.nextUniform()) / n;
-                    points.get(i).put(axis.path(), axis.valueAt(share));
+                    points.get(i).put(axis.settingPath(), axis.valueAt(share));
                 }
             }
             return points;
@@ -69,16 +69,16 @@ public enum Sampler {
                 var point = new LinkedHashMap<String, String>();
                 for (var axis : axes) {
                     var values = axis.values();
-                    point.put(axis.path(), values.get(random.nextInt(values.size())));
+                    point.put(axis.settingPath(), values.get(random.nextInt(values.size())));
                 }
                 points.add(new LinkedHashMap<>(point));
                 var left = new ArrayList<>(axes);
                 while (!left.isEmpty()) {
                     var axis = left.remove(random.nextInt(left.size()));
                     var others = new ArrayList<>(axis.values());
-                    others.remove(point.get(axis.path()));
+                    others.remove(point.get(axis.settingPath()));
                     if (!others.isEmpty()) {
-                        point.put(axis.path(), others.get(random.nextInt(others.size())));
+                        point.put(axis.settingPath(), others.get(random.nextInt(others.size())));
                         points.add(new LinkedHashMap<>(point));
                     }
                 }

@@ -22,10 +22,11 @@ import java.util.stream.IntStream;
 /// interaction of two settings (Liu and Owen 2006) needs cells for all four combinations of two
 /// values of each.
 ///
-/// @param settings the fraction of the variance due to each setting, alone or in interaction, by
-///   path; omits settings that never vary alone
+/// @param varianceFractionBySetting the fraction of the variance due to each setting, alone or in
+///   interaction, by path; omits settings that never vary alone
 /// @param interactions the interacting pairs of settings, strongest first
-public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> interactions) {
+public record Sensitivity(
+        SequencedMap<String, Double> varianceFractionBySetting, List<Pair> interactions) {
 
     /// For interactions, a setting's values are subsampled to at most this many.
     private static final int MAX_VALUES = 20;
@@ -34,10 +35,10 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> inte
     private static final double MIN_INTERACTION = 0.01;
 
     /// Two interacting settings, and the fraction of the variance due to their interaction.
-    public record Pair(String one, String other, double varianceFraction) {}
+    public record Pair(String one, String secondSetting, double varianceFraction) {}
 
     /// A cell with a known value of the metric.
-    private record Point(Map<String, String> values, double number) {}
+    private record Point(Map<String, String> settingValues, double metricValue) {}
 
     /// @param cells the settings of each cell
     /// @param numbers the metric's value in each cell; NaN where there is none
@@ -49,7 +50,7 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> inte
                         .filter(i -> !Double.isNaN(numbers[i]))
                         .mapToObj(i -> new Point(cells.get(i), numbers[i]))
                         .toList();
-        double all = variance(points.stream().mapToDouble(Point::number).toArray());
+        double all = variance(points.stream().mapToDouble(Point::metricValue).toArray());
         if (points.size() < 2 || all == 0) {
             return Optional.empty();
         }
@@ -76,14 +77,15 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> inte
     private static Optional<Double> totalEffect(List<Point> points, String path) {
         double weighted = 0;
         long weight = 0;
-        for (var group : groups(points, List.of(path))) {
+        for (var group : groupByOtherSettings(points, List.of(path))) {
             if (group.size() > 1) {
-                double[] numbers = group.stream().mapToDouble(Point::number).toArray();
+                double[] numbers = group.stream().mapToDouble(Point::metricValue).toArray();
                 weighted += variance(numbers) * group.size();
                 weight += group.size() - 1;
             }
         }
-        double values = points.stream().map(point -> point.values().get(path)).distinct().count();
+        double values =
+                points.stream().map(point -> point.settingValues().get(path)).distinct().count();
         // Scale as if each group contained every value of the setting.
         return weight == 0
                 ? Optional.empty()
@@ -97,12 +99,14 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> inte
         var others = subsampleValues(points, other);
         double squares = 0;
         long rectangles = 0;
-        for (var group : groups(points, List.of(one, other))) {
+        for (var group : groupByOtherSettings(points, List.of(one, other))) {
             var numbers = new HashMap<List<String>, Double>(); // never iterated
             group.forEach(point ->
                     numbers.put(
-                            List.of(point.values().get(one), point.values().get(other)),
-                            point.number()));
+                            List.of(
+                                    point.settingValues().get(one),
+                                    point.settingValues().get(other)),
+                            point.metricValue()));
             for (int a = 0; a < ones.size(); a++) {
                 for (int b = a + 1; b < ones.size(); b++) {
                     for (int c = 0; c < others.size(); c++) {
@@ -131,7 +135,7 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> inte
 
     private static List<String> subsampleValues(List<Point> points, String path) {
         var values = new LinkedHashSet<String>();
-        points.forEach(point -> values.add(point.values().get(path)));
+        points.forEach(point -> values.add(point.settingValues().get(path)));
         var all = List.copyOf(values);
         int step = Math.ceilDiv(all.size(), MAX_VALUES);
         return IntStream.range(0, all.size())
@@ -141,10 +145,11 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> inte
     }
 
     /// Groups the cells that agree in all settings except the given ones.
-    private static Collection<List<Point>> groups(List<Point> points, List<String> but) {
+    private static Collection<List<Point>> groupByOtherSettings(
+            List<Point> points, List<String> but) {
         var groups = new LinkedHashMap<Map<String, String>, List<Point>>();
         for (var point : points) {
-            var others = new HashMap<>(point.values());
+            var others = new HashMap<>(point.settingValues());
             but.forEach(others::remove);
             groups.computeIfAbsent(others, _ -> new ArrayList<>()).add(point);
         }

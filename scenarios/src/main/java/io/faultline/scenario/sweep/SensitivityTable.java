@@ -33,33 +33,35 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> sensitivityByMe
     }
 
     /// Whether there are fewer than two settings, so that there is nothing to compare.
-    public boolean isEmpty() {
-        return settings().size() < 2;
+    public boolean hasNothingToCompare() {
+        return settingPaths().size() < 2;
     }
 
-    private SequencedSet<String> settings() {
+    private SequencedSet<String> settingPaths() {
         var settings = new LinkedHashSet<String>();
         sensitivityByMetric
                 .values()
-                .forEach(it -> settings.addAll(it.settings().sequencedKeySet()));
+                .forEach(it -> settings.addAll(it.varianceFractionBySetting().sequencedKeySet()));
         return settings;
     }
 
     /// The table as text: one line per setting, with the metrics that it affects.
-    public List<String> lines() {
+    public List<String> textLines() {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("setting", "variance explained"));
-        for (var setting : settings()) {
+        for (var setting : settingPaths()) {
             var parts =
                     metricsAffectedBy(setting).stream()
                             .limit(MAX_METRICS)
                             .map(it ->
-                                    percent(varianceFraction(it, setting)) + " of " + it.getKey())
+                                    formatPercent(varianceFraction(it, setting))
+                                            + " of "
+                                            + it.getKey())
                             .toList();
             rows.add(
                     List.of(setting, parts.isEmpty() ? NO_EFFECT_LABEL : String.join(", ", parts)));
         }
-        var lines = new ArrayList<>(TextColumns.aligned(rows));
+        var lines = new ArrayList<>(TextColumns.alignColumns(rows));
         lines.addAll(describeInteractions());
         return lines;
     }
@@ -80,19 +82,19 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> sensitivityByMe
     }
 
     private static double varianceFraction(Map.Entry<String, Sensitivity> number, String setting) {
-        return number.getValue().settings().getOrDefault(setting, 0.0);
+        return number.getValue().varianceFractionBySetting().getOrDefault(setting, 0.0);
     }
 
     private static String formatEffect(Sensitivity influence, String setting) {
-        var share = influence.settings().get(setting);
+        var share = influence.varianceFractionBySetting().get(setting);
         if (share == null) {
             return "–";
         }
-        return share == 0 ? NO_EFFECT_LABEL : percent(share);
+        return share == 0 ? NO_EFFECT_LABEL : formatPercent(share);
     }
 
     /// Rounds to whole percent, since the estimate is no more precise.
-    private static String percent(double share) {
+    private static String formatPercent(double share) {
         return share < 0.01 ? "< 1 %" : Quantity.count(Math.round(100 * share)) + " %";
     }
 
@@ -107,45 +109,47 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> sensitivityByMe
                                         "interaction of %s and %s on %s: %s"
                                                 .formatted(
                                                         pair.one(),
-                                                        pair.other(),
+                                                        pair.secondSetting(),
                                                         number,
-                                                        percent(pair.varianceFraction())))));
+                                                        formatPercent(pair.varianceFraction())))));
         return sentences.subList(0, Math.min(MAX_PAIRS, sentences.size()));
     }
 
     /// Writes the table as part of an HTML report.
     public void write(Html html) {
-        html.raw("<p class=\"look\">The fraction of the variance between cells explained by each");
-        html.raw(
+        html.appendRaw(
+                "<p class=\"look\">The fraction of the variance between cells explained by each");
+        html.appendRaw(
                 " setting, alone or in interaction with others. All cells use the same seeds, so"
                         + " a");
-        html.raw(" setting that has no effect explains none of it.</p>\n");
-        html.raw("<div class=\"card\">");
+        html.appendRaw(" setting that has no effect explains none of it.</p>\n");
+        html.appendRaw("<div class=\"card\">");
         var shown = sensitivityByMetric.entrySet().stream().limit(MAX_COLUMNS).toList();
-        var table = html.matrix(settings()).cornerCell();
-        table.columns(shown.stream().map(Map.Entry::getKey).toList());
+        var table = html.matrix(settingPaths()).cornerCell();
+        table.matrixColumns(shown.stream().map(Map.Entry::getKey).toList());
         table.writeRows(setting -> {
-            html.rowHeading(setting);
+            html.appendRowHeading(setting);
             for (var number : shown) {
                 double share = varianceFraction(number, setting);
                 var shade = share == 0 ? "gap" : CampaignHtml.shadeClass(share);
-                html.cell(shade, formatEffect(number.getValue(), setting));
+                html.appendCell(shade, formatEffect(number.getValue(), setting));
             }
         });
-        describeInteractions().forEach(sentence -> html.element("p", sentence));
-        html.raw("</div>\n");
+        describeInteractions().forEach(sentence -> html.appendElement("p", sentence));
+        html.appendRaw("</div>\n");
     }
 
     public JsonObject json() {
         var json = new JsonObject();
         sensitivityByMetric.forEach((number, influence) -> {
             var shares = new JsonObject();
-            influence.settings().forEach(shares::with);
+            influence.varianceFractionBySetting().forEach(shares::with);
             influence
                     .interactions()
                     .forEach(pair ->
                             shares.with(
-                                    pair.one() + " with " + pair.other(), pair.varianceFraction()));
+                                    pair.one() + " with " + pair.secondSetting(),
+                                    pair.varianceFraction()));
             json.with(number, shares);
         });
         return json;

@@ -47,25 +47,25 @@ public record SweepPage(
     /// The chart data of one statistic.
     ///
     /// @param identicalStatistics the names of other statistics with identical values
-    /// @param means by cell index; empty where a cell has no value
+    /// @param meansByCell by cell index; empty where a cell has no value
     private record Shown(
-            String name,
+            String statisticName,
             List<String> identicalStatistics,
             ValueUnit unit,
-            List<Optional<Point>> means) {
+            List<Optional<Point>> meansByCell) {
 
-        /// @param low the lower confidence bound; the mean itself if there is no interval
-        record Point(double mean, double low, double high) {}
+        /// @param lowerBound the lower confidence bound; the mean itself if there is no interval
+        record Point(double mean, double lowerBound, double upperBound) {}
 
         static Shown of(MetricDifference contrast) {
             return new Shown(
-                    contrast.name(),
+                    contrast.statisticName(),
                     contrast.identicalStatistics(),
                     contrast.unit(),
-                    contrast.cells().stream()
+                    contrast.statisticByCell().stream()
                             .map(cell ->
                                     cell.map(number -> {
-                                        var interval = contrast.interval(number);
+                                        var interval = contrast.confidenceInterval(number);
                                         return new Point(
                                                 number.mean(), interval.low(), interval.high());
                                     }))
@@ -92,7 +92,7 @@ public record SweepPage(
 
         /// A point's position between the smallest and the largest mean, from 0 to 1.
         double relativePosition(Point point) {
-            var all = means.stream().flatMap(Optional::stream).mapToDouble(Point::mean);
+            var all = meansByCell.stream().flatMap(Optional::stream).mapToDouble(Point::mean);
             var ends = all.summaryStatistics();
             double span = ends.getMax() - ends.getMin();
             return span == 0 ? 0 : (point.mean() - ends.getMin()) / span;
@@ -100,27 +100,27 @@ public record SweepPage(
     }
 
     String html() {
-        return CampaignHtml.page("sweep: " + plan.name(), progress, this::writeBody);
+        return CampaignHtml.renderPage("sweep: " + plan.name(), progress, this::writeBody);
     }
 
     private void writeBody(Html html) {
         writeBanner(html);
         var facts = new LinkedHashMap<String, String>();
         facts.put("Runs", report.headline(progress.isPresent()));
-        facts.put("Varied", String.join(", ", paths()));
+        facts.put("Varied", String.join(", ", variedSettingPaths()));
         report.describeExcludedCells().ifPresent(text -> facts.put("Excluded", text));
-        facts.put("Version", report.version());
+        facts.put("Version", report.faultlineVersion());
         CampaignHtml.writeFacts(facts, html);
         var shown = new ArrayList<Shown>();
         Shown.ofViolationRate(cells.runnable()).ifPresent(shown::add);
         metricDifferences.stream().map(Shown::of).forEach(shown::add);
         writeDifferences(shown, html);
-        if (!report.sensitivities().isEmpty()) {
+        if (!report.sensitivities().hasNothingToCompare()) {
             CampaignHtml.writeSectionHeading("Which settings matter", html);
             report.sensitivities().write(html);
         }
         writeTable(shown, html);
-        CampaignHtml.writeDefinitions(shown.stream().map(Shown::name).toList(), html);
+        CampaignHtml.writeDefinitions(shown.stream().map(Shown::statisticName).toList(), html);
         new LatencyTables(
                         cells.runnable(),
                         metricDifferences.stream()
@@ -130,11 +130,12 @@ public record SweepPage(
                                 .toList())
                 .write(html);
         writeCommands(html);
-        html.raw(
+        html.appendRaw(
                 "<p class=\"note\">In this directory, <code>cells.csv</code> contains the metrics"
                         + " per ");
-        html.raw("cell, <code>runs.csv</code> those per run, and <code>sweep.json</code> both.");
-        html.raw("</p>\n");
+        html.appendRaw(
+                "cell, <code>runs.csv</code> those per run, and <code>sweep.json</code> both.");
+        html.appendRaw("</p>\n");
     }
 
     private void writeBanner(Html html) {
@@ -187,25 +188,25 @@ public record SweepPage(
                                 .collect(Collectors.joining(", ")));
     }
 
-    private List<String> paths() {
+    private List<String> variedSettingPaths() {
         return List.copyOf(plan.cells().getFirst().values().sequencedKeySet());
     }
 
     private void writeDifferences(List<Shown> shown, Html html) {
         CampaignHtml.writeSectionHeading("Differences between cells", html);
-        int paths = paths().size();
-        long rows = values(0).size();
-        long columns = paths == 2 ? values(1).size() : 1;
+        int paths = variedSettingPaths().size();
+        long rows = distinctValuesOfSetting(0).size();
+        long columns = paths == 2 ? distinctValuesOfSetting(1).size() : 1;
         // For a Latin hypercube sample, most of a heat map would be empty.
         boolean isMap = paths == 2 && rows * columns <= 2L * plan.cells().size();
         if (shown.isEmpty() || cells.compared() < 2) {
-            html.raw("<div class=\"card\">");
-            html.element("p", interpretation());
-            html.raw("</div>\n");
+            html.appendRaw("<div class=\"card\">");
+            html.appendElement("p", interpretation());
+            html.appendRaw("</div>\n");
             return;
         }
-        html.write("<p class=\"look\">%s</p>", explanation());
-        html.raw("\n");
+        html.write("<p class=\"look\">%s</p>", readingGuide());
+        html.appendRaw("\n");
         if (paths > 1 && !isMap) {
             return;
         }
@@ -213,7 +214,7 @@ public record SweepPage(
                 paths == 1
                         ? MAX_CHARTS
                         : Math.max(1, MAX_HEAT_MAP_CELLS / Math.max(1, rows * columns));
-        html.raw(paths == 1 ? "<div class=\"grid\">\n" : "<div class=\"tables\">\n");
+        html.appendRaw(paths == 1 ? "<div class=\"grid\">\n" : "<div class=\"tables\">\n");
         shown.stream()
                 .limit(most)
                 .forEach(one -> {
@@ -223,7 +224,7 @@ public record SweepPage(
                         writeHeatMap(one, html);
                     }
                 });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
         if (shown.size() > most) {
             html.write(
                     "<p class=\"note\">%s</p>",
@@ -231,13 +232,13 @@ public record SweepPage(
                             .formatted(
                                     shown.stream()
                                             .skip(most)
-                                            .map(Shown::name)
+                                            .map(Shown::statisticName)
                                             .collect(Collectors.joining(", "))));
-            html.raw("\n");
+            html.appendRaw("\n");
         }
     }
 
-    private String explanation() {
+    private String readingGuide() {
         return plan.seeds().count() <= 1
                 ? "The largest differences come first. Each cell has only one run, so a difference"
                         + " may be noise; use --repeat 10 to find out."
@@ -247,8 +248,8 @@ public record SweepPage(
     }
 
     /// The values of a setting, in order of first appearance.
-    private List<String> values(int path) {
-        var name = paths().get(path);
+    private List<String> distinctValuesOfSetting(int path) {
+        var name = variedSettingPaths().get(path);
         return List.copyOf(
                 plan.cells().stream()
                         .map(cell -> cell.values().get(name))
@@ -260,34 +261,38 @@ public record SweepPage(
         var runnable = cells.runnable();
         for (int i = 0; i < runnable.size(); i++) {
             var label = runnable.get(i).cell().values().firstEntry().getValue();
-            shown.means()
+            shown.meansByCell()
                     .get(i)
                     .ifPresent(point ->
                             points.add(
                                     new SweepChart.Point(
-                                            label, point.mean(), point.low(), point.high())));
+                                            label,
+                                            point.mean(),
+                                            point.lowerBound(),
+                                            point.upperBound())));
         }
-        html.raw("<figure class=\"card\"><figcaption>");
+        html.appendRaw("<figure class=\"card\"><figcaption>");
         writeTitle(shown, html);
-        html.raw("</figcaption>");
-        var title = shown.name() + " by " + paths().getFirst();
-        html.raw(new SweepChart(title, shown.unit(), points).svg());
-        html.raw("<details><summary>Values</summary>");
-        var table = html.table("numbers", points).withoutContainer();
+        html.appendRaw("</figcaption>");
+        var title = shown.statisticName() + " by " + variedSettingPaths().getFirst();
+        html.appendRaw(new SweepChart(title, shown.unit(), points).toSvg());
+        html.appendRaw("<details><summary>Values</summary>");
+        var table = html.startTable("numbers", points).withoutContainer();
         table.writeRows(point -> {
-            html.element("td", point.label());
+            html.appendElement("td", point.label());
             html.numberCell("", shown.unit().format(point.mean()));
-            html.numberCell("", formatInterval(shown.unit(), point.low(), point.high()));
+            html.numberCell(
+                    "", formatInterval(shown.unit(), point.errorBarLow(), point.errorBarHigh()));
         });
-        html.raw("</details></figure>\n");
+        html.appendRaw("</details></figure>\n");
     }
 
     private static void writeTitle(Shown shown, Html html) {
-        html.element("h3", shown.name());
+        html.appendElement("h3", shown.statisticName());
         if (!shown.identicalStatistics().isEmpty()) {
-            html.raw("<p class=\"note\">Identical to ");
-            html.text(String.join(", ", shown.identicalStatistics()));
-            html.raw("</p>");
+            html.appendRaw("<p class=\"note\">Identical to ");
+            html.appendText(String.join(", ", shown.identicalStatistics()));
+            html.appendRaw("</p>");
         }
     }
 
@@ -303,82 +308,86 @@ public record SweepPage(
         for (int i = 0; i < runnable.size(); i++) {
             byValues.put(List.copyOf(runnable.get(i).cell().values().sequencedValues()), i);
         }
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         writeTitle(shown, html);
-        var table = html.matrix(values(0)).cornerCell().columns(values(1));
-        table.caption(paths().get(0) + " ↓   " + paths().get(1) + " →");
+        var table =
+                html.matrix(distinctValuesOfSetting(0))
+                        .cornerCell()
+                        .matrixColumns(distinctValuesOfSetting(1));
+        table.caption(variedSettingPaths().get(0) + " ↓   " + variedSettingPaths().get(1) + " →");
         table.writeRows(row -> {
-            html.rowHeading(row);
-            for (var column : values(1)) {
+            html.appendRowHeading(row);
+            for (var column : distinctValuesOfSetting(1)) {
                 var cell = Optional.ofNullable(byValues.get(List.of(row, column)));
-                writeCell(shown, cell.flatMap(shown.means()::get), html);
+                writeCell(shown, cell.flatMap(shown.meansByCell()::get), html);
             }
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private static void writeCell(Shown shown, Optional<Shown.Point> at, Html html) {
         if (at.isEmpty()) {
-            html.raw("<td class=\"gap\">–</td>");
+            html.appendRaw("<td class=\"gap\">–</td>");
             return;
         }
         var point = at.get();
-        html.raw("<td class=\"" + CampaignHtml.shadeClass(shown.relativePosition(point)) + "\">");
-        html.text(shown.unit().format(point.mean()));
-        var interval = formatInterval(shown.unit(), point.low(), point.high());
+        html.appendRaw(
+                "<td class=\"" + CampaignHtml.shadeClass(shown.relativePosition(point)) + "\">");
+        html.appendText(shown.unit().format(point.mean()));
+        var interval = formatInterval(shown.unit(), point.lowerBound(), point.upperBound());
         if (!interval.isEmpty()) {
-            html.element("small", interval);
+            html.appendElement("small", interval);
         }
-        html.raw("</td>");
+        html.appendRaw("</td>");
     }
 
     private void writeTable(List<Shown> shown, Html html) {
         CampaignHtml.writeSectionHeading("Cells", html);
         var columns = shown.subList(0, Math.min(MAX_COLUMNS, shown.size()));
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         var rows = cells.all().subList(0, Math.min(MAX_ROWS, cells.all().size()));
-        var table = html.matrix(rows).columns(paths());
-        table.columns(Stream.of(Answer.values()).map(Kind::name).toList());
-        table.columns(columns.stream().map(Shown::name).toList());
+        var table = html.matrix(rows).matrixColumns(variedSettingPaths());
+        table.matrixColumns(Stream.of(Answer.values()).map(Kind::name).toList());
+        table.matrixColumns(columns.stream().map(Shown::statisticName).toList());
         var positions = IntStream.range(0, MAX_ROWS).iterator(); // among the cells that ran
         table.writeRows(found -> {
-            found.cell().values().sequencedValues().forEach(html::rowHeading);
+            found.cell().values().sequencedValues().forEach(html::appendRowHeading);
             if (found.cell().isSkipped()) {
                 html.write(
                         "<td class=\"gap\" colspan=\"%s\">skipped: %s</td>",
                         3 + columns.size(), found.cell().skipped());
                 return;
             }
-            Stream.of(Answer.values()).map(found::count).forEach(it -> html.cell("gap", it));
+            Stream.of(Answer.values()).map(found::count).forEach(it -> html.appendCell("gap", it));
             int position = positions.nextInt();
-            columns.forEach(column -> writeCell(column, column.means().get(position), html));
+            columns.forEach(column -> writeCell(column, column.meansByCell().get(position), html));
         });
         if (cells.all().size() > MAX_ROWS) {
-            html.element(
+            html.appendElement(
                     "p",
                     "… and "
                             + Quantity.count(cells.all().size() - MAX_ROWS, "more cell")
                             + "; see cells.csv.");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeCommands(Html html) {
         var runnable = cells.runnable();
         CampaignHtml.writeSectionHeading("Reproduce a run", html);
-        html.raw("<div class=\"card\"><p>Run a single cell with any of its seeds:");
-        html.raw("</p>\n");
+        html.appendRaw("<div class=\"card\"><p>Run a single cell with any of its seeds:");
+        html.appendRaw("</p>\n");
         var first = plan.seeds().part(1, 1).iterator().next();
         for (var found : runnable.subList(0, Math.min(MAX_COMMANDS, runnable.size()))) {
             CampaignHtml.writeCommand("Run", found.cell().replay() + " --seed " + first, html);
         }
         if (runnable.size() > MAX_COMMANDS) {
-            html.element(
+            html.appendElement(
                     "p",
                     "… and "
                             + Quantity.count(runnable.size() - MAX_COMMANDS, "more cell")
                             + "; see sweep.json for the commands.");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 }

@@ -37,39 +37,39 @@ public final class SweepReport {
     private static final int MAX_SETTINGS_SHOWN = 6;
 
     private final ParameterSweep.Plan plan;
-    private final RunLog log;
-    private final String version;
+    private final RunLog runLog;
+    private final String faultlineVersion;
     private final SweepCells cells;
     private final List<MetricDifference> metricDifferences;
     private final SensitivityTable sensitivities;
 
     /// @param plan the cells and seeds
-    /// @param log the recorded runs
-    /// @param version the Faultline version
-    public SweepReport(ParameterSweep.Plan plan, RunLog log, String version) {
+    /// @param runLog the recorded runs
+    /// @param faultlineVersion the Faultline version
+    public SweepReport(ParameterSweep.Plan plan, RunLog runLog, String faultlineVersion) {
         this.plan = plan;
-        this.log = log;
-        this.version = version;
-        this.cells = new SweepCells(plan, log);
-        this.metricDifferences = MetricDifference.of(cells);
+        this.runLog = runLog;
+        this.faultlineVersion = faultlineVersion;
+        this.cells = new SweepCells(plan, runLog);
+        this.metricDifferences = MetricDifference.findSignificant(cells);
         this.sensitivities = sensitivities(metricDifferences, cells);
     }
 
-    String version() {
-        return version;
+    String faultlineVersion() {
+        return faultlineVersion;
     }
 
     /// Whether every planned run has finished.
     public boolean isComplete() {
-        return plan.completedRuns(log) == plan.size();
+        return plan.completedRuns(runLog) == plan.totalRuns();
     }
 
     /// A run that makes the sweep itself fail, because it broke down or was nondeterministic.
     ///
     /// @param exitCode the exit code of the run
     /// @param finding a description of the problem
-    /// @param command the command that reproduces the run
-    public record Fault(int exitCode, String finding, String command) {}
+    /// @param replayCommand the command that reproduces the run
+    public record Fault(int exitCode, String finding, String replayCommand) {}
 
     /// The most severe run that broke down or was nondeterministic. Violations do not count, since
     /// measuring them is the purpose of a sweep.
@@ -90,8 +90,8 @@ public final class SweepReport {
     }
 
     /// `runs.csv`, `cells.csv` and `samples.csv`.
-    public SweepTables tables() {
-        return new SweepTables(plan, log, cells);
+    public SweepTables csvTables() {
+        return new SweepTables(plan, runLog, cells);
     }
 
     /// All latencies of each cell, over all seeds.
@@ -99,7 +99,7 @@ public final class SweepReport {
         var byCell = new LinkedHashMap<String, SequencedMap<String, Measurement>>();
         cells.runnable()
                 .forEach(found -> byCell.put("cell:" + found.cell().number(), found.pooled()));
-        return LatencyLog.ofCells(version, byCell);
+        return LatencyLog.ofCells(faultlineVersion, byCell);
     }
 
     /// `sweep.json` as a text.
@@ -115,7 +115,7 @@ public final class SweepReport {
     private JsonObject toJsonObject() {
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
-                .with("version", version)
+                .with("version", faultlineVersion)
                 .with("scenario", plan.name())
                 .with("seeds", plan.seeds().toString())
                 .with("ended", isComplete() ? Campaign.Ending.ALL : Campaign.Ending.INTERRUPTED)
@@ -193,7 +193,7 @@ public final class SweepReport {
                                 "violated",
                                 "inconclusive",
                                 "violated (95 % interval)"));
-        shown.forEach(contrast -> head.add(contrast.name()));
+        shown.forEach(contrast -> head.add(contrast.statisticName()));
         table.add(head);
         int position = 0;
         for (var found : cells.all()) {
@@ -209,14 +209,14 @@ public final class SweepReport {
                                 .map(interval -> String.join(" to ", interval.percent()))
                                 .orElse("–"));
                 for (var contrast : shown) {
-                    row.add(contrast.text(position));
+                    row.add(contrast.formatCellMean(position));
                 }
                 position++;
             }
             table.add(row);
         }
         if (cells.all().getFirst().cell().values().size() <= MAX_SETTINGS_SHOWN) {
-            lines.addAll(TextColumns.aligned(table));
+            lines.addAll(TextColumns.alignColumns(table));
         } else {
             lines.add(Quantity.count(cells.all().size(), "cell") + ": see cells.csv");
         }
@@ -231,9 +231,9 @@ public final class SweepReport {
                             + " between the cells: see "
                             + SweepPage.NAME);
         }
-        if (!sensitivities.isEmpty()) {
+        if (!sensitivities.hasNothingToCompare()) {
             lines.add("");
-            lines.addAll(sensitivities.lines());
+            lines.addAll(sensitivities.textLines());
         }
         return String.join("\n", lines) + "\n";
     }
@@ -245,10 +245,11 @@ public final class SweepReport {
         var numbers = new LinkedHashMap<String, Sensitivity>();
         for (var contrast : contrasts) {
             double[] means =
-                    contrast.cells().stream()
+                    contrast.statisticByCell().stream()
                             .mapToDouble(it -> it.map(Number::mean).orElse(Double.NaN))
                             .toArray();
-            Sensitivity.of(values, means).ifPresent(it -> numbers.put(contrast.name(), it));
+            Sensitivity.of(values, means)
+                    .ifPresent(it -> numbers.put(contrast.statisticName(), it));
         }
         return new SensitivityTable(numbers);
     }
@@ -264,15 +265,15 @@ public final class SweepReport {
         return plan.name()
                 + ", "
                 + (plan.seeds().parts() > 1
-                        ? Quantity.count(plan.size(), "run") + " with seeds "
+                        ? Quantity.count(plan.totalRuns(), "run") + " with seeds "
                         : describeSeeds() + " per cell: ")
                 + plan.seeds()
                 + (isComplete()
                         ? ""
                         : (goesOn ? "; still running, after " : "; interrupted after ")
-                                + Quantity.count(plan.completedRuns(log))
+                                + Quantity.count(plan.completedRuns(runLog))
                                 + " of "
-                                + Quantity.count(plan.size(), "run"));
+                                + Quantity.count(plan.totalRuns(), "run"));
     }
 
     private String describeSeeds() {

@@ -18,23 +18,23 @@ import java.util.stream.Stream;
 /// applied to that system. Without a preset, axes are unchanged.
 public final class SystemAxes {
 
-    private static final String DETECTOR = "protocol.detector";
+    private static final String DETECTOR_PATH = "protocol.detector";
 
     private final ParsedScenario parsedScenario;
-    private final Optional<SystemSettings> system;
+    private final Optional<SystemSettings> systemSettings;
 
     public SystemAxes(ParsedScenario parsedScenario) {
         this.parsedScenario = parsedScenario;
-        this.system = parsedScenario.system();
+        this.systemSettings = parsedScenario.presetSettings();
     }
 
     /// The path that `tune` varies by default: the detector, unless the preset only configures
     /// something else, such as elections.
-    public String defaultPath() {
-        return sourceSettings(DETECTOR).isEmpty()
+    public String defaultTunedPath() {
+        return sourceSettings(DETECTOR_PATH).isEmpty()
                         && !sourceSettings(PresetOverrides.PRESET_PATH).isEmpty()
                 ? PresetOverrides.PRESET_PATH
-                : DETECTOR;
+                : DETECTOR_PATH;
     }
 
     /// Like [Axis#aroundCurrentValues], but varies the system's settings instead of the model
@@ -42,20 +42,21 @@ public final class SystemAxes {
     public List<Axis> aroundCurrentValues(Source source, String path) {
         var names =
                 parsedScenario
-                        .systemSetting(path)
+                        .resolvePresetSetting(path)
                         .map(List::of)
                         .orElseGet(() -> sourceSettings(path));
-        if (names.isEmpty() || system.isEmpty()) {
+        if (names.isEmpty() || systemSettings.isEmpty()) {
             return Axis.aroundCurrentValues(parsedScenario.scenario(), source, path);
         }
         var own =
                 Axis.durationAxes(parsedScenario.scenario(), source, path).stream()
-                        .filter(axis -> isSetByScenario(axis.path()));
+                        .filter(axis -> isSetByScenario(axis.settingPath()));
         return Stream.concat(names.stream().map(this::aroundCurrentValues), own).toList();
     }
 
     private List<String> sourceSettings(String path) {
-        return system.map(it ->
+        return systemSettings
+                .map(it ->
                         it.sourceSettings(
                                 path.equals(PresetOverrides.PRESET_PATH) ? "protocol" : path))
                 .orElse(List.of());
@@ -67,7 +68,7 @@ public final class SystemAxes {
     }
 
     private Axis aroundCurrentValues(String name) {
-        var today = system.orElseThrow().value(name);
+        var today = systemSettings.orElseThrow().value(name);
         boolean isCount = !today.isTime() && today.value() == Math.rint(today.value());
         var values =
                 Stream.of(0.5, 1.0, 2.0)
@@ -75,15 +76,15 @@ public final class SystemAxes {
                         .map(value ->
                                 new ParameterValue(
                                         isCount ? Math.ceil(value) : value, today.isTime()))
-                        .map(value -> system.get().text(name, value))
+                        .map(value -> systemSettings.get().formatValue(name, value))
                         .distinct()
                         .toList();
-        return new Axis(path(name), values, Optional.empty());
+        return new Axis(systemSettingPath(name), values, Optional.empty());
     }
 
     /// A parameter of the scenario may hide the system's name.
-    private String path(String name) {
-        return parsedScenario.systemSetting(name).isPresent()
+    private String systemSettingPath(String name) {
+        return parsedScenario.resolvePresetSetting(name).isPresent()
                 ? name
                 : PresetOverrides.PRESET_PATH + "." + name;
     }
@@ -95,13 +96,16 @@ public final class SystemAxes {
     public List<Axis> toSystemAxes(List<Axis> axes, Consumer<String> remarks) {
         var byPath = new LinkedHashMap<String, Axis>();
         for (var axis : axes) {
-            var restated = system.flatMap(it -> toSystemAxes(axis, it));
+            var restated = systemSettings.flatMap(it -> toSystemAxes(axis, it));
             restated.ifPresent(it ->
                     remarks.accept(
                             "preset '%s' derives %s from %s, so the latter is varied instead"
-                                    .formatted(system.get().preset(), axis.path(), it.path())));
+                                    .formatted(
+                                            systemSettings.get().preset(),
+                                            axis.settingPath(),
+                                            it.settingPath())));
             var next = restated.orElse(axis);
-            byPath.merge(next.path(), next, SystemAxes::union);
+            byPath.merge(next.settingPath(), next, SystemAxes::union);
         }
         return List.copyOf(byPath.values());
     }
@@ -109,14 +113,15 @@ public final class SystemAxes {
     private Optional<Axis> toSystemAxes(Axis axis, SystemSettings settings) {
         var values =
                 axis.values().stream().map(it -> it.split("\\.\\.", -1)[0]).distinct().toList();
-        return settings.nameOf(axis.path())
-                .filter(name -> values.stream().allMatch(it -> settings.read(name, it).isPresent()))
-                .map(name -> new Axis(path(name), values, axis.range()));
+        return settings.systemNameOf(axis.settingPath())
+                .filter(name ->
+                        values.stream().allMatch(it -> settings.parseValue(name, it).isPresent()))
+                .map(name -> new Axis(systemSettingPath(name), values, axis.range()));
     }
 
     private static Axis union(Axis one, Axis other) {
         return new Axis(
-                one.path(),
+                one.settingPath(),
                 Stream.concat(one.values().stream(), other.values().stream()).distinct().toList(),
                 Optional.empty());
     }
@@ -124,13 +129,13 @@ public final class SystemAxes {
     /// The current values of the axes that vary the system, spelled like the axis's own values.
     public Map<String, String> currentValues(List<Axis> axes) {
         var today = new LinkedHashMap<String, String>();
-        system.ifPresent(settings -> {
+        systemSettings.ifPresent(settings -> {
             today.put(PresetOverrides.PRESET_PATH, settings.preset());
             for (var axis : axes) {
                 parsedScenario
-                        .systemSetting(axis.path())
+                        .resolvePresetSetting(axis.settingPath())
                         .ifPresent(name ->
-                                today.put(axis.path(), currentValues(settings, name, axis)));
+                                today.put(axis.settingPath(), currentValues(settings, name, axis)));
             }
         });
         return today;
@@ -139,11 +144,11 @@ public final class SystemAxes {
     private static String currentValues(SystemSettings settings, String name, Axis axis) {
         var value = settings.value(name);
         return axis.values().stream()
-                .filter(text -> settings.read(name, text).equals(Optional.of(value)))
+                .filter(text -> settings.parseValue(name, text).equals(Optional.of(value)))
                 .findFirst()
                 .orElse(
                         axis.values().getFirst().matches("[0-9.]+|true|false")
                                 ? settings.formatInSystemUnit(name, value)
-                                : value.text());
+                                : value.toScenarioText());
     }
 }

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /// @param current the runs with the current settings
 /// @param best the runs with the best settings
 /// @param goals the constraints to meet
-/// @param costs the objectives to optimise
+/// @param objectives the objectives to optimise
 /// @param differences the comparison of each statistic
 /// @param significantMetrics the statistics that differ significantly
 record HoldoutValidation(
         TuningCandidate current,
         TuningCandidate best,
         List<TuningGoal> goals,
-        List<TuningObjective> costs,
+        List<TuningObjective> objectives,
         List<MetricChange> differences,
         Set<ComparedMetric> significantMetrics) {
 
@@ -66,7 +66,7 @@ record HoldoutValidation(
                                 .flatMap(this::describeIfNewlyMeasured),
                         describeImprovement(
                                 new TuningObjective(ComparedMetric.FAILURE_RATE, false)),
-                        costs.stream().flatMap(this::describeImprovement))
+                        objectives.stream().flatMap(this::describeImprovement))
                 .flatMap(it -> it)
                 .findFirst();
     }
@@ -75,7 +75,7 @@ record HoldoutValidation(
     Optional<String> firstRegression() {
         return Stream.concat(
                         Stream.of(new TuningObjective(ComparedMetric.FAILURE_RATE, false)),
-                        costs.stream())
+                        objectives.stream())
                 .flatMap(cost ->
                         describeImprovement(new TuningObjective(cost.figure(), !cost.most())))
                 .findFirst();

@@ -22,12 +22,12 @@ import java.util.Optional;
 ///
 /// @param candidate the fully run candidate
 /// @param current the current settings
-/// @param costs the objectives to optimise
+/// @param objectives the objectives to optimise
 /// @param goals the constraints to meet
 record Incumbent(
         TuningCandidate candidate,
         TuningCandidate current,
-        List<TuningObjective> costs,
+        List<TuningObjective> objectives,
         List<TuningGoal> goals) {
 
     /// The significance level; strict, because many comparisons are made.
@@ -48,8 +48,8 @@ record Incumbent(
     /// The sum of the failures and counted costs of each run, by seed.
     Map<Long, Double> countedCostsBySeed() {
         var all = candidate.valuesBySeed(ComparedMetric.FAILURE_RATE);
-        costs.stream()
-                .filter(cost -> !cost.most() && candidate.isCounted(cost.figure()))
+        objectives.stream()
+                .filter(cost -> !cost.most() && candidate.isCumulative(cost.figure()))
                 .forEach(cost ->
                         candidate
                                 .valuesBySeed(cost.figure())
@@ -61,40 +61,40 @@ record Incumbent(
     Optional<String> pruningReason(TuningCandidate other) {
         var failing =
                 compareCounts(
-                        candidate.values(ComparedMetric.FAILURE_RATE),
-                        other.values(ComparedMetric.FAILURE_RATE));
+                        candidate.valuesPerRun(ComparedMetric.FAILURE_RATE),
+                        other.valuesPerRun(ComparedMetric.FAILURE_RATE));
         if (failing == Outlook.MORE) {
-            return reason("more runs fail than with ");
+            return pruneReason("more runs fail than with ");
         }
         if (failing != Outlook.NO_LESS) {
             return Optional.empty();
         }
         var outlooks = EnumSet.noneOf(Outlook.class);
-        costs.forEach(cost -> outlooks.add(outlook(cost, other)));
+        objectives.forEach(cost -> outlooks.add(compareCost(cost, other)));
         if (outlooks.contains(Outlook.PERHAPS_LESS)) {
             return Optional.empty();
         }
         if (outlooks.contains(Outlook.MORE)) {
-            return reason("it costs more than ");
+            return pruneReason("it costs more than ");
         }
-        return outlooks.contains(Outlook.PERHAPS_NO_LESS) || !isPreferredTo(other)
+        return outlooks.contains(Outlook.PERHAPS_NO_LESS) || !winsTieAgainst(other)
                 ? Optional.empty()
-                : reason("it costs no less than ");
+                : pruneReason("it costs no less than ");
     }
 
-    private Optional<String> reason(String why) {
+    private Optional<String> pruneReason(String why) {
         return Optional.of(why + candidate.cell().label());
     }
 
-    private Outlook outlook(TuningObjective cost, TuningCandidate other) {
+    private Outlook compareCost(TuningObjective cost, TuningCandidate other) {
         var figure = cost.figure();
-        if (!cost.most() && other.isCounted(figure)) {
-            var outlook = compareCounts(candidate.values(figure), other.values(figure));
+        if (!cost.most() && other.isCumulative(figure)) {
+            var outlook = compareCounts(candidate.valuesPerRun(figure), other.valuesPerRun(figure));
             if (outlook != Outlook.PERHAPS_LESS) {
                 return outlook;
             }
         }
-        var pairs = candidate.pairs(other, figure);
+        var pairs = candidate.valuesPairedBySeed(other, figure);
         var difference = new PairedDifference(figure, pairs[0], pairs[1]);
         double more = cost.most() ? -difference.change() : difference.change();
         if (!(more >= 0)) {
@@ -112,7 +112,7 @@ record Incumbent(
 
     /// Whether this candidate wins a tie on cost: it changes fewer settings, or equally many and is
     /// significantly closer to the goals.
-    private boolean isPreferredTo(TuningCandidate other) {
+    private boolean winsTieAgainst(TuningCandidate other) {
         long more = other.changedSettingCount(current) - candidate.changedSettingCount(current);
         return more > 0
                 || more == 0
@@ -124,9 +124,9 @@ record Incumbent(
     /// goal's bound.
     private boolean isCloserToGoal(TuningGoal goal, TuningCandidate other) {
         var margin = goal.marginObjective();
-        var pairs = candidate.pairs(other, margin.figure());
+        var pairs = candidate.valuesPairedBySeed(other, margin.figure());
         var differences = new PairedDifference(margin.figure(), pairs[0], pairs[1]);
-        int count = differences.pairs();
+        int count = differences.pairCount();
         if (count < MIN_PAIRED_RUNS) {
             return false;
         }

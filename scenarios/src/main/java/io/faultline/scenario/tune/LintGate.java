@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Keeps `tune` from recommending settings that `lint` rejects.
+/// Keeps `tune` from recommending settings that `linter` rejects.
 ///
 /// A contradiction that already exists in the current settings, and that a candidate cell leaves
 /// unchanged, does not count against that cell. Cells are linted on demand, since a rule may take
@@ -17,20 +17,20 @@ import java.util.function.Function;
 final class LintGate {
 
     private final Cell currentCell;
-    private final Function<Cell, List<Contradiction>> lint;
+    private final Function<Cell, List<Contradiction>> linter;
     private final Map<Integer, List<Contradiction>> contradictionsByCell = new TreeMap<>();
 
-    LintGate(Cell currentCell, Function<Cell, List<Contradiction>> lint) {
+    LintGate(Cell currentCell, Function<Cell, List<Contradiction>> linter) {
         this.currentCell = currentCell;
-        this.lint = lint;
+        this.linter = linter;
     }
 
     List<Contradiction> contradictions(Cell cell) {
-        return contradictionsByCell.computeIfAbsent(cell.number(), _ -> lint.apply(cell));
+        return contradictionsByCell.computeIfAbsent(cell.number(), _ -> linter.apply(cell));
     }
 
     /// The first contradiction that a cell's values cause or take part in.
-    Optional<Contradiction> objection(Cell cell) {
+    Optional<Contradiction> firstObjection(Cell cell) {
         var existing = contradictions(currentCell);
         return contradictions(cell).stream()
                 .filter(it -> existing.stream().noneMatch(other -> isSame(it, other)))
@@ -38,11 +38,14 @@ final class LintGate {
     }
 
     /// The objection to a cell, if it has been linted already.
-    Optional<Contradiction> knownObjection(Cell cell) {
-        return contradictionsByCell.containsKey(cell.number()) ? objection(cell) : Optional.empty();
+    Optional<Contradiction> cachedObjection(Cell cell) {
+        return contradictionsByCell.containsKey(cell.number())
+                ? firstObjection(cell)
+                : Optional.empty();
     }
 
     private static boolean isSame(Contradiction one, Contradiction other) {
-        return one.rule().equals(other.rule()) && one.inequality().equals(other.inequality());
+        return one.ruleName().equals(other.ruleName())
+                && one.offendingRelation().equals(other.offendingRelation());
     }
 }

@@ -29,9 +29,10 @@ public final class MeasuredCells {
     ///
     /// @param current the scenario before any setting is varied
     /// @throws IllegalArgumentException if the scenario does not have one of the metrics or tags
-    public static ParameterSweep.Plan of(
+    public static ParameterSweep.Plan withMeasuringThresholds(
             ParameterSweep.Plan plan, Scenario current, List<ComparedMetric> figures) {
-        var parts = figures.stream().map(figure -> Part.parse(figure.metric())).toList();
+        var parts =
+                figures.stream().map(figure -> Part.parse(figure.nameWithoutStatistic())).toList();
         for (var part : parts) {
             var mismatch =
                     MetricScope.mismatchMessage(part.metric(), Judge.frame(current).ofPrograms());

@@ -19,16 +19,17 @@ import java.util.stream.Stream;
 /// the smallest margin to the goals, since events too rare for the seeds to show are rarer there.
 ///
 /// @param meetingGoals the candidates that meet all goals
-/// @param front the Pareto front of all candidates, over the costs and the margins to the goals
+/// @param paretoFront the Pareto front of all candidates, over the costs and the margins to the
+///   goals
 /// @param chosen the best candidate; empty if none meets the goals
 record ParetoSelection(
         List<TuningCandidate> meetingGoals,
-        List<TuningCandidate> front,
+        List<TuningCandidate> paretoFront,
         Optional<TuningCandidate> chosen) {
 
     private static final int MAX_RIVALS = 8;
 
-    private static final double NEGLIGIBLE = 0.01;
+    private static final double NEGLIGIBLE_FRACTION = 0.01;
 
     static final ParetoSelection NONE = new ParetoSelection(List.of(), List.of(), Optional.empty());
 
@@ -48,8 +49,8 @@ record ParetoSelection(
     }
 
     /// The non-dominated candidates that meet the goals, the chosen one first.
-    List<TuningCandidate> rivals() {
-        return Stream.concat(chosen.stream(), front.stream().filter(meetingGoals::contains))
+    List<TuningCandidate> frontMeetingGoals() {
+        return Stream.concat(chosen.stream(), paretoFront.stream().filter(meetingGoals::contains))
                 .distinct()
                 .limit(MAX_RIVALS)
                 .toList();
@@ -73,8 +74,8 @@ record ParetoSelection(
                         .min()
                         .orElse(Double.MAX_VALUE);
         var best = reached.stream().filter(trial -> bestCaseFailureRate(trial) == least).toList();
-        var knee = points(best, costs);
-        var distances = distances(nonDominated(knee), NEGLIGIBLE);
+        var knee = costPoints(best, costs);
+        var distances = distancesFromIdeal(nonDominated(knee), NEGLIGIBLE_FRACTION);
         double closest = distances.stream().mapToDouble(Distance::value).min().orElse(0);
         var knees =
                 lexicographicMinima(
@@ -93,11 +94,11 @@ record ParetoSelection(
                         .toList();
         return new ParetoSelection(
                 reached,
-                nonDominated(points(trials, all)).stream()
+                nonDominated(costPoints(trials, all)).stream()
                         .sorted(Comparator.comparingDouble(point -> point.costs()[all.size() - 1]))
                         .map(Point::candidate)
                         .toList(),
-                distances(nonDominated(points(modest, closeness)), 0).stream()
+                distancesFromIdeal(nonDominated(costPoints(modest, closeness)), 0).stream()
                         .min(Comparator.comparingDouble(Distance::value))
                         .map(Distance::candidate));
     }
@@ -125,7 +126,8 @@ record ParetoSelection(
     }
 
     /// The candidates that have a value for every cost.
-    private static List<Point> points(List<TuningCandidate> trials, List<TuningObjective> costs) {
+    private static List<Point> costPoints(
+            List<TuningCandidate> trials, List<TuningObjective> costs) {
         return trials.stream()
                 .filter(trial ->
                         costs.stream().allMatch(cost -> cost.bestCaseCost(trial).isPresent()))
@@ -154,7 +156,7 @@ record ParetoSelection(
     /// Each candidate's squared, normalised distance from the minimum of all costs.
     ///
     /// @param negligible the fraction by which a cost must vary in order to count
-    private static List<Distance> distances(List<Point> front, double negligible) {
+    private static List<Distance> distancesFromIdeal(List<Point> front, double negligible) {
         int costs = front.isEmpty() ? 0 : front.getFirst().costs().length;
         var ranges =
                 IntStream.range(0, costs)

@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 /// bootstrap over the pairs (Efron 1979).
 record PooledComparison(
         ComparedMetric metric,
-        int pairs,
+        int pairCount,
         double baseValue,
         double newValue,
         double pValue,
-        Optional<Confidence> interval)
+        Optional<Confidence> confidenceInterval)
         implements MetricChange {
 
     private static final int RESAMPLES = 1000;
@@ -58,15 +58,15 @@ record PooledComparison(
         for (int i = 0; i < before.size(); i++) {
             pairs.add(new Pair(before.get(i), after.get(i)));
         }
-        double from = value(figure, pairs.stream().map(Pair::before));
-        double to = value(figure, pairs.stream().map(Pair::after));
+        double from = pooledStatistic(figure, pairs.stream().map(Pair::before));
+        double to = pooledStatistic(figure, pairs.stream().map(Pair::after));
         if (Double.isNaN(to - from)) {
             return new PooledComparison(figure, 0, from, to, 1, Optional.empty());
         }
         var random = new RandomStreams(0).stream(figure.name());
         double large = Math.abs(to - from);
         long asLarge =
-                resampledChanges(figure, () -> swapped(pairs, random))
+                resampledChanges(figure, () -> swapRandomly(pairs, random))
                         .filter(change -> Math.abs(change) >= large)
                         .count();
         return new PooledComparison(
@@ -79,13 +79,13 @@ record PooledComparison(
                                 && hasEnoughTailSamples(figure, before)
                                 && hasEnoughTailSamples(figure, after)
                         ? Optional.of(
-                                interval(
+                                confidenceInterval(
                                         resampledChanges(
                                                 figure, () -> bootstrapSample(pairs, random))))
                         : Optional.empty());
     }
 
-    private static double value(ComparedMetric figure, Stream<Measurement> runs) {
+    private static double pooledStatistic(ComparedMetric figure, Stream<Measurement> runs) {
         var found = runs.filter(run -> !run.isEmpty()).toList();
         return found.isEmpty()
                 ? Double.NaN
@@ -99,11 +99,11 @@ record PooledComparison(
         return Stream.generate(pairs)
                 .limit(RESAMPLES)
                 .mapToDouble(drawn ->
-                        value(figure, drawn.stream().map(Pair::after))
-                                - value(figure, drawn.stream().map(Pair::before)));
+                        pooledStatistic(figure, drawn.stream().map(Pair::after))
+                                - pooledStatistic(figure, drawn.stream().map(Pair::before)));
     }
 
-    private static List<Pair> swapped(List<Pair> pairs, RandomStream random) {
+    private static List<Pair> swapRandomly(List<Pair> pairs, RandomStream random) {
         return pairs.stream().map(it -> random.nextInt(2) == 0 ? it : it.swapped()).toList();
     }
 
@@ -111,7 +111,7 @@ record PooledComparison(
         return pairs.stream().map(_ -> pairs.get(random.nextInt(pairs.size()))).toList();
     }
 
-    private static Confidence interval(DoubleStream changes) {
+    private static Confidence confidenceInterval(DoubleStream changes) {
         double[] sorted = changes.filter(change -> !Double.isNaN(change)).sorted().toArray();
         int beyond = (int) (sorted.length * SIGNIFICANCE_LEVEL / 2);
         return new Confidence(sorted[beyond], sorted[sorted.length - 1 - beyond]);

@@ -46,7 +46,10 @@ public final class ScenarioTextEditor {
         var added = new ArrayList<String>();
         for (var value : values.entrySet()) {
             var name = ScenarioParser.FORMER_KEYS.currentPath(value.getKey());
-            var path = ScenarioParser.OVERRIDES.path(tree, name).map(it -> it.replace("\"", ""));
+            var path =
+                    ScenarioParser.OVERRIDES
+                            .pathOfSystemSetting(tree, name)
+                            .map(it -> it.replace("\"", ""));
             var scalar = places.getOrDefault("params." + name, places.get(path.orElse(name)));
             if (scalar != null) {
                 found.add(Map.entry(scalar, value.getValue()));
@@ -56,7 +59,7 @@ public final class ScenarioTextEditor {
                                 + ": "
                                 + value.getValue());
             } else {
-                var insertion = insertion(tree, name, value.getValue());
+                var insertion = entryInsertionEdit(tree, name, value.getValue());
                 if (insertion.isEmpty()) {
                     return Optional.empty();
                 }
@@ -78,7 +81,7 @@ public final class ScenarioTextEditor {
     }
 
     /// A replacement for the first key of a mapping that puts a new entry before it.
-    private static Optional<Map.Entry<Scalar, String>> insertion(
+    private static Optional<Map.Entry<Scalar, String>> entryInsertionEdit(
             Mapping tree, String path, String value) {
         var keys = List.of(path.split("\\."));
         var parent = Optional.of(tree);
@@ -156,7 +159,7 @@ public final class ScenarioTextEditor {
             var read =
                     new ScenarioParser(Judge.VOCABULARY)
                             .read(new Source("tuned", text), Map.of())
-                            .build()
+                            .buildPrograms()
                             .scenario();
             return withoutComments(ScenarioWriter.write(read)).equals(withoutComments(scenario));
         } catch (ScenarioException e) {

@@ -10,21 +10,21 @@ import java.util.List;
 
 /// Renders the charts in `tune.html` that plot each goal and cost metric against the varied
 /// setting. Used when a single setting of real programs is tuned.
-record SettingCurves(TuningReport report, Tuner tuning) {
+record SettingCurves(TuningReport report, Tuner tuner) {
 
     /// Whether a single setting of programs was measured at several values.
     boolean hasCurves() {
-        return tuning.plan().ofPrograms()
-                && tuning.current().cell().values().size() == 1
+        return tuner.plan().ofPrograms()
+                && tuner.current().cell().values().size() == 1
                 && report.measuredCandidates().size() > 1;
     }
 
     void write(Html html) {
-        var setting = tuning.current().cell().values().firstEntry().getKey();
+        var setting = tuner.current().cell().values().firstEntry().getKey();
         CampaignHtml.writeSectionHeading("Trade-offs", html);
-        html.raw("<div class=\"grid pair\">\n");
+        html.appendRaw("<div class=\"grid pair\">\n");
         report.decidingMetrics().forEach(figure -> writeCurve(figure, setting, html));
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeCurve(ComparedMetric figure, String setting, Html html) {
@@ -33,25 +33,27 @@ record SettingCurves(TuningReport report, Tuner tuning) {
             var label = trial.cell().values().get(setting);
             trial.value(figure)
                     .ifPresent(value ->
-                            points.add(new SettingCurve.Point(label, value, report.role(trial))));
+                            points.add(
+                                    new SettingCurve.Point(label, value, report.chartRole(trial))));
         }
         if (points.isEmpty()) {
             return;
         }
         List<TuningGoal> goals =
-                tuning.plan().goals().stream().filter(it -> it.metric().equals(figure)).toList();
+                tuner.plan().goals().stream().filter(it -> it.metric().equals(figure)).toList();
         var bound = goals.stream().mapToDouble(goal -> goal.threshold().bound()).findFirst();
         var title = figure.name() + " by " + setting;
-        html.raw("<figure class=\"card\"><figcaption>");
-        html.element("h3", title);
-        html.element(
+        html.appendRaw("<figure class=\"card\"><figcaption>");
+        html.appendElement("h3", title);
+        html.appendElement(
                 "p",
                 (goals.isEmpty() ? "" : "Goal: " + goals.getFirst().threshold().text() + ". ")
-                        + (tuning.current().isCounted(figure)
+                        + (tuner.current().isCumulative(figure)
                                 ? "Mean per run."
                                 : "All runs of a value are pooled."));
-        html.raw("</figcaption>");
-        html.raw(new SettingCurve(title, TuningReport.valueUnit(figure), points, bound).svg());
-        html.raw("</figure>\n");
+        html.appendRaw("</figcaption>");
+        html.appendRaw(
+                new SettingCurve(title, TuningReport.valueUnit(figure), points, bound).toSvg());
+        html.appendRaw("</figure>\n");
     }
 }

@@ -49,8 +49,8 @@ public record TimeoutCandidates(
     private static final List<Double> PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 100.0);
     private static final int MAX_CANDIDATES = 8;
     private static final int MAX_GAP_RATIO = 5;
-    private static final long MILLISECOND = 1_000_000;
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /// A plain number from this on is taken as milliseconds, and a smaller one as seconds.
     private static final int MILLISECONDS_THRESHOLD = 100;
@@ -62,16 +62,18 @@ public record TimeoutCandidates(
     ///
     /// @param with parses the scenario with overrides
     /// @throws IllegalArgumentException if the path names no duration, or nothing was measured
-    public static TimeoutCandidates measure(
+    public static TimeoutCandidates fromMeasuredLatencies(
             String path,
             Function<Map<String, String>, Scenario> with,
             LocalEngine engine,
             int seeds) {
         var scenario = with.apply(Map.of());
-        var value = Axis.settings(scenario).getOrDefault(path, "");
-        long unit = unitOf(path, value);
-        long current = nanos(value, unit);
-        var owners = changedPrograms(scenario, with.apply(Map.of(path, text(2 * current, unit))));
+        var value = Axis.settingsByPath(scenario).getOrDefault(path, "");
+        long unit = nanosPerUnitOf(path, value);
+        long current = parseNanos(value, unit);
+        var owners =
+                changedPrograms(
+                        scenario, with.apply(Map.of(path, formatTimeout(2 * current, unit))));
         var text = ScenarioWriter.write(scenario);
         var traffic = new ConcurrentSkipListMap<Long, List<DependencyTraffic>>();
         engine.run(
@@ -97,11 +99,13 @@ public record TimeoutCandidates(
                                         .formatted(path)));
     }
 
-    private static long unitOf(String path, String value) {
-        var magnitude = Axis.magnitude(value);
+    private static long nanosPerUnitOf(String path, String value) {
+        var magnitude = Axis.magnitudeForSorting(value);
         if (magnitude.orElse(0) > 0
                 && value.chars().allMatch(it -> Character.isDigit(it) || it == '.')) {
-            return magnitude.getAsDouble() >= MILLISECONDS_THRESHOLD ? MILLISECOND : SECOND;
+            return magnitude.getAsDouble() >= MILLISECONDS_THRESHOLD
+                    ? NANOS_PER_MILLISECOND
+                    : NANOS_PER_SECOND;
         }
         try {
             Require.positive(path, Durations.parse(value));
@@ -118,13 +122,13 @@ public record TimeoutCandidates(
         }
     }
 
-    private static long nanos(String value, long unit) {
+    private static long parseNanos(String value, long unit) {
         return unit == 0
                 ? Durations.parse(value).toNanos()
                 : Math.round(Double.parseDouble(value) * unit);
     }
 
-    private static String text(long nanos, long unit) {
+    private static String formatTimeout(long nanos, long unit) {
         return unit == 0
                 ? Durations.print(Duration.ofNanos(nanos))
                 : BigDecimal.valueOf(nanos)
@@ -158,7 +162,7 @@ public record TimeoutCandidates(
                                 traffic.stream()
                                         .flatMap(it -> it.series().attempts(0))
                                         .filter(it -> it.outcome() == outcome)
-                                        .mapToLong(Attempt::latency)
+                                        .mapToLong(Attempt::latencyNanos)
                                         .toArray());
         var title =
                 traffic.stream()
@@ -174,18 +178,23 @@ public record TimeoutCandidates(
     }
 
     /// The candidates in ascending order.
-    public Axis axis() {
+    public Axis candidateAxis() {
         // Programs often take a number of seconds as an integer.
-        long least = unit == SECOND && current % SECOND == 0 ? SECOND : MILLISECOND;
+        long least =
+                unit == NANOS_PER_SECOND && current % NANOS_PER_SECOND == 0
+                        ? NANOS_PER_SECOND
+                        : NANOS_PER_MILLISECOND;
         var values = new TreeSet<>(Set.of(current));
         PERCENTILES.forEach(it ->
-                values.add(roundedUp(Math.max(least, 2 * latencies.answered().percentile(it)))));
+                values.add(
+                        roundUpTo125Series(
+                                Math.max(least, 2 * latencies.answered().percentile(it)))));
         if (!latencies.abandoned().isEmpty()) {
-            values.add(roundedUp(2 * current)); // Their latencies are unknown.
+            values.add(roundUpTo125Series(2 * current)); // Their latencies are unknown.
         }
         for (long value = values.first(); value < values.last(); value = values.higher(value)) {
             if (values.higher(value) > MAX_GAP_RATIO * value) {
-                values.add(roundedUp(5 * value / 2));
+                values.add(roundUpTo125Series(5 * value / 2));
             }
         }
         values.remove(current);
@@ -193,13 +202,13 @@ public record TimeoutCandidates(
                 values.reversed().stream()
                         .limit(MAX_CANDIDATES)
                         .sorted()
-                        .map(it -> text(it, unit))
+                        .map(it -> formatTimeout(it, unit))
                         .toList();
         return new Axis(path, kept, Optional.empty());
     }
 
     /// The next of 1, 2, 5, 10, 20, … that is not smaller.
-    private static long roundedUp(long nanos) {
+    private static long roundUpTo125Series(long nanos) {
         return LongStream.iterate(1, it -> 10 * it)
                 .flatMap(it -> LongStream.of(it, 2 * it, 5 * it))
                 .filter(it -> it >= nanos)
@@ -208,7 +217,7 @@ public record TimeoutCandidates(
     }
 
     /// Where the candidates come from, and whether the sample is too small.
-    List<String> lines() {
+    List<String> explanationLines() {
         var lines = new ArrayList<String>();
         lines.add(
                 "values of %s%s from %s: %s"
@@ -216,7 +225,7 @@ public record TimeoutCandidates(
                                 path,
                                 unit == 0
                                         ? ""
-                                        : unit == SECOND
+                                        : unit == NANOS_PER_SECOND
                                                 ? " (taken as seconds)"
                                                 : " (taken as milliseconds)",
                                 latencies.title(),
@@ -239,7 +248,7 @@ public record TimeoutCandidates(
     AttemptHistogram histogram(Optional<String> best) {
         var markers = new LinkedHashMap<String, Long>();
         markers.put("current", current);
-        best.map(it -> nanos(it, unit))
+        best.map(it -> parseNanos(it, unit))
                 .filter(it -> it != current)
                 .ifPresent(it -> markers.put("best", it));
         return RecordCopier.in(latencies, "markers", markers);

@@ -47,10 +47,10 @@ public final class Tuner implements Planner {
     private static final int BULK_LINT_THRESHOLD = 4;
 
     private final Plan plan;
-    private final LintGate gate;
+    private final LintGate lintGate;
     private final List<TuningCandidate> candidates;
     private List<Long> seeds;
-    private int stage;
+    private int racingStage;
     private int incumbentsThisStage; // of this stage
     private ParetoSelection choice = ParetoSelection.NONE;
     private SensitivityTable sensitivities = new SensitivityTable(new LinkedHashMap<>());
@@ -90,14 +90,14 @@ public final class Tuner implements Planner {
         }
 
         /// The maximum number of runs.
-        public long size() {
-            return cells.size() + 2 * confirming.count();
+        public long maxRuns() {
+            return cells.totalRuns() + 2 * confirming.count();
         }
     }
 
     /// @param lint finds the contradictions of a cell
     public Tuner(Plan plan, Function<ParameterSweep.Cell, List<Contradiction>> lint) {
-        this.gate = new LintGate(plan.cells().cells().getFirst(), lint);
+        this.lintGate = new LintGate(plan.cells().cells().getFirst(), lint);
         this.plan = plan;
         int all = (int) plan.cells().seeds().count();
         this.candidates =
@@ -107,7 +107,10 @@ public final class Tuner implements Planner {
 
     private TuningCandidate createCandidate(ParameterSweep.Cell cell, int runs) {
         var metrics =
-                plan.comparedMetrics().stream().map(ComparedMetric::metric).distinct().toList();
+                plan.comparedMetrics().stream()
+                        .map(ComparedMetric::nameWithoutStatistic)
+                        .distinct()
+                        .toList();
         var trial = new TuningCandidate(cell, metrics, runs);
         if (cell.isSkipped()) {
             trial.prune("it cannot run: " + cell.skipped());
@@ -120,29 +123,29 @@ public final class Tuner implements Planner {
         if (!holdoutCandidates.isEmpty()) {
             return List.of();
         }
-        if (stage == 1 && incumbentsThisStage == 0) {
+        if (racingStage == 1 && incumbentsThisStage == 0) {
             sensitivities = computeSensitivities();
         }
-        var best = stage > 0 ? best() : List.<TuningCandidate>of();
+        var best = racingStage > 0 ? pruneAndSelectBest() : List.<TuningCandidate>of();
         if (!best.isEmpty()) {
             return tasks(best, seeds.size());
         }
-        while (stage < STAGE_FRACTIONS.size()) {
-            int part = (int) Math.ceil(STAGE_FRACTIONS.get(stage++) * seeds.size());
+        while (racingStage < STAGE_FRACTIONS.size()) {
+            int part = (int) Math.ceil(STAGE_FRACTIONS.get(racingStage++) * seeds.size());
             int until = Math.min(Math.max(MIN_RUNS, part), seeds.size());
-            var behind = unfinished(unprunedCandidates(), until);
+            var behind = candidatesNeedingRuns(unprunedCandidates(), until);
             incumbentsThisStage = 0;
             if (!behind.isEmpty()) {
                 return tasks(behind, until);
             }
         }
-        choose();
-        if (choice.chosen().isEmpty() || chosen() == current()) {
+        updateChoice();
+        if (choice.chosen().isEmpty() || chosenCandidate() == current()) {
             return List.of();
         }
         int confirming = (int) plan.confirming().count();
         holdoutCandidates =
-                Stream.of(current(), chosen())
+                Stream.of(current(), chosenCandidate())
                         .map(trial -> createCandidate(trial.cell(), confirming))
                         .toList();
         return tasks(holdoutCandidates, plan.confirming());
@@ -151,17 +154,17 @@ public final class Tuner implements Planner {
     /// Prunes candidates and selects the best of the others.
     ///
     /// @return the best candidate if it should now run with all seeds; otherwise empty
-    private List<TuningCandidate> best() {
+    private List<TuningCandidate> pruneAndSelectBest() {
         if (!plan.thorough()) {
             pruneCandidates();
         }
-        choose();
+        updateChoice();
         return plan.thorough() || incumbentsThisStage++ == MAX_INCUMBENTS_PER_STAGE
                 ? List.of()
-                : unfinished(choice.chosen().stream().toList(), seeds.size());
+                : candidatesNeedingRuns(choice.chosen().stream().toList(), seeds.size());
     }
 
-    private void choose() {
+    private void updateChoice() {
         choice = choice(unprunedCandidates());
     }
 
@@ -170,12 +173,13 @@ public final class Tuner implements Planner {
         for (int round = 0; ; round++) {
             var left =
                     among.stream()
-                            .filter(trial -> gate.knownObjection(trial.cell()).isEmpty())
+                            .filter(trial -> lintGate.cachedObjection(trial.cell()).isEmpty())
                             .toList();
             var next = ParetoSelection.of(current(), left, plan.goals(), plan.costs());
-            var candidates = round < BULK_LINT_THRESHOLD ? next.rivals() : next.meetingGoals();
+            var candidates =
+                    round < BULK_LINT_THRESHOLD ? next.frontMeetingGoals() : next.meetingGoals();
             if (candidates.stream()
-                    .flatMap(it -> gate.objection(it.cell()).stream())
+                    .flatMap(it -> lintGate.firstObjection(it.cell()).stream())
                     .toList()
                     .isEmpty()) {
                 return next;
@@ -183,8 +187,8 @@ public final class Tuner implements Planner {
         }
     }
 
-    LintGate gate() {
-        return gate;
+    LintGate lintGate() {
+        return lintGate;
     }
 
     private Iterable<Task> tasks(List<TuningCandidate> those, Seeds seeds) {
@@ -201,7 +205,8 @@ public final class Tuner implements Planner {
                 .toList();
     }
 
-    private static List<TuningCandidate> unfinished(List<TuningCandidate> those, int until) {
+    private static List<TuningCandidate> candidatesNeedingRuns(
+            List<TuningCandidate> those, int until) {
         return those.stream().filter(trial -> trial.runs() < until).toList();
     }
 
@@ -216,14 +221,14 @@ public final class Tuner implements Planner {
                         .filter(trial -> trial.runs() == seeds.size())
                         .toList();
         var rivals =
-                choice(finished).rivals().stream()
+                choice(finished).frontMeetingGoals().stream()
                         .map(trial -> new Incumbent(trial, current(), plan.costs(), plan.goals()))
                         .toList();
-        seeds = hardestFirst(rivals);
-        for (var trial : unfinished(unprunedCandidates(), seeds.size())) {
+        seeds = seedsHardestFirst(rivals);
+        for (var trial : candidatesNeedingRuns(unprunedCandidates(), seeds.size())) {
             if (trial != current()) {
                 plan.goals().stream()
-                        .filter(goal -> goal.isHopeless(trial, seeds.size()))
+                        .filter(goal -> goal.isUnlikelyToBeMet(trial, seeds.size()))
                         .findFirst()
                         .map(goal -> "it misses " + goal)
                         .or(() -> Incumbent.pruningReason(rivals, trial))
@@ -234,7 +239,7 @@ public final class Tuner implements Planner {
 
     /// Orders first the seeds on which the benchmarks made mistakes. Other candidates usually make
     /// the same mistakes, and so can be pruned sooner.
-    private List<Long> hardestFirst(List<Incumbent> rivals) {
+    private List<Long> seedsHardestFirst(List<Incumbent> rivals) {
         var mistakes = new HashMap<Long, Double>();
         for (var rival : rivals) {
             rival.countedCostsBySeed()
@@ -269,7 +274,7 @@ public final class Tuner implements Planner {
                 holdoutCandidates.isEmpty()
                         ? candidates.get(record.cell())
                         : holdoutCandidates.get(record.cell() == current().cell().number() ? 0 : 1);
-        trial.add(record.seed(), record.exitCode(), record.measurements());
+        trial.recordRun(record.seed(), record.exitCode(), record.measurements());
         if (plan.ofPrograms() && !trial.isPruned()) {
             whyRunIsInvalid(record).ifPresent(trial::disqualify);
         }
@@ -289,14 +294,14 @@ public final class Tuner implements Planner {
     /// otherwise look ideal.
     private Optional<String> whyRunIsInvalid(RunRecord record) {
         for (var check : List.of(CheckKind.SUPPORTED_FEATURES, CheckKind.STARTUP)) {
-            var finding = record.findings().get(check.id().name());
+            var finding = record.findings().get(check.idWithoutKey().name());
             if (finding != null) {
                 return Optional.of("with seed %s, %s".formatted(record.seed(), finding));
             }
         }
         boolean needsCalls =
                 plan.comparedMetrics().stream()
-                        .map(figure -> Part.parse(figure.metric()).metric())
+                        .map(figure -> Part.parse(figure.nameWithoutStatistic()).metric())
                         .anyMatch(ProgramMetrics.callMetrics()::contains);
         var latency = record.measurements().get(ProgramMetrics.CLIENT_LATENCY.key());
         return needsCalls && !record.isFault() && (latency == null || latency.isEmpty())
@@ -319,7 +324,7 @@ public final class Tuner implements Planner {
         return candidates.getFirst();
     }
 
-    private TuningCandidate chosen() {
+    private TuningCandidate chosenCandidate() {
         return choice.chosen().orElseThrow();
     }
 

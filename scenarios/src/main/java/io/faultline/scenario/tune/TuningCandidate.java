@@ -28,7 +28,7 @@ final class TuningCandidate {
     private static final int INCONCLUSIVE_EXIT_CODE = 2;
 
     private final Cell cell;
-    private final List<String> metrics;
+    private final List<String> metricNames;
     private final int plannedRuns;
     private final SortedMap<Long, Run> runs = new TreeMap<>();
     private String pruningReason = "";
@@ -39,11 +39,11 @@ final class TuningCandidate {
     /// @param measurements indexed like the metric names; null where a metric was not measured
     private record Run(int exitCode, Measurement... measurements) {}
 
-    /// @param metrics the names of the metrics to retain
+    /// @param metricNames the names of the metrics to retain
     /// @param plannedRuns the total number of planned runs
-    TuningCandidate(Cell cell, List<String> metrics, int plannedRuns) {
+    TuningCandidate(Cell cell, List<String> metricNames, int plannedRuns) {
         this.cell = cell;
-        this.metrics = metrics;
+        this.metricNames = metricNames;
         this.plannedRuns = plannedRuns;
     }
 
@@ -52,8 +52,8 @@ final class TuningCandidate {
     }
 
     /// @param measurements the run's measurements, by metric name
-    void add(long seed, int exitCode, Map<String, Measurement> measurements) {
-        var found = metrics.stream().map(measurements::get).toArray(Measurement[]::new);
+    void recordRun(long seed, int exitCode, Map<String, Measurement> measurements) {
+        var found = metricNames.stream().map(measurements::get).toArray(Measurement[]::new);
         runs.put(seed, new Run(exitCode, found));
     }
 
@@ -110,7 +110,7 @@ final class TuningCandidate {
 
     /// A metric's measurements pooled over all runs, if it was measured.
     Optional<Measurement> pooledMeasurement(ComparedMetric figure) {
-        int metric = metrics.indexOf(figure.metric());
+        int metric = metricNames.indexOf(figure.nameWithoutStatistic());
         var parts =
                 runs.values().stream()
                         .map(run -> run.measurements()[metric])
@@ -123,39 +123,39 @@ final class TuningCandidate {
     /// of the pooled measurements.
     OptionalDouble value(ComparedMetric figure) {
         if (figure.equals(ComparedMetric.FAILURE_RATE)) {
-            return Arrays.stream(values(figure)).average();
+            return Arrays.stream(valuesPerRun(figure)).average();
         }
         var all = pooledMeasurement(figure);
         if (all.isEmpty()) {
             return OptionalDouble.empty();
         }
-        return isCounted(figure)
-                ? Arrays.stream(values(figure)).average()
+        return isCumulative(figure)
+                ? Arrays.stream(valuesPerRun(figure)).average()
                 : value(all.get(), figure);
     }
 
     /// The best-case final value of a statistic, assuming that the remaining runs add no counts.
     OptionalDouble bestCaseValue(ComparedMetric figure) {
         var value = value(figure);
-        return isCounted(figure) && value.isPresent() && runs.size() < plannedRuns
+        return isCumulative(figure) && value.isPresent() && runs.size() < plannedRuns
                 ? OptionalDouble.of(value.getAsDouble() * runs.size() / plannedRuns)
                 : value;
     }
 
     /// Whether a statistic is a count or sum: its total can only grow with further runs, and it is
     /// reported as the mean per run.
-    boolean isCounted(ComparedMetric figure) {
+    boolean isCumulative(ComparedMetric figure) {
         return figure.equals(ComparedMetric.FAILURE_RATE)
-                || isSum(figure)
+                || isSampleCountOrTotal(figure)
                 || pooledMeasurement(figure).filter(Tally.class::isInstance).isPresent();
     }
 
     /// A statistic of each run that has it, in seed order.
-    double[] values(ComparedMetric figure) {
-        return values(figure, runs.keySet());
+    double[] valuesPerRun(ComparedMetric figure) {
+        return valuesPerRun(figure, runs.keySet());
     }
 
-    private double[] values(ComparedMetric figure, Iterable<Long> seeds) {
+    private double[] valuesPerRun(ComparedMetric figure, Iterable<Long> seeds) {
         return StreamSupport.stream(seeds.spliterator(), false)
                 .map(seed -> value(runs.get(seed), figure))
                 .flatMapToDouble(OptionalDouble::stream)
@@ -165,23 +165,23 @@ final class TuningCandidate {
     /// The values of a statistic in this and another candidate, paired by seed.
     ///
     /// @return two rows: this candidate's values, then the other's
-    double[][] pairs(TuningCandidate other, ComparedMetric figure) {
+    double[][] valuesPairedBySeed(TuningCandidate other, ComparedMetric figure) {
         var seeds =
                 runs.keySet().stream()
                         .filter(other.runs::containsKey)
                         .filter(seed -> value(runs.get(seed), figure).isPresent())
                         .filter(seed -> value(other.runs.get(seed), figure).isPresent())
                         .toList();
-        return new double[][] {values(figure, seeds), other.values(figure, seeds)};
+        return new double[][] {valuesPerRun(figure, seeds), other.valuesPerRun(figure, seeds)};
     }
 
     /// Compares a statistic with that of another candidate, using the seeds that both have run.
     MetricChange compareWith(TuningCandidate other, ComparedMetric figure) {
-        if (isCounted(figure)) {
-            var pairs = pairs(other, figure);
+        if (isCumulative(figure)) {
+            var pairs = valuesPairedBySeed(other, figure);
             return new PairedDifference(figure, pairs[0], pairs[1]);
         }
-        int metric = metrics.indexOf(figure.metric());
+        int metric = metricNames.indexOf(figure.nameWithoutStatistic());
         var seeds =
                 runs.keySet().stream()
                         .filter(seed -> other.runs.containsKey(seed))
@@ -200,19 +200,19 @@ final class TuningCandidate {
                     ? OptionalDouble.empty()
                     : OptionalDouble.of(run.exitCode() == 0 ? 0 : 1);
         }
-        var found = run.measurements()[metrics.indexOf(figure.metric())];
+        var found = run.measurements()[metricNames.indexOf(figure.nameWithoutStatistic())];
         return found == null ? OptionalDouble.empty() : value(found, figure);
     }
 
     /// An empty measurement has no value here, because zero would look like a success.
     private static OptionalDouble value(Measurement found, ComparedMetric figure) {
-        return found.isEmpty() && !(found instanceof Samples && isSum(figure))
+        return found.isEmpty() && !(found instanceof Samples && isSampleCountOrTotal(figure))
                 ? OptionalDouble.empty()
                 : found.value(figure.statistic().orElse(Statistic.Plain.VALUE));
     }
 
     /// Whether a statistic is a count or total of samples, which is 0 if there are none.
-    private static boolean isSum(ComparedMetric figure) {
+    private static boolean isSampleCountOrTotal(ComparedMetric figure) {
         return figure.statistic()
                 .filter(it -> it == Statistic.Plain.COUNT || it == Statistic.Plain.TOTAL)
                 .isPresent();

@@ -56,22 +56,22 @@ public record TuningGoal(Threshold threshold) {
     /// statistically unlikely to meet it.
     ///
     /// @param all the total number of planned runs
-    boolean isHopeless(TuningCandidate trial, int all) {
+    boolean isUnlikelyToBeMet(TuningCandidate trial, int all) {
         if (!isLowerBound()
                 && trial.pooledMeasurement(metric()).orElse(null) instanceof Tally sum) {
             return sum.count() > threshold.bound() * all; // A count can only grow.
         }
         return !isMetBy(trial)
                 && switch (threshold.statistic()) {
-                    case Percentile(double percent) -> isHopeless(trial, percent / 100);
-                    case Statistic.Plain.MAX -> isHopeless(trial, 1.0);
-                    case Statistic.Plain.MIN -> isHopeless(trial, 0.0);
-                    default -> isMeanHopeless(trial);
+                    case Percentile(double percent) -> isUnlikelyToBeMet(trial, percent / 100);
+                    case Statistic.Plain.MAX -> isUnlikelyToBeMet(trial, 1.0);
+                    case Statistic.Plain.MIN -> isUnlikelyToBeMet(trial, 0.0);
+                    default -> isMeanUnlikelyToBeMet(trial);
                 };
     }
 
     /// @param share the bounded quantile, from 0 to 1
-    private boolean isHopeless(TuningCandidate trial, double share) {
+    private boolean isUnlikelyToBeMet(TuningCandidate trial, double share) {
         var all = trial.pooledMeasurement(metric());
         if (!(all.orElse(null) instanceof Samples samples) || samples.isEmpty()) {
             return false;
@@ -91,12 +91,12 @@ public record TuningGoal(Threshold threshold) {
         return beyond > 0 && Confidence.ofShare(beyond, samples.count()).low() > allowed;
     }
 
-    private boolean isMeanHopeless(TuningCandidate trial) {
+    private boolean isMeanUnlikelyToBeMet(TuningCandidate trial) {
         double bound = threshold.bound();
         if (trial.pooledMeasurement(metric()).orElse(null) instanceof Most) {
             return true; // Further runs cannot lower a maximum.
         }
-        var values = trial.values(metric());
+        var values = trial.valuesPerRun(metric());
         if (values.length < 2) {
             return false;
         }

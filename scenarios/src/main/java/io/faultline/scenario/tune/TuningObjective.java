@@ -35,10 +35,10 @@ public record TuningObjective(ComparedMetric figure, boolean most) {
 
     private static TuningObjective parse(String name, boolean most) {
         var figure = new ComparedMetric(name);
-        var part = Part.parse(figure.metric());
+        var part = Part.parse(figure.nameWithoutStatistic());
         var statistic = figure.statistic();
-        if (!figure.name().equals(figure.metric()) && statistic.isEmpty()) {
-            Statistic.parse(figure.name().substring(figure.metric().length()));
+        if (!figure.name().equals(figure.nameWithoutStatistic()) && statistic.isEmpty()) {
+            Statistic.parse(figure.name().substring(figure.nameWithoutStatistic().length()));
         }
         if (part.metric().isLatency() && statistic.isEmpty()) {
             throw new IllegalArgumentException(
@@ -48,7 +48,8 @@ public record TuningObjective(ComparedMetric figure, boolean most) {
         if (!part.metric().isLatency() && statistic.isPresent()) {
             throw new IllegalArgumentException(
                     "'%s' is a single value and takes no statistic; write '%s'"
-                            .formatted(figure.metric(), figure.metric()));
+                            .formatted(
+                                    figure.nameWithoutStatistic(), figure.nameWithoutStatistic()));
         }
         return new TuningObjective(
                 new ComparedMetric(

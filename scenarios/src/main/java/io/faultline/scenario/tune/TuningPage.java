@@ -35,7 +35,8 @@ record TuningPage(
     private static final int MAX_ROWS = 50;
 
     String html() {
-        return CampaignHtml.page("tune: " + plan().cells().name(), progressText, this::writeBody);
+        return CampaignHtml.renderPage(
+                "tune: " + plan().cells().name(), progressText, this::writeBody);
     }
 
     private Tuner.Plan plan() {
@@ -52,7 +53,7 @@ record TuningPage(
         facts.put("Goal", plan().goals().isEmpty() ? "none" : joinNames(plan().goals()));
         facts.put("Costs", joinNames(plan().costs()));
         facts.put("Seeds", report.describeSeeds());
-        facts.put("Version", report.version());
+        facts.put("Version", report.faultlineVersion());
         CampaignHtml.writeFacts(facts, html);
         for (var timeout : plan().derived()) {
             CampaignHtml.writeSectionHeading("Latencies behind " + timeout.path(), html);
@@ -69,7 +70,7 @@ record TuningPage(
         if (!curves.hasCurves()) {
             writeTradeoffs(html);
         }
-        if (!tuner.sensitivities().isEmpty()) {
+        if (!tuner.sensitivities().hasNothingToCompare()) {
             CampaignHtml.writeSectionHeading("Which settings matter", html);
             tuner.sensitivities().write(html);
         }
@@ -114,31 +115,33 @@ record TuningPage(
         var rows = new ArrayList<TuningCandidate>();
         rows.add(tuner.current());
         selection().chosen().filter(best -> best != tuner.current()).ifPresent(rows::add);
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         writeTable(report.listsAllCandidates() ? report.measuredCandidates() : rows, html);
-        report.disqualificationNotes().forEach(sentence -> html.element("p", sentence));
+        report.disqualificationNotes().forEach(sentence -> html.appendElement("p", sentence));
         CampaignHtml.writeDefinitions(
                 report.decidingMetrics().stream().map(ComparedMetric::name).toList(), html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeTable(List<TuningCandidate> rows, Html html) {
         var table =
-                html.matrix(rows).cornerCell().columns(tuner.current().cell().values().keySet());
-        table.columns(report.decidingMetrics().stream().map(ComparedMetric::name).toList());
+                html.matrix(rows)
+                        .cornerCell()
+                        .matrixColumns(tuner.current().cell().values().keySet());
+        table.matrixColumns(report.decidingMetrics().stream().map(ComparedMetric::name).toList());
         table.writeRows(trial -> {
-            html.rowHeading(candidateLabel(trial));
-            trial.cell().values().sequencedValues().forEach(it -> html.cell("gap", it));
+            html.appendRowHeading(candidateLabel(trial));
+            trial.cell().values().sequencedValues().forEach(it -> html.appendCell("gap", it));
             for (var figure : report.decidingMetrics()) {
                 boolean isMissed =
                         plan().goals().stream()
                                 .filter(goal -> goal.metric().equals(figure))
                                 .anyMatch(goal -> !goal.isMetBy(trial));
                 var value = TuningReport.written(figure, trial.value(figure));
-                html.cell(isMissed ? "no" : "h-1", value);
+                html.appendCell(isMissed ? "no" : "h-1", value);
             }
         });
-        html.raw("\n");
+        html.appendRaw("\n");
     }
 
     private void validation(HoldoutValidation proof, Html html) {
@@ -147,34 +150,34 @@ record TuningPage(
                 "<p class=\"look\">%s</p>",
                 "The best and the current settings were compared on %s that tuning did not use. Runs are paired by seed."
                         .formatted(Quantity.count(plan().confirming().count(), "fresh seed")));
-        html.raw("\n<div class=\"card\">");
+        html.appendRaw("\n<div class=\"card\">");
         var table =
                 html.matrix(proof.differences())
                         .cornerCell()
-                        .columns(TuningReport.COMPARISON_COLUMNS);
+                        .matrixColumns(TuningReport.COMPARISON_COLUMNS);
         table.writeRows(difference -> {
-            html.rowHeading(difference.metric().name());
-            report.row(proof, difference).forEach(it -> html.cell("gap", it));
+            html.appendRowHeading(difference.metric().name());
+            report.tableRow(proof, difference).forEach(it -> html.appendCell("gap", it));
         });
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
         report.decidingMetrics().stream()
                 .filter(figure -> figure.unit() == ComparedMetric.Unit.TIME)
                 .forEach(figure -> writeHistogram(proof, figure, html));
     }
 
     private static void writeHistogram(HoldoutValidation proof, ComparedMetric figure, Html html) {
-        var current = new CdfChart.Sample("current", proof.current().values(figure));
-        var best = new CdfChart.Sample("best", proof.best().values(figure));
-        if (current.times().length == 0 || best.times().length == 0) {
+        var current = new CdfChart.Sample("current", proof.current().valuesPerRun(figure));
+        var best = new CdfChart.Sample("best", proof.best().valuesPerRun(figure));
+        if (current.durationsNanos().length == 0 || best.durationsNanos().length == 0) {
             return;
         }
         var title = "Cumulative histogram of " + figure.name();
-        html.raw("<figure class=\"card\"><figcaption>");
-        html.element("h3", title);
-        html.element("p", "The share of the fresh seeds whose run has at most this value.");
-        html.raw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
-        html.raw(new CdfChart(title, current, best).svg());
-        html.raw("</div></figure>\n");
+        html.appendRaw("<figure class=\"card\"><figcaption>");
+        html.appendElement("h3", title);
+        html.appendElement("p", "The share of the fresh seeds whose run has at most this value.");
+        html.appendRaw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
+        html.appendRaw(new CdfChart(title, current, best).toSvg());
+        html.appendRaw("</div></figure>\n");
     }
 
     private void writeTradeoffs(Html html) {
@@ -184,18 +187,18 @@ record TuningPage(
                 "The line is the Pareto front: along it, improving one metric worsens another. The"
                         + " table below lists these settings. The best settings are the knee of the"
                         + " front among those that meet the goal.");
-        html.raw("\n");
+        html.appendRaw("\n");
         var figures = plan().comparedMetrics();
         for (int i = 1; i < figures.size(); i++) {
             writeScatterPlot(figures.getFirst(), figures.get(i), html);
         }
-        var front = selection().front();
-        html.raw("<div class=\"card\">");
+        var front = selection().paretoFront();
+        html.appendRaw("<div class=\"card\">");
         writeTable(front.subList(0, Math.min(MAX_ROWS, front.size())), html);
         if (front.size() > MAX_ROWS) {
-            html.element("p", "… and " + (front.size() - MAX_ROWS) + " more; see tune.json.");
+            html.appendElement("p", "… and " + (front.size() - MAX_ROWS) + " more; see tune.json.");
         }
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 
     private void writeScatterPlot(ComparedMetric across, ComparedMetric up, Html html) {
@@ -208,7 +211,7 @@ record TuningPage(
                         new Point(
                                 x.getAsDouble(),
                                 y.getAsDouble(),
-                                report.role(trial),
+                                report.chartRole(trial),
                                 candidateLabel(trial)));
             }
         }
@@ -218,22 +221,22 @@ record TuningPage(
                         .mapToDouble(goal -> goal.threshold().bound())
                         .findFirst();
         var drawn = new ParetoChart(chartAxis(across), chartAxis(up), points, bound);
-        if (drawn.isEmpty()) {
+        if (drawn.hasNothingToPlot()) {
             return;
         }
-        html.raw("<figure class=\"card\"><figcaption>");
-        html.element("h3", up.name() + " against " + across.name());
-        html.element(
+        html.appendRaw("<figure class=\"card\"><figcaption>");
+        html.appendElement("h3", up.name() + " against " + across.name());
+        html.appendElement(
                 "p", "Vertical axis: " + up.name() + ". Horizontal axis: " + across.name() + ".");
-        html.raw("<ul class=\"legend\">");
+        html.appendRaw("<ul class=\"legend\">");
         for (var entry : drawn.legend()) {
-            html.raw("<li>" + entry.sign());
-            html.text(entry.meaning());
-            html.raw("</li>");
+            html.appendRaw("<li>" + entry.sign());
+            html.appendText(entry.meaning());
+            html.appendRaw("</li>");
         }
-        html.raw("</ul></figcaption><div class=\"scroll\" tabindex=\"0\">");
-        html.raw(drawn.svg());
-        html.raw("</div></figure>\n");
+        html.appendRaw("</ul></figcaption><div class=\"scroll\" tabindex=\"0\">");
+        html.appendRaw(drawn.toSvg());
+        html.appendRaw("</div></figure>\n");
     }
 
     private static Side chartAxis(ComparedMetric figure) {
@@ -242,24 +245,25 @@ record TuningPage(
 
     /// A candidate's label in charts and tables; candidates on the Pareto front are numbered.
     private String candidateLabel(TuningCandidate trial) {
-        return switch (report.role(trial)) {
+        return switch (report.chartRole(trial)) {
             case TODAY -> "current";
             case BEST -> "best";
-            case FRONT -> Integer.toString(selection().front().indexOf(trial) + 1);
+            case FRONT -> Integer.toString(selection().paretoFront().indexOf(trial) + 1);
             case TRIED -> "";
         };
     }
 
     private void writeNextSteps(Html html) {
         CampaignHtml.writeSectionHeading("Next steps", html);
-        html.raw("<div class=\"card\">");
+        html.appendRaw("<div class=\"card\">");
         selection()
                 .chosen()
                 .ifPresent(best -> {
-                    html.element("p", "The best settings are in tuned.yaml, next to this report.");
+                    html.appendElement(
+                            "p", "The best settings are in tuned.yaml, next to this report.");
                     CampaignHtml.writeCommand("Run", best.cell().replay(), html);
                 });
         CampaignHtml.writeCommand("Current", tuner.current().cell().replay(), html);
-        html.raw("</div>\n");
+        html.appendRaw("</div>\n");
     }
 }

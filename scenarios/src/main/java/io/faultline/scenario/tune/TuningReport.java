@@ -45,7 +45,7 @@ public final class TuningReport {
     private final Source written;
     private final ParameterSweep.Plan sweepPlan;
     private final boolean isComplete;
-    private final String version;
+    private final String faultlineVersion;
     private final ParetoSelection selection;
     private final Optional<HoldoutValidation> validation;
 
@@ -53,19 +53,19 @@ public final class TuningReport {
     /// @param written the source text of the scenario
     /// @param sweepPlan the cells without the thresholds that [MeasuredCells] adds
     /// @param isComplete whether all runs have finished
-    /// @param version the Faultline version
+    /// @param faultlineVersion the Faultline version
     public TuningReport(
             Tuner tuner,
             Source written,
             ParameterSweep.Plan sweepPlan,
             boolean isComplete,
-            String version) {
+            String faultlineVersion) {
         this.tuner = tuner;
         this.plan = tuner.plan();
         this.written = written;
         this.sweepPlan = sweepPlan;
         this.isComplete = isComplete;
-        this.version = version;
+        this.faultlineVersion = faultlineVersion;
         this.selection = tuner.choice();
         this.validation =
                 isComplete && !tuner.holdoutCandidates().isEmpty()
@@ -114,17 +114,19 @@ public final class TuningReport {
 
     private static double sortKey(TuningCandidate trial) {
         var values = trial.cell().values();
-        return values.size() == 1 ? Axis.magnitude(values.firstEntry().getValue()).orElse(0) : 0;
+        return values.size() == 1
+                ? Axis.magnitudeForSorting(values.firstEntry().getValue()).orElse(0)
+                : 0;
     }
 
-    Role role(TuningCandidate trial) {
+    Role chartRole(TuningCandidate trial) {
         if (trial == tuner.current()) {
             return Role.TODAY;
         }
         if (selection.chosen().filter(best -> best == trial).isPresent()) {
             return Role.BEST;
         }
-        return selection.front().contains(trial) ? Role.FRONT : Role.TRIED;
+        return selection.paretoFront().contains(trial) ? Role.FRONT : Role.TRIED;
     }
 
     /// The settings with which programs did not run properly, a sentence for each.
@@ -206,8 +208,8 @@ public final class TuningReport {
                         .collect(Collectors.joining(" and "));
     }
 
-    String version() {
-        return version;
+    String faultlineVersion() {
+        return faultlineVersion;
     }
 
     /// The verdict in capitals.
@@ -257,7 +259,7 @@ public final class TuningReport {
     /// The candidates for the best settings that lint rejects.
     private List<TuningCandidate> rejectedByLint() {
         return tuner.candidates().stream()
-                .filter(trial -> tuner.gate().knownObjection(trial.cell()).isPresent())
+                .filter(trial -> tuner.lintGate().cachedObjection(trial.cell()).isPresent())
                 .toList();
     }
 
@@ -276,12 +278,12 @@ public final class TuningReport {
                                                                 .formatted(rejected.size() - 1)
                                                         : "",
                                                 describeContradiction(
-                                                        tuner.gate()
-                                                                .objection(trial.cell())
+                                                        tuner.lintGate()
+                                                                .firstObjection(trial.cell())
                                                                 .orElseThrow())));
         var kept =
                 selection.chosen().stream()
-                        .flatMap(best -> tuner.gate().contradictions(best.cell()).stream())
+                        .flatMap(best -> tuner.lintGate().contradictions(best.cell()).stream())
                         .map(found ->
                                 "still to fix (run lint for the remedy): "
                                         + describeContradiction(found))
@@ -290,7 +292,7 @@ public final class TuningReport {
     }
 
     private static String describeContradiction(Contradiction found) {
-        return "%s [%s]".formatted(found.consequence(), found.rule());
+        return "%s [%s]".formatted(found.consequence(), found.ruleName());
     }
 
     private String describeBest() {
@@ -326,7 +328,7 @@ public final class TuningReport {
                             Quantity.count(first, "seed"),
                             Quantity.count(further, "fresh seed"));
         }
-        int needed = Comparison.pairsNeeded(proof.differences());
+        int needed = Comparison.minPairsForSignificance(proof.differences());
         if (further < needed) {
             return "%s looks best, but %s cannot show a significant difference; use --confirm %s or more"
                     .formatted(describeBest(), Quantity.count(further, "fresh seed"), needed);
@@ -430,7 +432,7 @@ public final class TuningReport {
                     Quantity.count(tuner.candidates().size() - triedCount(), "cell")
                             + " cannot be run: see tune.json");
         }
-        plan.derived().forEach(it -> lines.addAll(it.lines()));
+        plan.derived().forEach(it -> lines.addAll(it.explanationLines()));
         lintNotes().forEach(lines::add);
         disqualificationNotes().forEach(lines::add);
         lines.add("");
@@ -445,14 +447,14 @@ public final class TuningReport {
             rows.add(head);
             for (var difference : it.differences()) {
                 var row = new ArrayList<>(List.of(difference.metric().name()));
-                row.addAll(row(it, difference));
+                row.addAll(tableRow(it, difference));
                 rows.add(row);
             }
-            lines.addAll(TextColumns.aligned(rows));
+            lines.addAll(TextColumns.alignColumns(rows));
         });
-        if (!tuner.sensitivities().isEmpty()) {
+        if (!tuner.sensitivities().hasNothingToCompare()) {
             lines.add("");
-            lines.addAll(tuner.sensitivities().lines());
+            lines.addAll(tuner.sensitivities().textLines());
         }
         return String.join("\n", lines) + "\n";
     }
@@ -484,8 +486,8 @@ public final class TuningReport {
             head.add("runs");
             for (var trial : measuredCandidates()) {
                 var row =
-                        row(
-                                switch (role(trial)) {
+                        tableRow(
+                                switch (chartRole(trial)) {
                                     case TODAY -> "current";
                                     case BEST -> "best";
                                     case FRONT, TRIED -> "";
@@ -494,22 +496,22 @@ public final class TuningReport {
                 row.add(Quantity.count(trial.runs()));
                 rows.add(row);
             }
-            return rows.size() == 1 ? List.of() : TextColumns.aligned(rows);
+            return rows.size() == 1 ? List.of() : TextColumns.alignColumns(rows);
         }
-        rows.add(row("current", tuner.current()));
+        rows.add(tableRow("current", tuner.current()));
         selection
                 .chosen()
                 .filter(best -> best != tuner.current())
-                .ifPresent(best -> rows.add(row("best", best)));
-        selection.front().stream()
+                .ifPresent(best -> rows.add(tableRow("best", best)));
+        selection.paretoFront().stream()
                 .filter(trial -> selection.chosen().filter(best -> best == trial).isEmpty())
                 .filter(trial -> trial != tuner.current())
                 .limit(MAX_CANDIDATES_SHOWN)
-                .forEach(trial -> rows.add(row("front", trial)));
-        return TextColumns.aligned(rows);
+                .forEach(trial -> rows.add(tableRow("front", trial)));
+        return TextColumns.alignColumns(rows);
     }
 
-    private List<String> row(String what, TuningCandidate trial) {
+    private List<String> tableRow(String what, TuningCandidate trial) {
         var row = new ArrayList<>(List.of(what));
         row.addAll(trial.cell().values().sequencedValues());
         decidingMetrics().forEach(figure -> row.add(written(figure, trial.value(figure))));
@@ -529,8 +531,8 @@ public final class TuningReport {
     }
 
     /// The table row that compares a statistic between the current and the best settings.
-    List<String> row(HoldoutValidation it, MetricChange difference) {
-        if (difference.pairs() == 0) {
+    List<String> tableRow(HoldoutValidation it, MetricChange difference) {
+        if (difference.pairCount() == 0) {
             return List.of("–", "–", "", "", "nothing to compare");
         }
         var row = new ArrayList<>(difference.tableCells());
@@ -548,7 +550,7 @@ public final class TuningReport {
         var differences = validation.map(HoldoutValidation::differences).orElse(List.of());
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
-                .with("version", version)
+                .with("version", faultlineVersion)
                 .with("scenario", plan.cells().name())
                 .with("ended", isComplete ? "all" : "interrupted")
                 .with("verdict", verdict())
@@ -559,7 +561,7 @@ public final class TuningReport {
                 .with("replay", selection.chosen().map(it -> it.cell().replay()))
                 .with("comparison", differences.stream().map(this::json))
                 .with("influence", tuner.sensitivities().json())
-                .with("front", selection.front().stream().map(it -> it.cell().number()))
+                .with("front", selection.paretoFront().stream().map(it -> it.cell().number()))
                 .with("cells", tuner.candidates().stream().map(this::json))
                 .toIndentedJson();
     }
@@ -568,13 +570,13 @@ public final class TuningReport {
         var json =
                 new JsonObject()
                         .with("number", difference.metric().name())
-                        .with("pairs", difference.pairs());
-        if (difference.pairs() > 0) {
+                        .with("pairs", difference.pairCount());
+        if (difference.pairCount() > 0) {
             json.with("before", difference.baseValue())
                     .with("after", difference.newValue())
                     .with("change", difference.change())
-                    .with("low95", difference.interval().map(Confidence::low))
-                    .with("high95", difference.interval().map(Confidence::high))
+                    .with("low95", difference.confidenceInterval().map(Confidence::low))
+                    .with("high95", difference.confidenceInterval().map(Confidence::high))
                     .with("chance", difference.pValue());
         }
         return json.with(
@@ -590,9 +592,9 @@ public final class TuningReport {
                         .with("cell", trial.cell().number())
                         .with("values", trial.cell().values())
                         .with("runs", trial.runs());
-        tuner.gate()
-                .knownObjection(trial.cell())
-                .ifPresent(it -> json.with("rejectedByLint", it.rule()));
+        tuner.lintGate()
+                .cachedObjection(trial.cell())
+                .ifPresent(it -> json.with("rejectedByLint", it.ruleName()));
         return (trial.isPruned()
                         ? json.with("givenUp", trial.pruningReason())
                         : json.with("reached", selection.meetingGoals().contains(trial)))

@@ -44,7 +44,7 @@ final class LoopbackHttpServer implements AutoCloseable {
     @FunctionalInterface
     interface Maker {
         /// @param query the URL's query string; empty if there is none
-        Content make(String query) throws IOException, InterruptedException;
+        Content respond(String query) throws IOException, InterruptedException;
     }
 
     /// @param port the port, or 0 for any free port
@@ -58,7 +58,7 @@ final class LoopbackHttpServer implements AutoCloseable {
     }
 
     /// The URL of the root page.
-    URI address() {
+    URI rootUrl() {
         var host = LOOPBACK.getHostAddress();
         return URI.create(
                 "http://%s:%s/"
@@ -73,17 +73,17 @@ final class LoopbackHttpServer implements AutoCloseable {
             var address = exchange.getRequestURI();
             var maker = Optional.ofNullable(pages.get(address.getPath()));
             if (!isTrustedOrigin(exchange)) {
-                refuse(
+                sendError(
                         exchange,
                         FORBIDDEN,
                         "This report is served only to browsers on the local machine.");
             } else if (!"GET".equals(exchange.getRequestMethod())) {
-                refuse(exchange, METHOD_NOT_ALLOWED, "This report is read-only.");
+                sendError(exchange, METHOD_NOT_ALLOWED, "This report is read-only.");
             } else if (maker.isEmpty()) {
-                refuse(exchange, NOT_FOUND, "Not found.");
+                sendError(exchange, NOT_FOUND, "Not found.");
             } else {
                 var query = Optional.ofNullable(address.getQuery()).orElse("");
-                send(exchange, OK, maker.get().make(query));
+                send(exchange, OK, maker.get().respond(query));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -101,7 +101,7 @@ final class LoopbackHttpServer implements AutoCloseable {
                 && (site == null || List.of("same-origin", "none").contains(site));
     }
 
-    private static void refuse(HttpExchange exchange, int code, String sentence)
+    private static void sendError(HttpExchange exchange, int code, String sentence)
             throws IOException {
         var bytes = (sentence + "\n").getBytes(StandardCharsets.UTF_8);
         send(exchange, code, new Content("text/plain; charset=utf-8", bytes));

@@ -19,16 +19,16 @@ record WatchPage(WatchStatus status) {
     }
 
     private void writeBody(Html html) {
-        html.raw("<header id=\"now\" class=\"" + status.tone() + "\" data-change=\"");
-        html.raw(status.revision() + "\" data-runs=\"" + status.reportCount() + "\">\n");
+        html.appendRaw("<header id=\"now\" class=\"" + status.tone() + "\" data-change=\"");
+        html.appendRaw(status.revision() + "\" data-runs=\"" + status.reportCount() + "\">\n");
         html.write("<h1 id=\"headline\" role=\"status\">%s</h1>", status.headline());
-        html.raw("\n<p id=\"details\">");
-        html.text(status.details());
-        html.raw("</p>\n<div id=\"problems\">");
-        html.raw(renderProblems(status.problems()));
-        html.raw("</div>\n</header>\n<iframe id=\"run\" title=\"The last run\" src=\"run\"");
-        html.raw(status.reportCount() == 0 ? " hidden" : "");
-        html.raw("></iframe>\n");
+        html.appendRaw("\n<p id=\"details\">");
+        html.appendText(status.details());
+        html.appendRaw("</p>\n<div id=\"problems\">");
+        html.appendRaw(renderProblems(status.problems()));
+        html.appendRaw("</div>\n</header>\n<iframe id=\"run\" title=\"The last run\" src=\"run\"");
+        html.appendRaw(status.reportCount() == 0 ? " hidden" : "");
+        html.appendRaw("></iframe>\n");
     }
 
     /// Renders each problem with its position, its source line and a marker under the column.
@@ -36,12 +36,12 @@ record WatchPage(WatchStatus status) {
         var html = Html.fragment();
         for (var problem : problems) {
             var lines = problem.withExcerpt().split("\n", 2);
-            html.raw("<pre>");
-            html.element("b", lines[0]);
+            html.appendRaw("<pre>");
+            html.appendElement("b", lines[0]);
             if (lines.length > 1) {
-                html.text("\n" + lines[1]);
+                html.appendText("\n" + lines[1]);
             }
-            html.raw("</pre>\n");
+            html.appendRaw("</pre>\n");
         }
         return html.toString();
     }

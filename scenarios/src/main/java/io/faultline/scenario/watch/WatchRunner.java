@@ -42,7 +42,7 @@ final class WatchRunner implements AutoCloseable {
     private final WatchedScenario watchedScenario;
     private final FileSavePoller savePoller;
     private final Path folder;
-    private final String version;
+    private final String faultlineVersion;
     private final Consumer<String> messageListener;
 
     private WatchStatus status =
@@ -51,18 +51,18 @@ final class WatchRunner implements AutoCloseable {
     private Optional<Attempt> activeAttempt = Optional.empty();
 
     /// @param folder the directory for the report of the latest run
-    /// @param version the Faultline version
+    /// @param faultlineVersion the Faultline version
     /// @param messageListener receives a line about each run
     WatchRunner(
             WatchedScenario watchedScenario,
             FileSavePoller savePoller,
             Path folder,
-            String version,
+            String faultlineVersion,
             Consumer<String> messageListener) {
         this.watchedScenario = watchedScenario;
         this.savePoller = savePoller;
         this.folder = folder;
-        this.version = version;
+        this.faultlineVersion = faultlineVersion;
         this.messageListener = messageListener;
     }
 
@@ -75,7 +75,7 @@ final class WatchRunner implements AutoCloseable {
                         .daemon()
                         .name("run")
                         .unstarted(() -> {
-                            await(before);
+                            joinWithTimeout(before);
                             run();
                         });
         newestThread.start();
@@ -95,10 +95,10 @@ final class WatchRunner implements AutoCloseable {
             last = newestThread;
             newestThread = Thread.currentThread(); // so that no run thread is the newest
         }
-        await(last);
+        joinWithTimeout(last);
     }
 
-    private static void await(Thread thread) {
+    private static void joinWithTimeout(Thread thread) {
         try {
             if (thread.isAlive()) {
                 thread.join(CANCEL_TIMEOUT);
@@ -108,14 +108,14 @@ final class WatchRunner implements AutoCloseable {
         }
     }
 
-    private synchronized boolean isNewest() {
+    private synchronized boolean isOnNewestThread() {
         return Thread.currentThread() == newestThread;
     }
 
     /// Updates the status, or throws [CancellationException] if a newer run has started.
     private void updateStatus(Step step) {
         synchronized (this) {
-            if (!isNewest()) {
+            if (!isOnNewestThread()) {
                 throw new CancellationException();
             }
             status = step.after(status);
@@ -133,16 +133,17 @@ final class WatchRunner implements AutoCloseable {
         try {
             updateStatus(before ->
                     before.next(NEUTRAL_TONE, "Reading " + watchedScenario.file(), "", List.of()));
-            var source = watchedScenario.source().get();
+            var source = watchedScenario.sourceReader().get();
             WatchedScenario.referencedFiles(source).ifPresent(savePoller::watchAdditionalFiles);
             var written = watchedScenario.parser().apply(source);
-            runAndPublish(written, watchedScenario.scenario(written), start);
+            runAndPublish(written, watchedScenario.toRunnableScenario(written), start);
         } catch (CancellationException _) {
             // A newer run has replaced this one.
         } catch (ScenarioException e) {
-            fail(e.isMissing() ? "Scenario not found" : "The scenario is invalid", e.problems());
+            publishFailure(
+                    e.isMissing() ? "Scenario not found" : "The scenario is invalid", e.problems());
         } catch (RuntimeException | Error e) {
-            fail(
+            publishFailure(
                     "The run failed with an exception",
                     List.of(
                             new Problem(
@@ -158,7 +159,11 @@ final class WatchRunner implements AutoCloseable {
         });
         SimulationRunner.of(scenario).expectManyRuns();
         var run =
-                Run.of(scenario, watchedScenario.replayCommand().apply(scenario), version, attempt);
+                Run.of(
+                        scenario,
+                        watchedScenario.replayCommand().apply(scenario),
+                        faultlineVersion,
+                        attempt);
         try {
             new HtmlReport().write(run.result(), folder);
         } catch (IOException e) {
@@ -169,15 +174,15 @@ final class WatchRunner implements AutoCloseable {
         var problems =
                 run
                         .failure()
-                        .map(broken -> problem(scenario, broken.getMessage()))
-                        .or(() -> run.limitation().map(it -> problem(scenario, it.finding())))
+                        .map(broken -> toProblem(scenario, broken.getMessage()))
+                        .or(() -> run.limitation().map(it -> toProblem(scenario, it.finding())))
                         .or(() ->
                                 run.falseStart()
                                         .map(it ->
                                                 written.places()
                                                         .nearestPosition(
                                                                 "programs."
-                                                                        + it.program()
+                                                                        + it.programName()
                                                                         + ".main")
                                                         .problem(it.description())))
                         .stream()
@@ -194,11 +199,11 @@ final class WatchRunner implements AutoCloseable {
         problems.forEach(problem -> messageListener.accept(problem.withExcerpt()));
     }
 
-    private static Problem problem(Scenario scenario, String message) {
+    private static Problem toProblem(Scenario scenario, String message) {
         return new Problem(scenario.name(), 0, 0, message, "");
     }
 
-    private void fail(String headline, List<Problem> problems) {
+    private void publishFailure(String headline, List<Problem> problems) {
         try {
             updateStatus(before -> {
                 activeAttempt = Optional.empty();
@@ -216,7 +221,9 @@ final class WatchRunner implements AutoCloseable {
 
     /// The current status, with the progress of the active run.
     synchronized WatchStatus status() {
-        return activeAttempt.map(attempt -> status.withProgress(attempt.progress())).orElse(status);
+        return activeAttempt
+                .map(attempt -> status.withProgress(attempt.progressText()))
+                .orElse(status);
     }
 
     /// Waits for a status newer than `change`, or for a timeout. The timeout is short during a run,
@@ -280,7 +287,7 @@ final class WatchRunner implements AutoCloseable {
             }
         }
 
-        synchronized String progress() {
+        synchronized String progressText() {
             var seconds =
                     String.format(
                             Locale.ROOT, "%.1f s", (System.nanoTime() - realStartNanos) / 1e9);

@@ -70,12 +70,12 @@ public final class WatchSession implements AutoCloseable {
         var page = folder.resolve(REPORT_FILE);
         return Files.exists(page)
                 ? new Content("text/html; charset=utf-8", Files.readAllBytes(page))
-                : Content.html(Html.page("No run yet", Optional.empty(), _ -> {}));
+                : Content.html(Html.renderPage("No run yet", Optional.empty(), _ -> {}));
     }
 
     /// The URL of the live page.
-    public URI address() {
-        return server.address();
+    public URI pageUrl() {
+        return server.rootUrl();
     }
 
     /// Polls the files once, and starts a new run if one was saved.

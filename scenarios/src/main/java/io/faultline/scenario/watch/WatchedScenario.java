@@ -22,21 +22,21 @@ import java.util.stream.Stream;
 /// The scenario file that watch mode reruns on every save, with the functions to read and parse it.
 ///
 /// @param file the scenario file
-/// @param source reads the file's current text
+/// @param sourceReader reads the file's current text
 /// @param parser parses that text
-/// @param seed overrides the scenario's seed, if present
+/// @param seedOverride overrides the scenario's seed, if present
 /// @param replayCommand gives the command that reproduces a run
 public record WatchedScenario(
         Path file,
-        Supplier<Source> source,
+        Supplier<Source> sourceReader,
         Function<Source, ParsedScenario> parser,
-        Optional<Long> seed,
+        Optional<Long> seedOverride,
         Function<Scenario, String> replayCommand) {
 
     private static final String JAVA_SUFFIX = ".java";
 
-    Scenario scenario(ParsedScenario written) {
-        return seed.map(written.scenario()::withSeed).orElseGet(written::scenario).drawn();
+    Scenario toRunnableScenario(ParsedScenario written) {
+        return seedOverride.map(written.scenario()::withSeed).orElseGet(written::scenario).drawn();
     }
 
     /// The other files to watch: those that a scenario names, such as measurements, settings and
@@ -49,7 +49,7 @@ public record WatchedScenario(
                 .filter(Mapping.class::isInstance)
                 .map(whole ->
                         SettingLocations.of((Mapping) whole)
-                                .texts()
+                                .allStringScalars()
                                 .flatMap(text -> file(folder, text).stream())
                                 .flatMap(WatchedScenario::withSiblingSources)
                                 .distinct()

@@ -34,11 +34,11 @@ final class JobMain {
     /// The result of a job: a value or an exception.
     ///
     /// @param isLastJob whether the JVM should get no more jobs
-    record Done(Object outcome, boolean isThrown, boolean isLastJob) {
+    record Done(Object outcome, boolean isException, boolean isLastJob) {
 
         @SuppressWarnings("unchecked") // The parent knows the result type of its job.
         <T> T value() {
-            if (isThrown) {
+            if (isException) {
                 throw (RuntimeException) outcome;
             }
             return (T) outcome;
@@ -77,7 +77,11 @@ final class JobMain {
     private void executeJob(WorkerJob<?> job) throws IOException {
         Done done;
         try {
-            done = new Done(job.run(this::watch), false, job.requiresJvmReplacement());
+            done =
+                    new Done(
+                            job.run(this::onSimulationStarted),
+                            false,
+                            job.requiresJvmReplacement());
         } catch (RuntimeException | Error e) {
             done = new Done(WorkerSerialization.toSendable(e), true, true);
         }
@@ -88,7 +92,7 @@ final class JobMain {
         }
     }
 
-    private void watch(SimulationHandle simulation) {
+    private void onSimulationStarted(SimulationHandle simulation) {
         runningSimulation = simulation;
         if (isInterrupted) {
             simulation.interrupt();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public record JvmCommand(Path java, List<String> options) {
 
     /// For a worker that runs only native programs or tools, and so needs no patched JDK.
-    public static final JvmCommand UNPATCHED =
+    public static final JvmCommand WITHOUT_JDK_PATCH =
             of(
                     List.of(
                             "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
@@ -43,7 +43,7 @@ public record JvmCommand(Path java, List<String> options) {
     /// Faultline's own class path, however Faultline was started.
     private static String classPath() {
         var known = System.getProperty("java.class.path");
-        return BundledClasses.location(JvmCommand.class)
+        return BundledClasses.jarOrDirectoryOf(JvmCommand.class)
                 .map(own -> own + File.pathSeparator + known)
                 .orElse(known);
     }

@@ -51,7 +51,7 @@ final class WorkerJvm implements AutoCloseable {
     private final WorkerSerialization.In fromWorker;
     private final Deque<String> stderrTail = new ArrayDeque<>();
     private final Thread stderrReader;
-    private boolean isNew = true;
+    private boolean hasRunNoJob = true;
 
     /// Starts a worker JVM.
     WorkerJvm(JvmCommand jvm) throws IOException {
@@ -59,7 +59,7 @@ final class WorkerJvm implements AutoCloseable {
         command.addAll(jvm.commandLine());
         command.add(JobMain.class.getName());
         var builder = new ProcessBuilder(command);
-        if (namesSurviveUtf8(command)) {
+        if (canUseUtf8Locale(command)) {
             builder.environment().put("LC_ALL", "C.UTF-8");
         }
         process = builder.start();
@@ -79,7 +79,7 @@ final class WorkerJvm implements AutoCloseable {
 
     /// A JVM encodes file names as its locale says, and programs may use any name. So a worker gets
     /// UTF-8, unless it could then not name its own files.
-    private static boolean namesSurviveUtf8(List<String> command) {
+    private static boolean canUseUtf8Locale(List<String> command) {
         return "UTF-8".equals(System.getProperty("sun.jnu.encoding"))
                 || StandardCharsets.US_ASCII
                         .newEncoder()
@@ -107,7 +107,7 @@ final class WorkerJvm implements AutoCloseable {
     ///
     /// @throws LostJvmException if the worker exits first
     Done run(WorkerJob<?> job, Consumer<SimulationHandle> watcher) {
-        isNew = false;
+        hasRunNoJob = false;
         Remote running = null;
         try {
             toWorker.send(job);
@@ -139,8 +139,8 @@ final class WorkerJvm implements AutoCloseable {
     }
 
     /// Whether the worker has not run any job yet.
-    boolean isNew() {
-        return isNew;
+    boolean hasRunNoJob() {
+        return hasRunNoJob;
     }
 
     /// Whether the worker process is still running.

@@ -16,12 +16,12 @@ public final class WorkerJvmPool {
     /// The maximum number of attempts for a job whose worker is killed each time.
     private static final int MAX_ATTEMPTS = 3;
 
-    private final Supplier<JvmCommand> command;
+    private final Supplier<JvmCommand> commandSupplier;
     private final Deque<WorkerJvm> idleWorkers = new ArrayDeque<>();
 
-    /// @param command is asked at each start of a worker
-    public WorkerJvmPool(Supplier<JvmCommand> command) {
-        this.command = command;
+    /// @param commandSupplier is asked at each start of a worker
+    public WorkerJvmPool(Supplier<JvmCommand> commandSupplier) {
+        this.commandSupplier = commandSupplier;
     }
 
     /// Runs a job in an idle or new worker and waits for the result. Thread-safe.
@@ -41,7 +41,7 @@ public final class WorkerJvmPool {
             Predicate<T> isShort) {
         for (int attempt = 1; ; attempt++) {
             var jvm = acquireWorker();
-            boolean isNew = jvm.isNew();
+            boolean isNew = jvm.hasRunNoJob();
             boolean isFree = false;
             try {
                 var done = jvm.run(job, watcher);
@@ -71,7 +71,7 @@ public final class WorkerJvmPool {
     }
 
     /// Runs a job in a dedicated JVM, without a retry if that JVM is killed.
-    public static <T> T runOnce(
+    public static <T> T runInDedicatedJvm(
             JvmCommand command, WorkerJob<T> job, Consumer<SimulationHandle> watcher) {
         try (var jvm = new WorkerJvmPool(() -> command).acquireWorker()) {
             return jvm.run(job, watcher).value();
@@ -79,7 +79,7 @@ public final class WorkerJvmPool {
     }
 
     /// Runs a job in a dedicated JVM, and waits until that has exited.
-    public static void runToExit(JvmCommand command, WorkerJob<?> job) {
+    public static void runAndAwaitJvmExit(JvmCommand command, WorkerJob<?> job) {
         var jvm = new WorkerJvmPool(() -> command).acquireWorker();
         try (jvm) {
             jvm.run(job, _ -> {}).value();
@@ -89,7 +89,7 @@ public final class WorkerJvmPool {
 
     /// A pool with the same command and no JVM yet.
     public WorkerJvmPool emptyCopy() {
-        return new WorkerJvmPool(command);
+        return new WorkerJvmPool(commandSupplier);
     }
 
     private WorkerJvm acquireWorker() {
@@ -102,7 +102,7 @@ public final class WorkerJvmPool {
             }
         }
         try {
-            return new WorkerJvm(command.get());
+            return new WorkerJvm(commandSupplier.get());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start another worker JVM", e);
         }

@@ -100,9 +100,9 @@ final class WorkerSerialization {
     /// The proxy of a record.
     ///
     /// @param type the name of the record's class
-    private record Parts(String type, Object[] values) implements Sent {
+    private record Parts(String type, Object[] componentValues) implements Sent {
 
-        private static final ClassValue<Shape> SHAPES =
+        private static final ClassValue<Shape> SHAPE_CACHE =
                 new ClassValue<>() {
                     @Override
                     protected Shape computeValue(Class<?> type) {
@@ -110,7 +110,7 @@ final class WorkerSerialization {
                     }
                 };
 
-        private record Shape(Constructor<?> constructor, Method... components) {
+        private record Shape(Constructor<?> constructor, Method... accessors) {
 
             static Shape of(Class<?> type) {
                 var components = type.getRecordComponents();
@@ -134,7 +134,7 @@ final class WorkerSerialization {
         }
 
         static Parts of(Record record) {
-            var components = SHAPES.get(record.getClass()).components();
+            var components = SHAPE_CACHE.get(record.getClass()).accessors();
             var values = new Object[components.length];
             try {
                 for (int i = 0; i < values.length; i++) {
@@ -150,9 +150,10 @@ final class WorkerSerialization {
         public Object resolve() {
             try {
                 var loader = Thread.currentThread().getContextClassLoader();
-                return SHAPES.get(Class.forName(type, false, loader))
+                return SHAPE_CACHE
+                        .get(Class.forName(type, false, loader))
                         .constructor()
-                        .newInstance(values);
+                        .newInstance(componentValues);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("cannot deserialise " + type, e);
             }
@@ -207,7 +208,7 @@ final class WorkerSerialization {
             }
             trace = retold.trace();
             for (var annotation : (Object[]) in.readObject()) {
-                ((Annotation<?>) annotation).addTo(trace);
+                ((Annotation<?>) annotation).attachTo(trace);
             }
         }
 
@@ -219,7 +220,8 @@ final class WorkerSerialization {
 
     /// The proxy of a [SimulationException]. The class of its cause may be loadable only in the
     /// sending JVM.
-    private record Breakdown(long time, String event, long seed, String message, Throwable cause)
+    private record Breakdown(
+            long timeNanos, String event, long seed, String message, Throwable cause)
             implements Sent {
 
         static Breakdown of(SimulationException broken) {
@@ -234,7 +236,7 @@ final class WorkerSerialization {
 
         @Override
         public Object resolve() {
-            return new SimulationException(message, new SimTime(time), event, seed, cause);
+            return new SimulationException(message, new SimTime(timeNanos), event, seed, cause);
         }
     }
 

@@ -45,11 +45,11 @@ class CampaignTest {
         private List<Integer> remainingCells = IntStream.range(0, cells.size()).boxed().toList();
         private long nextSeed = 1;
         private long seedsPerRound = 4;
-        private boolean isBegun;
+        private boolean hasStarted;
 
         @Override
         public Iterable<Task> nextRound() {
-            if (isBegun) {
+            if (hasStarted) {
                 remainingCells =
                         remainingCells.stream()
                                 .sorted(Comparator.comparing(this::violationsByCell))
@@ -59,7 +59,7 @@ class CampaignTest {
                 nextSeed += seedsPerRound;
                 seedsPerRound *= 2;
             }
-            isBegun = true;
+            hasStarted = true;
             return remainingCells.size() == 1
                     ? List.of()
                     : remainingCells.stream().flatMap(cell -> tasks(cell).stream()).toList();
@@ -87,7 +87,7 @@ class CampaignTest {
     void aPlannerDropsHopelessCellsAndSchedulesMoreRunsForTheRest() throws IOException {
         var planner = new Halving();
         assertThat(run(planner, "one", new LocalEngine(1))).isEqualTo(Ending.ALL);
-        try (var log = log("one")) {
+        try (var log = openRunLog("one")) {
             assertThat(log.size()).isEqualTo(4 * 4 + 2 * 8);
         }
         assertThat(planner.remainingCells).hasSize(1);
@@ -114,7 +114,7 @@ class CampaignTest {
             assertThat(again.violationsByCell)
                     .as("after %d runs", runs)
                     .isEqualTo(whole.violationsByCell);
-            try (var log = log(name)) {
+            try (var log = openRunLog(name)) {
                 assertThat(log.size()).isEqualTo(4 * 4 + 2 * 8);
             }
         }
@@ -147,7 +147,7 @@ class CampaignTest {
 
     @Test
     void aCampaignInterruptedBetweenHasNextAndNextStillReturnsThatTask() throws IOException {
-        try (var log = log("ending")) {
+        try (var log = openRunLog("ending")) {
             var begun = new ArrayList<Campaign>();
             var interrupted = new AtomicInteger();
             var engine =
@@ -174,12 +174,12 @@ class CampaignTest {
 
     @Test
     void anInterruptedSearchIsMarkedAsInterruptedInItsHeadline() throws IOException {
-        assertThat(headline("1..40", 0)).isEqualTo("INTERRUPTED  lossy, inconclusive so far");
-        assertThat(headline("2..40", 1)).isEqualTo("INTERRUPTED  lossy, clean so far");
-        assertThat(headline("1..40", 30)).isEqualTo("FAILURES  lossy, interrupted");
+        assertThat(searchHeadline("1..40", 0)).isEqualTo("INTERRUPTED  lossy, inconclusive so far");
+        assertThat(searchHeadline("2..40", 1)).isEqualTo("INTERRUPTED  lossy, clean so far");
+        assertThat(searchHeadline("1..40", 30)).isEqualTo("FAILURES  lossy, interrupted");
     }
 
-    private String headline(String seeds, int runs) throws IOException {
+    private String searchHeadline(String seeds, int runs) throws IOException {
         var plan = Lossy.plan(seeds);
         var search = new Search(plan, Optional.empty());
         var ending = run(search, "headline" + runs, new Lazy(runs));
@@ -189,12 +189,12 @@ class CampaignTest {
     }
 
     private Ending run(Planner planner, String name, Engine engine) throws IOException {
-        try (var log = log(name)) {
+        try (var log = openRunLog(name)) {
             return new Campaign(planner, log, engine, Optional.empty()).run();
         }
     }
 
-    private RunLog log(String name) throws IOException {
+    private RunLog openRunLog(String name) throws IOException {
         return RunLog.open(folder.resolve(name + ".ndjson"));
     }
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 /// A folder of results belongs to one command at a time.
 class DirectoryLockTest {
 
-    private static final int IN_USE = 74;
-    private static final int MISUSE = 64;
+    private static final int EXIT_IN_USE = 74;
+    private static final int EXIT_USAGE_ERROR = 64;
 
     @TempDir private Path folder;
 
@@ -36,11 +36,13 @@ class DirectoryLockTest {
             var plan = Files.readAllBytes(both.resolve("scenario.resolved.yaml"));
             var other =
                     new String[] {"search", "three-regions", "--seeds", "1", "--out", "" + both};
-            assertThat(Program.run(other)).isEqualTo(IN_USE);
+            assertThat(Program.run(other)).isEqualTo(EXIT_IN_USE);
             assertThat(both.resolve("scenario.resolved.yaml")).hasBinaryContent(plan);
             assertThat(Files.size(runs)).isGreaterThan(finished);
             first.destroyForcibly().waitFor();
-            assertThat(Program.run(other)).as("it did not come to its end").isEqualTo(MISUSE);
+            assertThat(Program.run(other))
+                    .as("it did not come to its end")
+                    .isEqualTo(EXIT_USAGE_ERROR);
             assertThat(Files.size(runs)).isGreaterThan(finished);
         } finally {
             first.destroyForcibly().waitFor();
@@ -60,7 +62,7 @@ class DirectoryLockTest {
     void noCommandWritesToALockedOutputDirectory(String command) throws IOException {
         var line = (command + " --out " + folder).split(" ");
         try (var _ = DirectoryLock.acquire(folder)) {
-            assertThat(Program.run(line)).isEqualTo(IN_USE);
+            assertThat(Program.run(line)).isEqualTo(EXIT_IN_USE);
             assertThat(folder).isDirectoryNotContaining(file -> !file.endsWith(".lock"));
         }
         DirectoryLock.acquire(folder).close();

@@ -29,7 +29,7 @@ class LatencyLogTest {
         assertThat(Main.run(nowhere, nowhere, command)).isZero();
     }
 
-    private Distribution latency(String tag) throws IOException {
+    private Distribution loggedLatencyDistribution(String tag) throws IOException {
         var file =
                 Files.writeString(
                         folder.resolve("next.yaml"),
@@ -48,7 +48,7 @@ class LatencyLogTest {
     @Test
     void aSearchLogsEachLatencyAggregatedOverAllSeeds() throws IOException {
         run("search", "luciferase/single-crash", "--seeds", "1..3", "--out", folder.toString());
-        assertThat(latency("recovery.latency").mean())
+        assertThat(loggedLatencyDistribution("recovery.latency").mean())
                 .isCloseTo(225 * NANOS_PER_MILLI, within(NANOS_PER_MILLI));
     }
 
@@ -64,9 +64,9 @@ class LatencyLogTest {
                 "--samples",
                 "--out",
                 folder.toString());
-        assertThat(latency("recovery.latency{cell:0}").mean())
+        assertThat(loggedLatencyDistribution("recovery.latency{cell:0}").mean())
                 .isCloseTo(225 * NANOS_PER_MILLI, within(NANOS_PER_MILLI));
-        assertThat(latency("recovery.latency{cell:1}").mean())
+        assertThat(loggedLatencyDistribution("recovery.latency{cell:1}").mean())
                 .isCloseTo(325 * NANOS_PER_MILLI, within(NANOS_PER_MILLI));
     }
 }

@@ -35,7 +35,7 @@ class PlanNormalizerTest {
                                             """),
                                     Map.of()));
 
-    private static final String SETTING = "answerTimeout: 5s";
+    private static final String ANSWER_TIMEOUT_SETTING = "answerTimeout: 5s";
 
     @TempDir private Path path;
 
@@ -44,9 +44,12 @@ class PlanNormalizerTest {
     void aSettingMissingFromAStoredPlanIsComparedAsItsDefault(CampaignDirectory.Kind kind)
             throws IOException {
         var folder = new CampaignDirectory(path, kind);
-        folder.begin(plan(kind, scenarioWithout(SETTING))).close();
-        folder.resume(plan(kind, CURRENT_SCENARIO)).close();
-        var other = plan(kind, CURRENT_SCENARIO.replace(SETTING, "answerTimeout: 4s"));
+        folder.begin(storedPlanText(kind, scenarioWithout(ANSWER_TIMEOUT_SETTING))).close();
+        folder.resume(storedPlanText(kind, CURRENT_SCENARIO)).close();
+        var other =
+                storedPlanText(
+                        kind,
+                        CURRENT_SCENARIO.replace(ANSWER_TIMEOUT_SETTING, "answerTimeout: 4s"));
         assertThatThrownBy(() -> folder.resume(other))
                 .hasMessageContaining("has different settings");
     }
@@ -58,12 +61,14 @@ class PlanNormalizerTest {
         var name = "name: small\n";
         assertThat(CURRENT_SCENARIO).contains(name);
         folder.begin(
-                        plan(
+                        storedPlanText(
                                 kind,
                                 CURRENT_SCENARIO.replace(
                                         name, name + "about: one of three crashes\n")))
                 .close();
-        folder.resume(plan(kind, CURRENT_SCENARIO.replace(name, name + "about: a crash\n")))
+        folder.resume(
+                        storedPlanText(
+                                kind, CURRENT_SCENARIO.replace(name, name + "about: a crash\n")))
                 .close();
     }
 
@@ -80,7 +85,7 @@ class PlanNormalizerTest {
         return CURRENT_SCENARIO.replaceFirst("(?m)^ *" + setting + "\n", "");
     }
 
-    private static String plan(CampaignDirectory.Kind kind, String scenario) {
+    private static String storedPlanText(CampaignDirectory.Kind kind, String scenario) {
         return kind == CampaignDirectory.Kind.SEARCH
                 ? "# by faultline 1\n" + scenario
                 : "{\"cell\":0,\"scenario\":\"%s\"}\n"

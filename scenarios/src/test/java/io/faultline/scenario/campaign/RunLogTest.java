@@ -79,7 +79,7 @@ class RunLogTest {
             var search = new Search(Lossy.plan("1..4"), Optional.empty());
             var ending = new Campaign(search, log, none, Optional.empty()).run();
             assertThat(ending).isEqualTo(Campaign.Ending.ALL);
-            assertThat(search.summary().runs()).isEqualTo(4);
+            assertThat(search.summary().runCount()).isEqualTo(4);
         }
     }
 

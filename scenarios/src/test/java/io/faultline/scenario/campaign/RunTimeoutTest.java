@@ -12,7 +12,8 @@ class RunTimeoutTest {
 
     @ParameterizedTest
     @CsvSource({"200, 200", "3000, 2000", "10, 2000", "-500, 2000"})
-    void waitingForAProcessorDoesNotCountButBeingBlockedDoes(int usedMillis, int chargedMillis) {
+    void blockedTimeCountsTowardsTheTimeoutButWaitingForAProcessorDoesNot(
+            int usedMillis, int chargedMillis) {
         assertThat(
                         RunTimeout.chargedTime(
                                 Duration.ofSeconds(2), Optional.of(Duration.ofMillis(usedMillis))))

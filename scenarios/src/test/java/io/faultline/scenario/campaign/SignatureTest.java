@@ -65,14 +65,14 @@ class SignatureTest {
     void whatIsOpenIsOfNoAccountBesideWhatIsViolated() {
         var open =
                 new Judgement(
-                        CheckKind.INVARIANT.of("a goal"),
+                        CheckKind.INVARIANT.idWithKey("a goal"),
                         Concern.LIVENESS,
                         Answer.INCONCLUSIVE,
                         "",
                         OptionalInt.of(3));
         var violated =
                 new Judgement(
-                        CheckKind.INVARIANT.of("a threshold"),
+                        CheckKind.INVARIANT.idWithKey("a threshold"),
                         Concern.THRESHOLD,
                         Answer.VIOLATED,
                         "");

@@ -56,16 +56,18 @@ class VersionStampTest {
 
     @Test
     void releasesAreDistinguishedFromOtherCommits() {
-        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
+        assertThat(
+                        VersionStamp.parse("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0")
+                                .areAllReleases())
                 .isTrue();
-        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+53b80d33de2c").areReleases()).isTrue();
-        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+5b83a76cb466").areReleases()).isTrue();
+        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+53b80d33de2c").areAllReleases()).isTrue();
+        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+5b83a76cb466").areAllReleases()).isTrue();
         assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+5b83a76cb466").precedeConnectionFaults())
                 .isFalse();
         assertThat(
                         VersionStamp.parse(
                                         "0.1.0-SNAPSHOT+16ee1b4205b0, 0.1.0-SNAPSHOT+0123456789ab")
-                                .areReleases())
+                                .areAllReleases())
                 .isFalse();
     }
 }

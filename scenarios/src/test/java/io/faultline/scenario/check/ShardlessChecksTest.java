@@ -24,7 +24,7 @@ import java.util.Map;
 /// What holds of a system without partitions, which consists of actors of the user.
 class ShardlessChecksTest {
 
-    private static final String TEXT =
+    private static final String SCENARIO_TEXT =
             """
             apiVersion: faultline/v1
             name: registers
@@ -49,18 +49,19 @@ class ShardlessChecksTest {
 
     @Test
     void aRunWithoutExpectationsOfItsActorsIsInconclusive() {
-        assertThat(run(TEXT).summary())
+        assertThat(run(SCENARIO_TEXT).summary())
                 .startsWith("INCONCLUSIVE")
                 .contains("something is expected of the actors");
-        var asked = run(TEXT + "expect: { always: [linearizable] }\n");
+        var asked = run(SCENARIO_TEXT + "expect: { always: [linearizable] }\n");
         assertThat(asked.summary()).startsWith("HELD").doesNotContain("quorum", "recovery");
         assertThat(asked.result().findings()).isEmpty();
     }
 
     /// A scenario that is written out has the defaults of its own version in the newest one.
     @Test
-    void aShardlessScenarioSurvivesARoundTrip() {
-        assertThat(parse(ScenarioWriter.write(parse(TEXT)))).isEqualTo(parse(TEXT));
+    void aShardlessScenarioSurvivesAWriteAndParseRoundTrip() {
+        assertThat(parse(ScenarioWriter.write(parse(SCENARIO_TEXT))))
+                .isEqualTo(parse(SCENARIO_TEXT));
     }
 
     @Test
@@ -87,15 +88,16 @@ class ShardlessChecksTest {
                 "thresholds: { recovery.latency: [max<5s] }"
             })
     void aSettingThatRequiresShardsIsRejected(String line) {
-        assertThatThrownBy(() -> parse(TEXT + line + "\n"))
+        assertThatThrownBy(() -> parse(SCENARIO_TEXT + line + "\n"))
                 .hasMessageContaining("requires shards, but the scenario defines none");
     }
 
     @Test
     void aShardlessScenarioRejectsADetectorAndRequiresANodeCount() {
-        assertThatThrownBy(() -> parse(TEXT.replace("protocol:", "protocol:\n  detector: swim")))
+        assertThatThrownBy(() ->
+                        parse(SCENARIO_TEXT.replace("protocol:", "protocol:\n  detector: swim")))
                 .hasMessageContaining("'detector' requires shards");
-        assertThatThrownBy(() -> parse(TEXT.replace(", nodes: 4", "")))
+        assertThatThrownBy(() -> parse(SCENARIO_TEXT.replace(", nodes: 4", "")))
                 .hasMessageContaining("nodes must be set if partitions is 0");
     }
 
@@ -105,18 +107,18 @@ class ShardlessChecksTest {
     void shrinkingPreservesTheSettingsThatItIsToldToKeep() {
         var broken =
                 parse(
-                        TEXT
+                        SCENARIO_TEXT
                                 + "expect: { observed: [{ between: 0s..5s, count: 0, node-crashed:"
                                 + " {} }] }\n");
-        assertThat(shrunk(broken, List.of())).doesNotContain("copies");
-        assertThat(shrunk(broken, List.of("protocol.actors")))
+        assertThat(shrinkKeeping(broken, List.of())).doesNotContain("copies");
+        assertThat(shrinkKeeping(broken, List.of("protocol.actors")))
                 .contains("copies", "nodes: [")
                 .doesNotContain("mode: one");
-        assertThatThrownBy(() -> shrunk(broken, List.of("protocol.actor")))
+        assertThatThrownBy(() -> shrinkKeeping(broken, List.of("protocol.actor")))
                 .hasMessageContaining("did you mean 'protocol.actors'");
     }
 
-    private static String shrunk(Scenario scenario, List<String> left) {
+    private static String shrinkKeeping(Scenario scenario, List<String> left) {
         return Shrink.of(
                         scenario,
                         Run.of(scenario, "the same", ""),

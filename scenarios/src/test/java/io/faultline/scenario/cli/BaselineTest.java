@@ -78,7 +78,7 @@ class BaselineTest {
     }
 
     @Test
-    void aViolationCountsEvenIfTheFaultsHideIt() throws IOException {
+    void aViolationInTheFaultFreeRunFailsTheSearchEvenIfAllSeedsPass() throws IOException {
         var search = search("throws", "never: [uncaught-exception]");
 
         assertThat(search.code()).isOne();
@@ -91,7 +91,7 @@ class BaselineTest {
     }
 
     @Test
-    void programsAndExpectationsMayDependOnTheFaults() throws IOException {
+    void theFaultFreeRunToleratesProgramsAndExpectationsThatNeedFaults() throws IOException {
         var expect =
                 "observed: [printed: { line: recovered }, { printed: { line: fresh }, count: 0 }]";
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 class CalibrateCommandTest {
 
     /// Until the lease of a leader that is lost at any time is over: 20 s to 30 s.
-    private static final String TAKEOVER =
+    private static final String TAKEOVER_SCENARIO =
             """
             apiVersion: faultline/v2
             name: takeover
@@ -36,7 +36,7 @@ class CalibrateCommandTest {
 
     @BeforeEach
     void write() throws IOException {
-        scenario = Files.writeString(folder.resolve("takeover.yaml"), TAKEOVER);
+        scenario = Files.writeString(folder.resolve("takeover.yaml"), TAKEOVER_SCENARIO);
     }
 
     private Cli calibrate(String csv, String... options) throws IOException {
@@ -86,7 +86,7 @@ class CalibrateCommandTest {
     }
 
     @Test
-    void oneMeasuredTimeIsTooFew() throws IOException {
+    void oneMeasuredTimeIsTooFewForCalibration() throws IOException {
         var answer = calibrate("seconds\n25\n");
         assertThat(answer.code()).isEqualTo(64);
         assertThat(answer.err())

@@ -43,8 +43,8 @@ class CompareCommandTest {
             expect: { never: [suspicion-withdrawn], sometimes: [partition-failed] }
             """;
 
-    private static final Path RELEASED = Path.of("src/test/resources/released");
-    private static final int SEEDS = 400;
+    private static final Path RELEASED_RESULTS = Path.of("src/test/resources/released");
+    private static final int SEED_COUNT = 400;
     private static final int RUNS_PER_PART = 10;
 
     @TempDir private static Path folder;
@@ -52,7 +52,7 @@ class CompareCommandTest {
     @BeforeAll
     static void makeResults() throws IOException {
         Files.writeString(folder.resolve("lossy.yaml"), SCENARIO);
-        run("search DIR/lossy.yaml --seeds 1.." + SEEDS + " --recheck 0% --out DIR/base");
+        run("search DIR/lossy.yaml --seeds 1.." + SEED_COUNT + " --recheck 0% --out DIR/base");
         run("search DIR/lossy.yaml --seeds 1..40 --set suspect=4s --out DIR/slow");
         run("run DIR/lossy.yaml --seed " + failingSeed() + " --set suspect=4s --out DIR/well");
         run("run DIR/lossy.yaml --seed " + failingSeed() + " --out DIR/ill");
@@ -132,21 +132,22 @@ class CompareCommandTest {
     @ValueSource(strings = {"--fail-if=new.signatures>99", "--figure=false.suspicions"})
     @Tag("slow")
     @Tag("statistics")
-    void theSameSystemWithOtherSeedsSeldomDiffers(String option) throws IOException {
+    void theSameSystemWithOtherSeedsIsSeldomReportedAsDifferent(String option) throws IOException {
         var lines = Files.readAllLines(folder.resolve("base/runs.ndjson"));
         var outcomes =
-                IntStream.range(0, SEEDS / RUNS_PER_PART / 2)
-                        .mapToObj(i -> outcome(lines, 2 * i, 2 * i + 1, option))
+                IntStream.range(0, SEED_COUNT / RUNS_PER_PART / 2)
+                        .mapToObj(i -> outcomeOfComparingParts(lines, 2 * i, 2 * i + 1, option))
                         .toList();
         assertThat(outcomes).hasSize(20).contains("no-difference-shown");
         assertThat(outcomes.stream().filter(it -> !it.equals("no-difference-shown")).count())
                 .isLessThanOrEqualTo(4);
     }
 
-    private static String outcome(List<String> lines, int before, int after, String option) {
+    private static String outcomeOfComparingParts(
+            List<String> lines, int before, int after, String option) {
         try {
-            Files.write(folder.resolve("one.ndjson"), part(lines, before));
-            Files.write(folder.resolve("two.ndjson"), part(lines, after));
+            Files.write(folder.resolve("one.ndjson"), runLinesOfPart(lines, before));
+            Files.write(folder.resolve("two.ndjson"), runLinesOfPart(lines, after));
             return Fields.read(compare("one.ndjson", "two.ndjson", "--json", option).out())
                     .text("outcome");
         } catch (IOException e) {
@@ -154,7 +155,7 @@ class CompareCommandTest {
         }
     }
 
-    private static List<String> part(List<String> lines, int number) {
+    private static List<String> runLinesOfPart(List<String> lines, int number) {
         return lines.subList(number * RUNS_PER_PART, (number + 1) * RUNS_PER_PART);
     }
 
@@ -260,7 +261,7 @@ class CompareCommandTest {
                 "5b83a76/search"
             })
     void resultsOfTheReleasedVersionAreRead(String name) {
-        var results = RELEASED.resolve(name).toString();
+        var results = RELEASED_RESULTS.resolve(name).toString();
         var compared = Cli.run("compare", results, results);
         assertThat(compared.err()).isEmpty();
         assertThat(compared.out()).startsWith("IDENTICAL").contains("settings      identical");

@@ -20,7 +20,7 @@ class ComposeInitTest {
 
     /// Keeps notes in memory. Like many applications, it redirects unknown paths to a login page
     /// that differs only in its query.
-    private static final String SERVER =
+    private static final String SERVER_SOURCE =
             """
             #!/bin/perl
             socket(S, 2, 1, 0); setsockopt(S, 1, 2, 1); bind(S, pack("Snx12", 2, 8000)) and listen(S, 9) or die $!;
@@ -44,14 +44,14 @@ class ComposeInitTest {
 
     @TempDir Path directory;
 
-    private String scenario() {
+    private String scenarioPath() {
         return directory.resolve("faultline.yaml").toString();
     }
 
     private Cli init(String environment) throws IOException {
         try (var registry = new TestRegistry()) {
             var image =
-                    ShellImage.imageWith(new TestLayer().executable("server", SERVER))
+                    ShellImage.imageWith(new TestLayer().executable("server", SERVER_SOURCE))
                             .command("/server");
             Files.writeString(
                     directory.resolve("compose.yaml"),
@@ -60,12 +60,12 @@ class ComposeInitTest {
                       web: { image: "%s", ports: ["80:8000"], restart: always, environment: [%s] }
                     """
                             .formatted(registry.push("notes", "1", image), environment));
-            return Cli.run("init", scenario());
+            return Cli.run("init", scenarioPath());
         }
     }
 
     @Test
-    void theDraftOfADocumentedServiceFindsItsLostWrites() throws IOException {
+    void theScenarioGeneratedFromAnOpenApiDocumentFindsLostWrites() throws IOException {
         assertThat(init("DOCUMENTED=1").out())
                 .contains(
                         "web: OpenAPI document at /openapi.json",
@@ -75,7 +75,7 @@ class ComposeInitTest {
         var run =
                 Cli.run(
                         "run",
-                        scenario(),
+                        scenarioPath(),
                         "--out",
                         directory.resolve("out").toString(),
                         "--set",

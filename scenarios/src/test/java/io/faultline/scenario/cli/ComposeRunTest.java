@@ -69,7 +69,7 @@ class ComposeRunTest {
     @Test
     void servicesStartInOrderReachEachOtherAndReplayWithoutTheirFiles() throws IOException {
         ShellImage.imageWith(new TestLayer().executable("bin/server", SERVER))
-                .writeArchive(directory.resolve("app.tar"));
+                .writeDockerArchive(directory.resolve("app.tar"));
         var inputs =
                 List.of(
                         write("compose.yaml", PROJECT),

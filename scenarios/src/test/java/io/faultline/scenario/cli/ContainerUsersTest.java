@@ -79,9 +79,9 @@ class ContainerUsersTest {
     void aContainerEnforcesUserPermissionsAndHasAPid1() throws IOException {
         ShellImage.imageWith(new TestLayer().file("script", SCRIPT))
                 .command("bash", "/script")
-                .writeArchive(directory.resolve("app.tar"));
+                .writeDockerArchive(directory.resolve("app.tar"));
 
-        assertThat(new ImageScenario(directory, "app: { image: app.tar }", "").output())
+        assertThat(new ImageScenario(directory, "app: { image: app.tar }", "").runAndReadStdout())
                 .containsExactlyElementsOf(EXPECTED.lines().toList());
     }
 
@@ -93,7 +93,7 @@ class ContainerUsersTest {
                 new ProcessBuilder("unshare", "--pid", "--fork", "true").start().waitFor() == 0,
                 "needs root");
         var root = Files.createDirectory(directory.resolve("root"));
-        var layer = Files.write(directory.resolve("layer.tar"), ShellImage.base());
+        var layer = Files.write(directory.resolve("layer.tar"), ShellImage.baseLayerTar());
         assertThat(
                         new ProcessBuilder("tar", "-xpf", layer.toString(), "-C", root.toString())
                                 .start()

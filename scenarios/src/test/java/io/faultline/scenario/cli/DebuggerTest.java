@@ -95,14 +95,15 @@ class DebuggerTest {
             """;
 
     @TempDir private static Path directory;
-    private static String results;
+    private static String resultsDirectory;
 
     @BeforeAll
     static void record() throws IOException {
         Files.writeString(directory.resolve("Rounds.java"), PROGRAM);
         var file = Files.writeString(directory.resolve("rounds.yaml"), SCENARIO);
-        results = directory.resolve("results").toString();
-        assertThat(Cli.run("run", file.toString(), "--out", results)).returns(0, Cli::code);
+        resultsDirectory = directory.resolve("results").toString();
+        assertThat(Cli.run("run", file.toString(), "--out", resultsDirectory))
+                .returns(0, Cli::code);
     }
 
     @Test
@@ -121,14 +122,14 @@ class DebuggerTest {
                 .isEqualTo(2);
         assertThat(locals.get(frame.visibleVariableByName("token")).type().name())
                 .isEqualTo("Rounds$Token");
-        assertThat(step(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:21");
-        assertThat(step(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:17");
-        assertThat(step(vm, thread, StepRequest.STEP_INTO))
+        assertThat(stepAndReadLine(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:21");
+        assertThat(stepAndReadLine(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:17");
+        assertThat(stepAndReadLine(vm, thread, StepRequest.STEP_INTO))
                 .as("a step skips the call that Faultline inserts into the loop")
                 .isEqualTo("Rounds:18");
         vm.dispose();
 
-        var cli = replay.finish();
+        var cli = replay.awaitResult();
         assertThat(cli.code()).as(cli.err()).isZero();
         assertThat(cli.out())
                 .contains(", as recorded", "== one at 1.500s: up, 5 threads")
@@ -149,9 +150,9 @@ class DebuggerTest {
         var vm = replay.attach();
         var thread = runToBreakpoint(vm, EventRequest.SUSPEND_EVENT_THREAD);
         assertThat(vm.eventQueue().remove(14_000)).as("the end of the JVM").isNull();
-        assertThat(step(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:21");
+        assertThat(stepAndReadLine(vm, thread, StepRequest.STEP_OVER)).isEqualTo("Rounds:21");
         vm.dispose();
-        assertThat(replay.finish().out()).contains(", as recorded");
+        assertThat(replay.awaitResult().out()).contains(", as recorded");
     }
 
     @Test
@@ -163,7 +164,7 @@ class DebuggerTest {
         var frame = runToBreakpoint(vm, EventRequest.SUSPEND_ALL).frame(0);
         frame.setValue(frame.visibleVariableByName("round"), vm.mirrorOf(4));
         vm.dispose();
-        var cli = replay.finish();
+        var cli = replay.awaitResult();
         assertThat(cli.code()).isEqualTo(Exit.NOT_REPEATABLE);
         assertThat(cli.err()).contains("a debugger can change a run");
     }
@@ -175,19 +176,21 @@ class DebuggerTest {
         var replay = new DebuggedReplay();
         new Socket(LOOPBACK, Integer.parseInt(replay.port.join())).close();
         replay.attach().exit(1);
-        assertThat(replay.finish().code()).isEqualTo(Exit.INTERRUPTED);
+        assertThat(replay.awaitResult().code()).isEqualTo(Exit.INTERRUPTED);
     }
 
     @Test
     void invalidOptionsAreRejectedBeforeTheRun() throws IOException {
-        assertRejected("--at must be used with --debug", results, "--at", "1s");
-        assertRejected("--debug-port must be used with --debug", results, "--debug-port", "1");
-        assertRejected("got 70000", results, "--debug", "--debug-port", "70000");
-        assertRejected("end of the run, 6.000s; got 7.000s", results, "--dump-at", "7s");
+        assertRejected("--at must be used with --debug", resultsDirectory, "--at", "1s");
+        assertRejected(
+                "--debug-port must be used with --debug", resultsDirectory, "--debug-port", "1");
+        assertRejected("got 70000", resultsDirectory, "--debug", "--debug-port", "70000");
+        assertRejected("end of the run, 6.000s; got 7.000s", resultsDirectory, "--dump-at", "7s");
         assertRejected("--debug requires programs", "three-regions", "--debug");
         try (var taken = new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK))) {
             var port = Integer.toString(taken.getLocalPort());
-            assertRejected("choose another port", results, "--debug", "--debug-port", port);
+            assertRejected(
+                    "choose another port", resultsDirectory, "--debug", "--debug-port", port);
         }
     }
 
@@ -208,13 +211,13 @@ class DebuggerTest {
             request.enable();
         }
         vm.resume();
-        var thread = next(vm, BreakpointEvent.class).thread();
+        var thread = awaitNextEvent(vm, BreakpointEvent.class).thread();
         requests.deleteAllBreakpoints();
         return thread;
     }
 
     /// Returns the line at which the thread stops next.
-    private static String step(VirtualMachine vm, ThreadReference thread, int depth)
+    private static String stepAndReadLine(VirtualMachine vm, ThreadReference thread, int depth)
             throws Exception {
         var requests = vm.eventRequestManager();
         var request = requests.createStepRequest(thread, StepRequest.STEP_LINE, depth);
@@ -222,12 +225,12 @@ class DebuggerTest {
         request.addCountFilter(1);
         request.enable();
         vm.resume();
-        var location = next(vm, StepEvent.class).location();
+        var location = awaitNextEvent(vm, StepEvent.class).location();
         requests.deleteEventRequest(request);
         return location.declaringType().name() + ":" + location.lineNumber();
     }
 
-    private static <E extends Event> E next(VirtualMachine vm, Class<E> kind)
+    private static <E extends Event> E awaitNextEvent(VirtualMachine vm, Class<E> kind)
             throws InterruptedException {
         return kind.cast(vm.eventQueue().remove().eventIterator().nextEvent());
     }
@@ -248,13 +251,14 @@ class DebuggerTest {
                         }
                     }
                 };
-        private final CompletableFuture<Integer> code;
+        private final CompletableFuture<Integer> exitCode;
 
         DebuggedReplay(String... options) {
             var arguments =
-                    new ArrayList<>(List.of("replay", results, "--debug", "--debug-port=0"));
+                    new ArrayList<>(
+                            List.of("replay", resultsDirectory, "--debug", "--debug-port=0"));
             arguments.addAll(List.of(options));
-            code =
+            exitCode =
                     CompletableFuture.supplyAsync(
                             () ->
                                     Main.run(
@@ -262,7 +266,7 @@ class DebuggerTest {
                                             new PrintWriter(err, true),
                                             arguments.toArray(String[]::new)),
                             Thread.ofPlatform().daemon()::start);
-            code.thenRun(() -> port.completeExceptionally(new AssertionError(err.toString())));
+            exitCode.thenRun(() -> port.completeExceptionally(new AssertionError(err.toString())));
         }
 
         VirtualMachine attach() throws Exception {
@@ -275,12 +279,12 @@ class DebuggerTest {
             arguments.get("hostname").setValue(LOOPBACK);
             arguments.get("port").setValue(port.get());
             var vm = connector.attach(arguments);
-            next(vm, VMStartEvent.class);
+            awaitNextEvent(vm, VMStartEvent.class);
             return vm;
         }
 
-        Cli finish() throws Exception {
-            return new Cli(code.get(), out.toString(), err.toString());
+        Cli awaitResult() throws Exception {
+            return new Cli(exitCode.get(), out.toString(), err.toString());
         }
     }
 }

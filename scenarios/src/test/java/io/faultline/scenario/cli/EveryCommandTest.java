@@ -28,12 +28,13 @@ import java.util.stream.Stream;
 @Tag("commands")
 class EveryCommandTest {
 
-    private static final Path SCENARIOS = Path.of("src/test/resources/subjects");
-    private static final List<String> SUBJECTS = List.of("model", "adapter", "java", "native");
+    private static final Path SCENARIO_DIRECTORY = Path.of("src/test/resources/subjects");
+    private static final List<String> SCENARIO_KINDS =
+            List.of("model", "adapter", "java", "native");
 
-    /// The exit codes in the order of [#SUBJECTS], the command, and a part of the output of each
-    /// subject that it applies to. Rows that read `DIR/run` follow the row that writes it.
-    private static final String TABLE =
+    /// The exit codes in the order of [#SCENARIO_KINDS], the command, and a part of the output of
+    /// each subject that it applies to. Rows that read `DIR/run` follow the row that writes it.
+    private static final String EXPECTED_RESULTS_TABLE =
             """
             0 0 0 0    | check FILE                                          | valid
             0 0 0 0    | check FILE --determinism                            | identical
@@ -57,15 +58,16 @@ class EveryCommandTest {
             0 64 64 64 | estimate FILE --event 1-down --runs 4 --repeat 2 --out DIR/estimate | 1-down in 100 %
             """;
 
-    private static final Set<String> WITHOUT_SCENARIO =
+    private static final Set<String> COMMANDS_WITHOUT_SCENARIO =
             Set.of("init", "museum", "help", "doctor", "version", "completion");
 
-    private record Row(List<String> codes, String command, String output) {}
+    private record Row(List<String> exitCodes, String command, String expectedOutput) {}
 
     @TempDir private Path directory;
 
     private static Stream<Row> rows() {
-        return TABLE.lines()
+        return EXPECTED_RESULTS_TABLE
+                .lines()
                 .map(line -> line.split(" *\\| "))
                 .map(cells -> new Row(List.of(cells[0].split(" ")), cells[1], cells[2]));
     }
@@ -74,7 +76,7 @@ class EveryCommandTest {
     void theTestTableCoversEveryCommand() {
         var listed = rows().map(row -> row.command().split(" ")[0]);
 
-        assertThat(Stream.concat(listed, WITHOUT_SCENARIO.stream()))
+        assertThat(Stream.concat(listed, COMMANDS_WITHOUT_SCENARIO.stream()))
                 .containsAll(Main.commands().getSubcommands().keySet());
     }
 
@@ -85,7 +87,8 @@ class EveryCommandTest {
                                 Boolean.getBoolean("validation")
                                         || !row.command().startsWith("search"))
                         .toList();
-        return SUBJECTS.stream().flatMap(subject -> rows.stream().map(row -> test(subject, row)));
+        return SCENARIO_KINDS.stream()
+                .flatMap(subject -> rows.stream().map(row -> dynamicTestFor(subject, row)));
     }
 
     /// The default costs count the mistakes of a failure detector, which adapters do not have.
@@ -101,15 +104,16 @@ class EveryCommandTest {
         assertThat(result.out()).startsWith("UNSURE").contains("no run has samples of");
     }
 
-    private DynamicTest test(String subject, Row row) {
-        return DynamicTest.dynamicTest(subject + ": " + row.command(), () -> check(subject, row));
+    private DynamicTest dynamicTestFor(String subject, Row row) {
+        return DynamicTest.dynamicTest(
+                subject + ": " + row.command(), () -> runAndCheckRow(subject, row));
     }
 
-    private void check(String subject, Row row) throws IOException {
+    private void runAndCheckRow(String subject, Row row) throws IOException {
         if ("native".equals(subject)) {
-            ServerScenarios.assumeSupervisor();
+            ServerScenarios.assumeSupervisorAvailable();
         }
-        int code = Integer.parseInt(row.codes().get(SUBJECTS.indexOf(subject)));
+        int code = Integer.parseInt(row.exitCodes().get(SCENARIO_KINDS.indexOf(subject)));
 
         var result = run(arguments(subject, row.command()));
 
@@ -117,21 +121,23 @@ class EveryCommandTest {
         if (code == Exit.USAGE) {
             assertThat(result.err()).containsAnyOf("programs", "shards", "model");
         } else {
-            assertThat(result.out()).contains(row.output().replace("NAME", subject));
+            assertThat(result.out()).contains(row.expectedOutput().replace("NAME", subject));
         }
     }
 
     private List<String> arguments(String subject, String command) throws IOException {
         var results = Files.createDirectories(directory.resolve(subject));
         Files.writeString(results.resolve("ms.csv"), "ms\n1\n1\n2\n");
-        var metric = SUBJECTS.indexOf(subject) < 2 ? "message.delay" : "client.latency";
+        var metric = SCENARIO_KINDS.indexOf(subject) < 2 ? "message.delay" : "client.latency";
         var expanded = command.replace("VARY", "--vary topology.network.latency=1ms,2ms --jobs 1");
         return Stream.of(expanded.split(" "))
                 .map(word ->
                         word.replace("GOAL", "--goal=METRIC p99<1s")
                                 .replace("COST", "--minimise=METRIC p99")
                                 .replace("METRIC", metric)
-                                .replace("FILE", SCENARIOS.resolve(subject + ".yaml").toString())
+                                .replace(
+                                        "FILE",
+                                        SCENARIO_DIRECTORY.resolve(subject + ".yaml").toString())
                                 .replace("DIR", results.toString()))
                 .toList();
     }

@@ -87,7 +87,7 @@ class ExplainProgramsTest {
                 .contains("Causes and effects");
     }
 
-    private String scenario(String program, String rest) throws IOException {
+    private String writeScenario(String program, String rest) throws IOException {
         Files.writeString(directory.resolve("App.java"), program);
         return Files.writeString(
                         directory.resolve("app.yaml"),
@@ -100,7 +100,7 @@ class ExplainProgramsTest {
     @Tag("commands")
     void aCounterfactualIsIdenticalUpToItsFaultAndNamesTheLinesThatItLacks() throws IOException {
         var file =
-                scenario(
+                writeScenario(
                         """
                         class App {
                             static void main() throws Exception {
@@ -139,7 +139,7 @@ class ExplainProgramsTest {
     }
 
     /// The server blocks before it listens again after a restart, and the client waits for it.
-    private static final String HANGS =
+    private static final String HANGING_PROGRAM =
             """
             import java.net.*;
             import java.nio.file.*;
@@ -172,7 +172,7 @@ class ExplainProgramsTest {
             }
             """;
 
-    private static final String RESTART =
+    private static final String RESTART_SCENARIO =
             """
             programs: { server: { main: App.java }, client: { like: server, arguments: [x] } }
             phases: { chaos: 3s, quiet: 8s }
@@ -180,9 +180,11 @@ class ExplainProgramsTest {
             """;
 
     @Test
-    void aMissedDeadlineHasTheStacksOfAllHostsAndTheSameFingerprint() throws IOException {
+    void explainingAMissedDeadlineShowsAllHostsStacksAndKeepsTheFingerprint() throws IOException {
         var late =
-                scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 2s }] }");
+                writeScenario(
+                        HANGING_PROGRAM,
+                        RESTART_SCENARIO + "expect: { eventually: [programs-up: { within: 2s }] }");
         Cli.run("run", late, "--out", pathOf("late"));
 
         assertThat(Cli.run("explain", pathOf("late"), "--out", pathOf("why")).out())
@@ -194,7 +196,9 @@ class ExplainProgramsTest {
                         "App.awaitLock(App.java:");
 
         var timely =
-                scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 7s }] }");
+                writeScenario(
+                        HANGING_PROGRAM,
+                        RESTART_SCENARIO + "expect: { eventually: [programs-up: { within: 7s }] }");
         assertThat(Cli.run("run", timely, "--out", pathOf("timely")).code()).isZero();
         assertThat(fingerprint("timely")).isEqualTo(fingerprint("late"));
     }
@@ -204,7 +208,9 @@ class ExplainProgramsTest {
     @Tag("commands")
     void aRerunWithOtherRandomNumbersMayBeginAfterTheDeadline() throws IOException {
         var late =
-                scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 2s }] }");
+                writeScenario(
+                        HANGING_PROGRAM,
+                        RESTART_SCENARIO + "expect: { eventually: [programs-up: { within: 2s }] }");
 
         var explained =
                 Cli.run("explain", late, "--no-return", "--rolls", "1", "--out", pathOf("why"));
@@ -221,8 +227,11 @@ class ExplainProgramsTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void aProgramThatNeverExitsHasTheStacksAtTheEnd() throws IOException {
-        var file = scenario(HANGS, RESTART + "expect: { observed: [program-exited: { code: 0 }] }");
+    void explainingAProgramThatNeverExitsShowsTheStacksAtTheEndOfTheRun() throws IOException {
+        var file =
+                writeScenario(
+                        HANGING_PROGRAM,
+                        RESTART_SCENARIO + "expect: { observed: [program-exited: { code: 0 }] }");
         Cli.run("run", file, "--out", pathOf("run"));
 
         assertThat(directory.resolve("run/report.html"))
@@ -234,9 +243,9 @@ class ExplainProgramsTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void aDeadlockHasTheStacksOfAllHostsFromBeforeItsHostWasKilled() throws IOException {
+    void explainingADeadlockShowsAllHostsStacksFromBeforeTheKill() throws IOException {
         var file =
-                scenario(
+                writeScenario(
                         """
                         class App {
                             static final Object X = new Object(), Y = new Object();
@@ -272,7 +281,7 @@ class ExplainProgramsTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void aLostEntryLeadsToTheWriteThatACrashDiscarded() {
+    void aLostEntryIsTracedToTheWriteThatACrashDiscarded() {
         Cli.run(
                 "run",
                 "../docs/examples/applications/my-service/my-service.yaml",

@@ -33,14 +33,14 @@ class ExportCommandTest {
                 crash: { partitions: [P3] }
             """;
 
-    private static final Path RELEASED = Path.of("src/test/resources/released/2e2f852");
-    private static final Pattern SAMPLE =
+    private static final Path RELEASED_RESULTS = Path.of("src/test/resources/released/2e2f852");
+    private static final Pattern PROMETHEUS_SAMPLE_LINE =
             Pattern.compile(
                     "([a-z_]+)\\{[a-z_]+=\"(?:[^\"\\\\\n]|\\\\[\\\\\"n])*\""
                             + "(?:,[a-z_0-9]+=\"(?:[^\"\\\\\n]|\\\\[\\\\\"n])*\")*} ([-0-9.E]+)");
 
     /// When `three-regions` is over, in nanoseconds.
-    private static final long END = 90_000_000_000L;
+    private static final long RUN_END_NANOS = 90_000_000_000L;
 
     @TempDir private static Path folder;
 
@@ -74,11 +74,11 @@ class ExportCommandTest {
             }
             assertThat(threads).containsKey(thread);
             long from = nanos(event, "ts");
-            assertThat(from).isBetween(0L, END);
+            assertThat(from).isBetween(0L, RUN_END_NANOS);
             if (event.text("ph").equals("X")) {
                 long end = from + nanos(event, "dur");
                 assertThat(from).isGreaterThanOrEqualTo(ends.getOrDefault(thread, 0L));
-                assertThat(end).isBetween(from, END);
+                assertThat(end).isBetween(from, RUN_END_NANOS);
                 ends.put(thread, end);
                 slices.add(threads.get(thread) + ": " + event.text("name"));
             } else {
@@ -105,14 +105,18 @@ class ExportCommandTest {
     @Test
     void aRunStoredByTheReleasedVersionIsExportedAsATimeline() {
         var timeline =
-                Cli.run("export", "--format", "perfetto", RELEASED.resolve("run").toString());
+                Cli.run(
+                        "export",
+                        "--format",
+                        "perfetto",
+                        RELEASED_RESULTS.resolve("run").toString());
         assertThat(timeline.code()).isZero();
         assertThat(Fields.read(timeline.out()).list("traceEvents")).hasSizeGreaterThan(50);
     }
 
     @Test
-    void aReleasedRunOfProgramsIsExported() {
-        var run = RELEASED.resolveSibling("5b83a76/run").toString();
+    void aRunOfProgramsStoredByAReleasedVersionIsExported() {
+        var run = RELEASED_RESULTS.resolveSibling("5b83a76/run").toString();
 
         assertThat(Cli.run("export", "--format", "prometheus", run).out())
                 .contains("client_latency");
@@ -137,7 +141,7 @@ class ExportCommandTest {
                 type = words[1].equals("TYPE") ? words[3] : type;
                 continue;
             }
-            var sample = SAMPLE.matcher(line);
+            var sample = PROMETHEUS_SAMPLE_LINE.matcher(line);
             assertThat(sample.matches()).as(line).isTrue();
             assertThat(sample.group(1).substring(family.length()))
                     .as(line)

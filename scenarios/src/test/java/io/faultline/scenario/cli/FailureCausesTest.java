@@ -24,7 +24,7 @@ import java.util.List;
 class FailureCausesTest {
 
     /// Fails in about a fifth of the runs, for one of two reasons, and logs harmless errors too.
-    private static final String STORE =
+    private static final String STORE_SOURCE =
             """
             import java.util.Random;
 
@@ -80,12 +80,12 @@ class FailureCausesTest {
 
     @BeforeAll
     static void searchWithTwoCauses() throws IOException {
-        search = search(project("project"), "two");
+        search = search(writeProject("project"), "two");
     }
 
-    private static Path project(String name) throws IOException {
+    private static Path writeProject(String name) throws IOException {
         var project = Files.createDirectory(folder.resolve(name));
-        Files.writeString(project.resolve("Store.java"), STORE);
+        Files.writeString(project.resolve("Store.java"), STORE_SOURCE);
         return Files.writeString(project.resolve("store.yaml"), SCENARIO);
     }
 
@@ -107,26 +107,26 @@ class FailureCausesTest {
         return folder.resolve(name).toString();
     }
 
-    private static List<Fields> groups(String search) throws IOException {
+    private static List<Fields> failureGroups(String search) throws IOException {
         var summary = Fields.read(Files.readString(Path.of(pathOf(search), "summary.json")));
         return summary.list("groups").stream().map(Fields.class::cast).toList();
     }
 
-    private static Path failure(String search, Fields group) {
+    private static Path failureDirectory(String search, Fields group) {
         return Path.of(pathOf(search), "failures", "seed-" + group.number("firstSeed"));
     }
 
-    private static Path tornPage() throws IOException {
-        return groups("two").stream()
+    private static Path tornPageFailureDirectory() throws IOException {
+        return failureGroups("two").stream()
                 .filter(it -> it.fields("logLine").text("text").contains("torn page"))
-                .map(it -> failure("two", it))
+                .map(it -> failureDirectory("two", it))
                 .findAny()
                 .orElseThrow();
     }
 
     @Test
     void twoCausesOfOneSymptomGiveTwoGroupsWithAReportEach() throws IOException {
-        var groups = groups("two");
+        var groups = failureGroups("two");
 
         assertThat(groups)
                 .extracting(it -> it.text("signature"))
@@ -139,7 +139,7 @@ class FailureCausesTest {
                         "ERROR cannot recover\n    java.lang.IllegalStateException: stale epoch");
         assertThat(search.out()).contains("group 1 of 2", "group 2 of 2", "in none of");
         for (var group : groups) {
-            assertThat(failure("two", group).resolve("report.html"))
+            assertThat(failureDirectory("two", group).resolve("report.html"))
                     .content()
                     .contains("passing runs that have them too");
         }
@@ -150,22 +150,22 @@ class FailureCausesTest {
         var run = Fields.read(Files.readAllLines(folder.resolve("two/runs.ndjson")).getFirst());
 
         assertThat(run.fields("log").values()).containsOnlyKeys("templates", "suspects");
-        assertThat(groups("two").getFirst().fields("logLine").values())
+        assertThat(failureGroups("two").getFirst().fields("logLine").values())
                 .containsOnlyKeys("text", "passingRunsWithIt", "passingRuns");
     }
 
     @Test
-    void oneCauseGivesOneGroup() throws IOException {
+    void failuresWithOneCauseFormOneGroup() throws IOException {
         search(folder.resolve("project/store.yaml"), "one", "--set=second=torn page");
 
-        assertThat(groups("one")).hasSize(1);
+        assertThat(failureGroups("one")).hasSize(1);
     }
 
     @Test
     void errorsThatDifferInEveryRunDoNotSplitAFailureGroup() throws IOException {
         search(folder.resolve("project/store.yaml"), "noisy", "--set=first=anything");
 
-        assertThat(groups("noisy")).singleElement().matches(it -> it.number("count") > 3);
+        assertThat(failureGroups("noisy")).singleElement().matches(it -> it.number("count") > 3);
     }
 
     @Test
@@ -175,7 +175,7 @@ class FailureCausesTest {
 
     @Test
     void explainRanksSuspiciousLogLinesAgainstThePassingRunsOfTheSearch() throws IOException {
-        var seed = "--seed=" + groups("two").getFirst().number("firstSeed");
+        var seed = "--seed=" + failureGroups("two").getFirst().number("firstSeed");
         var lines =
                 Cli.run("explain", pathOf("two"), seed, "--out", pathOf("explained")).out().lines();
 
@@ -190,13 +190,15 @@ class FailureCausesTest {
 
     @Test
     void aFailureReplaysAfterItWasMovedAndItsProjectDeleted() throws IOException {
-        var scenario = project("doomed");
+        var scenario = writeProject("doomed");
         search(scenario, "guided", "--guided", "--stop-on=first");
         var moved =
-                Files.move(failure("guided", groups("guided").getFirst()), folder.resolve("moved"));
+                Files.move(
+                        failureDirectory("guided", failureGroups("guided").getFirst()),
+                        folder.resolve("moved"));
         var source = scenario.resolveSibling("Store.java");
 
-        Files.writeString(source, STORE.replace("an order is missing", "fixed"));
+        Files.writeString(source, STORE_SOURCE.replace("an order is missing", "fixed"));
         assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", pathOf("live")).code())
                 .as("with the fix in the project")
                 .isZero();
@@ -209,8 +211,8 @@ class FailureCausesTest {
 
     @Test
     void logsFiltersByLevelAndFoldsStackTraces() throws IOException {
-        var errors = Cli.run("logs", "" + tornPage(), "--level=error").out();
-        var folded = Cli.run("logs", "" + tornPage(), "--fold").out();
+        var errors = Cli.run("logs", "" + tornPageFailureDirectory(), "--level=error").out();
+        var folded = Cli.run("logs", "" + tornPageFailureDirectory(), "--fold").out();
 
         assertThat(errors)
                 .contains("begins: pause", "cannot recover", "torn page", "at Store.main")
@@ -223,7 +225,9 @@ class FailureCausesTest {
 
     @Test
     void compareNamesTheFirstLineThatDiffersInMeaning() throws IOException {
-        var seed = "--seed=" + tornPage().getFileName().toString().replace("seed-", "");
+        var seed =
+                "--seed="
+                        + tornPageFailureDirectory().getFileName().toString().replace("seed-", "");
         Cli.run(
                 "run",
                 pathOf("project/store.yaml"),
@@ -232,7 +236,8 @@ class FailureCausesTest {
                 "--out",
                 pathOf("fixed"));
 
-        var lines = Cli.run("compare", "" + tornPage(), pathOf("fixed")).out().lines();
+        var lines =
+                Cli.run("compare", "" + tornPageFailureDirectory(), pathOf("fixed")).out().lines();
 
         assertThat(lines.dropWhile(it -> !it.contains("Log lines of only one run")).skip(1))
                 .noneMatch(it -> it.contains("starting with"))
@@ -243,8 +248,8 @@ class FailureCausesTest {
 
     @ParameterizedTest
     @CsvSource({"53b80d33de2c, true", "5b83a76cb466, false"})
-    void aSeedOfAReleasedSearchKeepsItsFaults(String release, boolean precedesConnectionFaults)
-            throws IOException {
+    void aSeedOfASearchStoredByAReleasedVersionKeepsItsFaults(
+            String release, boolean precedesConnectionFaults) throws IOException {
         var file = folder.resolve("project/store.yaml");
         var former = Swarm.formerKinds(Sketch.of(Source.of(file)).scenario());
         var without = precedesConnectionFaults ? Swarm.CONNECTION_KINDS : List.of();

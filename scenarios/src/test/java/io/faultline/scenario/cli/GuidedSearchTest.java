@@ -70,7 +70,7 @@ class GuidedSearchTest {
         return folder.resolve(name).toString();
     }
 
-    private Fields json(String name) throws IOException {
+    private Fields readJson(String name) throws IOException {
         return Fields.read(Files.readString(folder.resolve(name)));
     }
 
@@ -88,7 +88,7 @@ class GuidedSearchTest {
         var search = search("--guided --seeds=1..12 --jobs=1 --out @guided");
 
         assertThat(search.code()).isOne();
-        var summary = json("guided/summary.json");
+        var summary = readJson("guided/summary.json");
         var group = (Fields) summary.list("groups").getFirst();
         var file = pathOf("guided/" + group.text("scenario"));
         assertThat(search.out()).contains("run " + file, "guided runs are not independent");
@@ -101,7 +101,7 @@ class GuidedSearchTest {
         assertThat(record.fields("guidance").values()).containsOnlyKeys("settings", "feedback");
         assertThat(folder.resolve("guided/summary.html")).content().contains("Features covered");
         assertThat(Cli.run("run", file, "--out", pathOf("run")).code()).isOne();
-        assertThat(json("run/result.json").text("fingerprint"))
+        assertThat(readJson("run/result.json").text("fingerprint"))
                 .isEqualTo(group.text("fingerprint"));
         assertThat(Cli.run("run", file, "--set=fixed=true", "--out", pathOf("fixed")).code())
                 .isZero();
@@ -146,7 +146,7 @@ class GuidedSearchTest {
 
         search(search + "--shard=1/2 --out @first");
         search(search + "--shard=2/2 --out @second");
-        assertThat(json("second/summary.json").fields("runs").number("all")).isEqualTo(30);
+        assertThat(readJson("second/summary.json").fields("runs").number("all")).isEqualTo(30);
         search(search + "--merge @first --merge @second --out @merged");
         assertSameSummary("merged", "one");
     }
@@ -168,7 +168,7 @@ class GuidedSearchTest {
     void aFailureCanBeShrunkToItsAimedFault() throws IOException {
         search("--guided --seeds=1..12 --stop-on=first --shrink --out @out");
 
-        var group = (Fields) json("out/summary.json").list("groups").getFirst();
+        var group = (Fields) readJson("out/summary.json").list("groups").getFirst();
         assertThat(folder.resolve("out").resolve(group.text("shrunk")))
                 .content()
                 .containsOnlyOnce("pause:");

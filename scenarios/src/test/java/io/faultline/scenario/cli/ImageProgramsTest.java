@@ -37,35 +37,37 @@ class ImageProgramsTest {
 
     @TempDir Path directory;
 
-    private void writeShell(String name, TestLayer layer) throws IOException {
-        ShellImage.imageWith(layer).entrypoint("bash", "-c").writeArchive(directory.resolve(name));
+    private void writeShellImage(String name, TestLayer layer) throws IOException {
+        ShellImage.imageWith(layer)
+                .entrypoint("bash", "-c")
+                .writeDockerArchive(directory.resolve(name));
     }
 
-    private void writeServer() throws IOException {
+    private void writeServerImage() throws IOException {
         ShellImage.imageWith(
                         new TestLayer()
                                 .executable("entry", ENTRY_POINT)
-                                .executable("bin/server", ShellImage.SERVER)
+                                .executable("bin/server", ShellImage.SERVER_SCRIPT)
                                 .file("seed", ""))
                 .entrypoint("/entry")
                 .command("server")
                 .volumes("/data")
                 .stopSignal("SIGINT")
                 .healthCheck(Duration.ofSeconds(2), "CMD", "cat", "/data/ready")
-                .writeArchive(directory.resolve("server.tar"));
+                .writeDockerArchive(directory.resolve("server.tar"));
     }
 
     private ImageScenario scenario(String programs, String more) {
         return new ImageScenario(directory, programs, more);
     }
 
-    private List<String> output(String settings, String script) throws IOException {
-        writeShell("app.tar", new TestLayer().file("app/modules/built", "from the image\n"));
+    private List<String> outputOfScript(String settings, String script) throws IOException {
+        writeShellImage("app.tar", new TestLayer().file("app/modules/built", "from the image\n"));
         return scenario(
                         "app: { image: app.tar, %s, command: ['%s'] }"
                                 .formatted(settings, script.replace("$", "$$")),
                         "")
-                .output();
+                .runAndReadStdout();
     }
 
     @Test
@@ -78,9 +80,9 @@ class ImageProgramsTest {
                 .command(
                         "id; echo $GREETING $HOME $PWD $HOSTNAME $PYTHONDONTWRITEBYTECODE; ls"
                                 + " /usr/share 2>&1")
-                .writeArchive(directory.resolve("app.tar"));
+                .writeDockerArchive(directory.resolve("app.tar"));
 
-        assertThat(scenario("app: { image: app.tar }", "").output())
+        assertThat(scenario("app: { image: app.tar }", "").runAndReadStdout())
                 .containsExactly(
                         "uid=70(app) gid=71(app) groups=71(app),50(staff)",
                         "hello /home/app /srv app 1",
@@ -90,18 +92,19 @@ class ImageProgramsTest {
     @ParameterizedTest
     @CsvSource({"2025-03-01T00:00:00Z, 2026-01-01", "2027-05-20T12:00:00Z, 2027-06-01"})
     void theClocksBeginAfterTheImageWasBuilt(String built, String date) throws IOException {
-        writeShell("app.tar", new TestLayer().directory("app").modified(built));
+        writeShellImage(
+                "app.tar", new TestLayer().directory("app").withLastEntryModifiedTime(built));
 
         assertThat(
                         scenario("app: { image: app.tar, command: [\"printf '%(%F)T\\\\n'\"] }", "")
-                                .output())
+                                .runAndReadStdout())
                 .containsExactly(date);
     }
 
     @Test
     void theScenarioOverridesTheImage() throws IOException {
         assertThat(
-                        output(
+                        outputOfScript(
                                 "user: '80:staff', working_dir: /new, init: true, environment: { A:"
                                         + " b }, files: { note: here }",
                                 "id; echo $A $PWD $$ $(cat note)"))
@@ -116,7 +119,7 @@ class ImageProgramsTest {
                         "mounted\n");
 
         assertThat(
-                        output(
+                        outputOfScript(
                                 "volumes: ['./src:/app', /app/modules, './src/main:/etc/main:ro']",
                                 "cat /app/main /app/modules/built; echo changed >/app/main; cat"
                                         + " /app/main /etc/main; { echo >/etc/main; } 2>&1"))
@@ -131,15 +134,15 @@ class ImageProgramsTest {
 
     @Test
     @Tag("quick")
-    void theFirstStartIsDurableBeforeAnyFault() throws IOException {
-        writeServer();
+    void aContainersInitialSetUpIsDurableBeforeAnyFault() throws IOException {
+        writeServerImage();
 
         assertThat(
                         scenario(
                                         "db: { image: server.tar, environment: { SETTING: a } }",
                                         "faults: [{ at: 10ms, for: 1s, crash: { nodes: [db] } }, {"
                                             + " at: 5s, for: 1s, graceful-stop: { nodes: [db] } }]")
-                                .output())
+                                .runAndReadStdout())
                 .containsExactly(
                         "found a of app",
                         "listening as 70",
@@ -151,17 +154,19 @@ class ImageProgramsTest {
     }
 
     @Test
-    void aChangedEnvironmentVariableRepeatsTheFirstStart() throws IOException {
-        writeServer();
-        scenario("db: { image: server.tar, environment: { SETTING: a } }", "").output();
+    void aChangedEnvironmentVariableRepeatsTheContainersInitialSetUp() throws IOException {
+        writeServerImage();
+        scenario("db: { image: server.tar, environment: { SETTING: a } }", "").runAndReadStdout();
 
-        assertThat(scenario("db: { image: server.tar, environment: { SETTING: b } }", "").output())
+        assertThat(
+                        scenario("db: { image: server.tar, environment: { SETTING: b } }", "")
+                                .runAndReadStdout())
                 .startsWith("found b of app");
     }
 
     @Test
     void aContainerThatWaitsForAnotherSetsItselfUpDurablyInTheRun() throws IOException {
-        writeServer();
+        writeServerImage();
 
         var file =
                 scenario(
@@ -180,21 +185,23 @@ class ImageProgramsTest {
 
     @Test
     void aOneShotProgramReleasesItsDependentsAndIsNotRestarted() throws IOException {
-        writeShell("app.tar", new TestLayer());
+        writeShellImage("app.tar", new TestLayer());
         var programs =
                 """
                 job: { image: app.tar, command: ['sleep 3; echo done; exit %s'], restartAfter: 10s },
                   app: { image: app.tar, command: [echo started], depends_on: [{ program: job, condition: service_completed_successfully }] }\
                 """;
 
-        assertThat(scenario(programs.formatted(0), "").output()).containsExactly("done", "started");
-        assertThat(scenario(programs.formatted(1), "").output()).containsExactly("done", "done");
+        assertThat(scenario(programs.formatted(0), "").runAndReadStdout())
+                .containsExactly("done", "started");
+        assertThat(scenario(programs.formatted(1), "").runAndReadStdout())
+                .containsExactly("done", "done");
     }
 
     @Test
     void anUpgradeKeepsOnlyTheVolumes() throws IOException {
-        writeShell("old.tar", new TestLayer().file("release", "old\n"));
-        writeShell("new.tar", new TestLayer().file("release", "new\n"));
+        writeShellImage("old.tar", new TestLayer().file("release", "old\n"));
+        writeShellImage("new.tar", new TestLayer().file("release", "new\n"));
 
         assertThat(
                         scenario(
@@ -205,13 +212,13 @@ class ImageProgramsTest {
                                         "faults: [{ at: 2s, restart: { nodes: [app], takes: 1s } },"
                                                 + " { at: 6s, restart: { nodes: [app], takes: 1s,"
                                                 + " version: next } }]")
-                                .output())
+                                .runAndReadStdout())
                 .containsExactly("old / old", "old old / old old", "old old new / new");
     }
 
     @Test
     void aPowerFailureCanLoseOnlyUnsyncedChangesToTheImagesFiles() throws IOException {
-        writeShell(
+        writeShellImage(
                 "app.tar", new TestLayer().file("etc/synced", "a\n").file("etc/unsynced", "a\n"));
         var file =
                 scenario(
@@ -234,13 +241,13 @@ class ImageProgramsTest {
     @Test
     void resultsRecordTheImageAndAReplayNamesAChangedOne() throws IOException {
         var image = ShellImage.imageWith(new TestLayer()).command("sleep", "100");
-        image.writeArchive(directory.resolve("app.tar"));
+        image.writeDockerArchive(directory.resolve("app.tar"));
         scenario("app: { image: app.tar }", "").run();
         assertThat(directory.resolve("out/inputs.json"))
                 .content()
                 .contains(image.id().substring("sha256:".length()));
 
-        image.command("sleep", "200").writeArchive(directory.resolve("app.tar"));
+        image.command("sleep", "200").writeDockerArchive(directory.resolve("app.tar"));
 
         assertThat(
                         Cli.run(
@@ -273,16 +280,16 @@ class ImageProgramsTest {
                 .isZero();
         var loader = "lib/ld-musl-" + Abi.ARCHITECTURE.names().unameMachine() + ".so.1";
         new TestImage()
-                .layer(
+                .addLayer(
                         new TestLayer()
                                 .executable("main", program)
                                 .executable(loader, Path.of("/", loader)))
                 .command("/main")
-                .writeArchive(directory.resolve("app.tar"));
+                .writeDockerArchive(directory.resolve("app.tar"));
 
         assertThat(
                         scenario("app: { image: app.tar }, other: { command: [sleep, '100'] }", "")
-                                .output())
+                                .runAndReadStdout())
                 .containsExactly("resolved");
     }
 
@@ -291,7 +298,7 @@ class ImageProgramsTest {
         ShellImage.imageWith(ShellImage.programs(List.of("redis-server")))
                 .command("redis-server", "--protected-mode", "no")
                 .exposedPorts("6379/tcp")
-                .writeArchive(directory.resolve("cache.tar"));
+                .writeDockerArchive(directory.resolve("cache.tar"));
 
         var run =
                 scenario(
@@ -325,7 +332,7 @@ class ImageProgramsTest {
                     command: [sleep, '1'], user: app            | apply only to an image
                     """)
     void aMistakeIsReportedAtItsLine(String settings, String message) throws IOException {
-        writeShell("app.tar", new TestLayer());
+        writeShellImage("app.tar", new TestLayer());
 
         var run = scenario("app: { " + settings + " }", "").run();
 

@@ -10,9 +10,9 @@ import java.util.List;
 /// A scenario of programs that lasts for a few seconds, beside its images.
 ///
 /// @param programs the entries of that mapping, in flow style
-/// @param more further top-level keys
-record ImageScenario(Path directory, String programs, String more) {
-    private static final String STDOUT = " stdout ";
+/// @param extraSettings further top-level keys
+record ImageScenario(Path directory, String programs, String extraSettings) {
+    private static final String STDOUT_MARKER = " stdout ";
 
     String file() throws IOException {
         return Files.writeString(
@@ -24,7 +24,7 @@ record ImageScenario(Path directory, String programs, String more) {
                         phases: { chaos: 20s }
                         %s
                         """
-                                .formatted(programs, more))
+                                .formatted(programs, extraSettings))
                 .toString();
     }
 
@@ -32,17 +32,18 @@ record ImageScenario(Path directory, String programs, String more) {
         return Cli.run("run", file(), "--out", directory.resolve("out").toString());
     }
 
-    String log() throws IOException {
+    String runAndReadLog() throws IOException {
         var logs = Cli.run("logs", file());
         assertThat(logs.code()).as(logs.err()).isZero();
         return logs.out();
     }
 
     /// What all hosts have printed to their standard output.
-    List<String> output() throws IOException {
-        return log().lines()
-                .filter(it -> it.contains(STDOUT))
-                .map(it -> it.substring(it.indexOf(STDOUT) + STDOUT.length()))
+    List<String> runAndReadStdout() throws IOException {
+        return runAndReadLog()
+                .lines()
+                .filter(it -> it.contains(STDOUT_MARKER))
+                .map(it -> it.substring(it.indexOf(STDOUT_MARKER) + STDOUT_MARKER.length()))
                 .toList();
     }
 }

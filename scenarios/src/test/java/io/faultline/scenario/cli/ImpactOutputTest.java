@@ -46,7 +46,7 @@ class ImpactOutputTest {
     }
 
     @Test
-    void searchesAndTheirComparisonShowTheSameRows() throws IOException {
+    void searchAndCompareShowTheSameImpactRows() throws IOException {
         assertThat(run("search DIR/dark.yaml --seeds 1..3 --out DIR/a"))
                 .contains("  zone-outage z1  no        when fault ends  2       20s\n");
         assertThat(read("a/summary.html")).contains("zone-outage z1");

@@ -50,9 +50,18 @@ class InitCommandTest {
     @Tag("slow")
     @Tag("commands")
     void theGeneratedScenarioPassesWithEveryPreset(String preset) {
-        assertThat(exitCode("--like", preset, "--shards", "12", "--machines", "6", "--zones", "3"))
+        assertThat(
+                        exitCodeOfGeneratedScenario(
+                                "--like",
+                                preset,
+                                "--shards",
+                                "12",
+                                "--machines",
+                                "6",
+                                "--zones",
+                                "3"))
                 .isZero();
-        assertThat(exitCode("--like", preset)).isZero();
+        assertThat(exitCodeOfGeneratedScenario("--like", preset)).isZero();
     }
 
     @ParameterizedTest
@@ -97,16 +106,16 @@ class InitCommandTest {
 
     @Test
     void theGeneratedScenarioPassesWithoutAPreset() {
-        assertThat(exitCode()).isZero();
-        assertThat(exitCode("--shards", "3")).isZero();
+        assertThat(exitCodeOfGeneratedScenario()).isZero();
+        assertThat(exitCodeOfGeneratedScenario("--shards", "3")).isZero();
     }
 
     @Test
     void theGeneratedScenarioPassesWithConsulInThreeZones() {
-        assertThat(exitCode("--like", "consul", "--zones", "3")).isZero();
+        assertThat(exitCodeOfGeneratedScenario("--like", "consul", "--zones", "3")).isZero();
     }
 
-    private int exitCode(String... options) {
+    private int exitCodeOfGeneratedScenario(String... options) {
         return Run.of(generatedScenario(options), "replay", "test").result().verdict().exitCode();
     }
 
@@ -124,7 +133,7 @@ class InitCommandTest {
     /// Of two shards, one is no majority, so a crash stops the other.
     @Test
     void theGeneratedScenarioIsViolatedWhenTwoShardsLoseTheirQuorum() {
-        assertThat(exitCode("--shards", "2")).isEqualTo(3);
+        assertThat(exitCodeOfGeneratedScenario("--shards", "2")).isEqualTo(3);
     }
 
     /// That folder is run by the build.

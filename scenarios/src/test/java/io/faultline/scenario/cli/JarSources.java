@@ -18,7 +18,7 @@ import javax.xml.xpath.XPathFactory;
 final class JarSources {
 
     /// A file that is not part of any jar.
-    static final String TEST = "scenarios/src/test/Sample.java";
+    static final String TEST_FILE = "scenarios/src/test/Sample.java";
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
@@ -26,9 +26,9 @@ final class JarSources {
 
     /// The POMs of `scenarios` and of the modules that it is built from, every file that they pass
     /// to a build step, and a made-up file in each source and resource directory.
-    static List<String> samples() throws Exception {
+    static List<String> sampleSourceFiles() throws Exception {
         var found = new TreeSet<>(List.of(CHECKOUT.resolve("pom.xml")));
-        var modules = texts(CHECKOUT, "/project/modules/module");
+        var modules = selectPomTexts(CHECKOUT, "/project/modules/module");
         for (var name :
                 modules.subList(modules.indexOf(".mvn") + 1, modules.indexOf("scenarios") + 1)) {
             var module = CHECKOUT.resolve(name);
@@ -38,7 +38,8 @@ final class JarSources {
                         .forEach(it -> found.add(it.resolve("Sample.java")));
             }
             for (var text :
-                    texts(module, "//argument | //resource/directory | //sourceDirectory")) {
+                    selectPomTexts(
+                            module, "//argument | //resource/directory | //sourceDirectory")) {
                 var path = module.resolve(text.replace("${project.basedir}/", "")).normalize();
                 if (Files.exists(path) && !module.startsWith(path)) {
                     found.add(Files.isDirectory(path) ? path.resolve("Sample.java") : path);
@@ -50,7 +51,7 @@ final class JarSources {
         return samples;
     }
 
-    private static List<String> texts(Path module, String expression) throws Exception {
+    private static List<String> selectPomTexts(Path module, String expression) throws Exception {
         var pom =
                 DocumentBuilderFactory.newDefaultInstance()
                         .newDocumentBuilder()

@@ -65,7 +65,7 @@ class KnownDefectsTest {
     /// The defect that is quickest to reproduce.
     @Test
     void aPowerFailureDuringTheFirstSnapshotStopsZooKeeperAndAKillDoesNot() {
-        var defect = Museum.open().defects().get("zookeeper-first-snapshot");
+        var defect = Museum.load().defects().get("zookeeper-first-snapshot");
         var source = Source.of(ROOT.resolve(defect.file()));
         assertThat(violatedChecks(defect, source, Map.of())).contains(defect.verdict());
         assertThat(violatedChecks(defect, source, defect.settings())).isEmpty();
@@ -80,7 +80,7 @@ class KnownDefectsTest {
     @Tag("slow")
     @Tag("defects")
     void aKilledZooKeeperRestartsOnlyIfItHasWrittenTheNewEpoch(String file, int code, String line) {
-        var scenario = ROOT.resolve(Museum.open().defects().get("zookeeper-2354").file());
+        var scenario = ROOT.resolve(Museum.load().defects().get("zookeeper-2354").file());
         var setting = "faults[1].after.fsync-started.file=" + file;
         var result = Cli.run("run", scenario.toString(), "--set", setting, "--out", out.toString());
         assertThat(result.code()).isEqualTo(code);
@@ -88,7 +88,7 @@ class KnownDefectsTest {
     }
 
     static Collection<Defect> defects() {
-        return Museum.open().defects().values();
+        return Museum.load().defects().values();
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ class KnownDefectsTest {
     @Tag("slow")
     @Tag("defects")
     void shrinkingReducesADefectToAtMostThreeFaultsInThirtyRuns() {
-        var defect = Museum.open().defects().get("zookeeper-4925");
+        var defect = Museum.load().defects().get("zookeeper-4925");
         var source = Source.of(ROOT.resolve(defect.file()));
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
         var runs = new AtomicInteger();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// The output and the files of programs, as `run` writes them and `logs` and `files` show them.
 class LogsAndFilesTest {
 
-    private static final String MODEL = "src/test/resources/released/2e2f852/run";
+    private static final String RELEASED_MODEL_RUN = "src/test/resources/released/2e2f852/run";
 
     private static final String SCENARIO =
             """
@@ -68,22 +68,25 @@ class LogsAndFilesTest {
         return text.lines().map(line -> line.substring(line.indexOf("s ") + 2)).toList();
     }
 
-    private static String read(String name) throws IOException {
+    private static String readHostFile(String name) throws IOException {
         return Files.readString(results.resolve("hosts").resolve(name));
     }
 
     @Test
-    void everyStartHasItsOwnStampedOutput() throws IOException {
-        assertThat(withoutTimes(read("one/start-1.stdout")))
+    void everyProgramStartHasItsOwnTimestampedOutput() throws IOException {
+        assertThat(withoutTimes(readHostFile("one/start-1.stdout")))
                 .containsExactly("DEBUG day 0", "DEBUG day 1", "DEBUG day 2");
-        assertThat(read("one/start-2.stdout")).matches("(?s) +3\\.5\\d{8}s DEBUG day 0\n.*");
-        assertThat(read("one/start-1.stderr")).endsWith(" 2.500000000s unfinished\n");
+        assertThat(readHostFile("one/start-2.stdout"))
+                .matches("(?s) +3\\.5\\d{8}s DEBUG day 0\n.*");
+        assertThat(readHostFile("one/start-1.stderr")).endsWith(" 2.500000000s unfinished\n");
         assertThat(results.resolve("hosts/two/start-2.stdout")).doesNotExist();
     }
 
     @Test
-    void theCommandPrintsTheMergedLog() throws IOException {
-        assertThat(logs().out()).isEqualTo(read("merged.log")).contains("crash", "restarts");
+    void theLogsCommandPrintsTheMergedLog() throws IOException {
+        assertThat(logs().out())
+                .isEqualTo(readHostFile("merged.log"))
+                .contains("crash", "restarts");
     }
 
     @Test
@@ -109,7 +112,11 @@ class LogsAndFilesTest {
 
     @Test
     void invalidArgumentsAreReportedAndNoLogIsPrinted() {
-        assertThat(List.of(logs("onr"), logs("--grep", "day ("), Cli.run("logs", MODEL)))
+        assertThat(
+                        List.of(
+                                logs("onr"),
+                                logs("--grep", "day ("),
+                                Cli.run("logs", RELEASED_MODEL_RUN)))
                 .allSatisfy(cli -> assertThat(cli).returns(64, Cli::code).returns("", Cli::out))
                 .satisfiesExactly(
                         cli -> assertThat(cli.err()).contains("'onr'; known: one, two"),
@@ -122,7 +129,7 @@ class LogsAndFilesTest {
         for (var name : List.of("events.ndjson", "result.json", "scenario.resolved.yaml")) {
             Files.copy(results.resolve(name), old.resolve(name));
         }
-        assertThat(Cli.run("logs", old.toString()).out()).isEqualTo(read("merged.log"));
+        assertThat(Cli.run("logs", old.toString()).out()).isEqualTo(readHostFile("merged.log"));
 
         Files.writeString(old.resolve("events.ndjson"), "{\"i\":", StandardOpenOption.APPEND);
         assertThat(Cli.run("logs", old.toString())).returns(65, Cli::code);
@@ -157,14 +164,14 @@ class LogsAndFilesTest {
         Cli.run("search", file, "--seeds", "1..2", "--out", search.toString());
 
         assertThat(Cli.run("logs", search.toString(), "--seed", "1").out())
-                .isEqualTo(read("merged.log"));
+                .isEqualTo(readHostFile("merged.log"));
         assertThat(Cli.run("logs", search.toString()).err()).contains("--seed 1");
     }
 
     @Test
     @Tag("slow")
     @Tag("programs")
-    void filesAreCopiedAsTheyWereAtATime(@TempDir Path out) {
+    void filesAreCopiedAsTheyWereAtTheGivenTime(@TempDir Path out) {
         var cli =
                 Cli.run(
                         "files",
@@ -182,7 +189,7 @@ class LogsAndFilesTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void filesAroundACrashDifferByWhatItDiscarded(@TempDir Path out) throws IOException {
+    void filesBeforeAndAfterACrashDifferByTheDiscardedWrites(@TempDir Path out) throws IOException {
         var cli =
                 Cli.run(
                         "files",
@@ -194,7 +201,7 @@ class LogsAndFilesTest {
                         out.toString());
 
         assertThat(cli.out())
-                .startsWith(read("one/crash-1.txt"))
+                .startsWith(readHostFile("one/crash-1.txt"))
                 .contains("/diary: lost write of bytes 12..17, leaving zeros: \"day 2\\n\"");
         assertThat(out.resolve("before/diary")).hasContent("day 0\nday 1\nday 2\n");
         var after = Files.readString(out.resolve("after/diary"));
@@ -230,7 +237,7 @@ class LogsAndFilesTest {
     }
 
     @Test
-    void filesNeverOverwritesADirectory() {
+    void theFilesCommandNeverOverwritesADirectory() {
         var cli =
                 Cli.run(
                         "files",

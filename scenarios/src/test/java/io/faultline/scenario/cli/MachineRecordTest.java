@@ -20,20 +20,20 @@ import java.util.stream.Stream;
 /// the difference.
 class MachineRecordTest {
 
-    private static final int DIVERGED = 5;
+    private static final int EXIT_DIVERGED = 5;
 
     @TempDir private Path project;
 
-    private Path module;
+    private Path installedModuleFile;
     private Path out;
 
     @BeforeAll
     static void needsTheSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
-    private void record(String... command) throws IOException {
-        module =
+    private void recordRun(String... command) throws IOException {
+        installedModuleFile =
                 Files.writeString(
                         Files.createDirectory(project.resolve("node_modules")).resolve("a"),
                         "old\n");
@@ -63,22 +63,22 @@ class MachineRecordTest {
     @ParameterizedTest
     @ValueSource(strings = {"run", "search --seeds=1..2"})
     void aReplayNamesTheInstalledFileThatHasChanged(String command) throws IOException {
-        record(command.split(" "));
+        recordRun(command.split(" "));
         assertThat(replay()).extracting(Cli::code, Cli::err).containsExactly(0, "");
 
-        Files.writeString(module, "other\n");
+        Files.writeString(installedModuleFile, "other\n");
         var replay = replay();
 
-        assertThat(replay.code()).isEqualTo(DIVERGED);
+        assertThat(replay.code()).isEqualTo(EXIT_DIVERGED);
         assertThat(replay.err()).contains("the machine differs: /app/node_modules/a has changed\n");
     }
 
     @Test
     void aReplayNamesAChangedProcessorAndKernelAfterTheChangedFiles() throws IOException {
-        record("run");
+        recordRun("run");
         var here = MachineManifest.in(out).orElseThrow();
         new MachineManifest("5.15.0", "the real Pentium", here.files()).write(out);
-        Files.writeString(module, "other\n");
+        Files.writeString(installedModuleFile, "other\n");
 
         assertThat(replay().err())
                 .contains(

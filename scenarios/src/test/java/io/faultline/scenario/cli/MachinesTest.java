@@ -20,8 +20,9 @@ import java.util.Map;
 /// Kubernetes set. In place of the program there is a script that writes down its arguments.
 class MachinesTest {
 
-    private static final Path FILES = Path.of("../docs/examples/deployment").toAbsolutePath();
-    private static final int SHARDS = 20;
+    private static final Path DEPLOYMENT_EXAMPLES =
+            Path.of("../docs/examples/deployment").toAbsolutePath();
+    private static final int SHARD_COUNT = 20;
 
     @TempDir private Path folder;
 
@@ -34,18 +35,18 @@ class MachinesTest {
 
     private int runSlurmShard(int shard, int exitCode) throws Exception {
         return run(
-                List.of("bash", FILES.resolve("slurm.sh").toString()),
+                List.of("bash", DEPLOYMENT_EXAMPLES.resolve("slurm.sh").toString()),
                 exitCode,
                 Map.of(
                         "SLURM_ARRAY_TASK_ID", Integer.toString(shard),
-                        "SLURM_ARRAY_TASK_COUNT", Integer.toString(SHARDS),
+                        "SLURM_ARRAY_TASK_COUNT", Integer.toString(SHARD_COUNT),
                         "SLURM_CPUS_PER_TASK", "2"));
     }
 
     private int runKubernetesShard(int shard, int exitCode) throws Exception {
-        var job = Files.readString(FILES.resolve("kubernetes.yaml"));
+        var job = Files.readString(DEPLOYMENT_EXAMPLES.resolve("kubernetes.yaml"));
         var spec = mapValue(new Load(LoadSettings.builder().build()).loadFromString(job), "spec");
-        assertThat(mapValue(spec, "completions")).isEqualTo(SHARDS);
+        assertThat(mapValue(spec, "completions")).isEqualTo(SHARD_COUNT);
         var containers =
                 (List<?>) mapValue(mapValue(mapValue(spec, "template"), "spec"), "containers");
         return run(

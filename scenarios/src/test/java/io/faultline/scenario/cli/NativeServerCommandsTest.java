@@ -22,12 +22,12 @@ class NativeServerCommandsTest {
     private static final String CLEAR_RAX = "4831c090";
     private static final String WRITE_RAX_AND_EXIT =
             "50bf010000004889e6ba08000000b8010000000f05b83c00000031ff0f05";
-    private static final int ELF_HEADERS = 120;
-    private static final long BASE = 0x40_0000;
+    private static final int ELF_HEADER_BYTES = 120;
+    private static final long LOAD_ADDRESS = 0x40_0000;
 
     @TempDir Path place;
 
-    private String scenario(String server) throws IOException {
+    private String writeScenarioWithServer(String server) throws IOException {
         var script = Files.createDirectories(place.resolve("server/bin")).resolve("redis-server");
         Files.writeString(
                 script,
@@ -59,16 +59,16 @@ class NativeServerCommandsTest {
     /// An executable that writes eight bytes to its standard output.
     ///
     /// @param instruction four bytes of x86-64 code that set `rax` to those bytes
-    private void writeGenerator(String instruction) throws IOException {
+    private void writeEightByteGenerator(String instruction) throws IOException {
         var code = HexFormat.of().parseHex(instruction + WRITE_RAX_AND_EXIT);
         var elf =
-                Abi.struct(ELF_HEADERS + code.length)
+                Abi.structBuffer(ELF_HEADER_BYTES + code.length)
                         .put(new byte[] {0x7F, 'E', 'L', 'F', 2, 1, 1})
                         .position(16);
         elf.putShort((short) 2)
                 .putShort((short) 62)
                 .putInt(1)
-                .putLong(BASE + ELF_HEADERS)
+                .putLong(LOAD_ADDRESS + ELF_HEADER_BYTES)
                 .putLong(64)
                 .putLong(0)
                 .putInt(0);
@@ -76,8 +76,8 @@ class NativeServerCommandsTest {
         elf.putInt(1)
                 .putInt(5)
                 .putLong(0)
-                .putLong(BASE)
-                .putLong(BASE)
+                .putLong(LOAD_ADDRESS)
+                .putLong(LOAD_ADDRESS)
                 .putLong(elf.limit())
                 .putLong(elf.limit())
                 .putLong(Abi.PAGE_SIZE)
@@ -90,10 +90,11 @@ class NativeServerCommandsTest {
     @Test
     void theDeterminismCheckShowsTheFirstDifferingSystemCall() throws IOException {
         var file =
-                scenario("echo started $(" + place.resolve("server/generator") + " | od -An -tx8)");
-        writeGenerator(CLEAR_RAX);
+                writeScenarioWithServer(
+                        "echo started $(" + place.resolve("server/generator") + " | od -An -tx8)");
+        writeEightByteGenerator(CLEAR_RAX);
         assertThat(Cli.run("check", file, "--determinism").out()).contains("identical");
-        writeGenerator(RDRAND_RAX);
+        writeEightByteGenerator(RDRAND_RAX);
 
         var check = Cli.run("check", file, "--determinism");
 
@@ -105,10 +106,11 @@ class NativeServerCommandsTest {
     @Test
     void aReplayReportsAChangedExecutable() throws IOException {
         var out = place.resolve("out").toString();
-        assertThat(Cli.run("run", scenario("echo started"), "--out", out).code()).isZero();
+        assertThat(Cli.run("run", writeScenarioWithServer("echo started"), "--out", out).code())
+                .isZero();
         assertThat(replay(out, "same").err()).doesNotContain("has changed");
 
-        scenario("echo started again");
+        writeScenarioWithServer("echo started again");
 
         assertThat(replay(out, "other").err()).contains("redis-server has changed");
     }
@@ -122,7 +124,7 @@ class NativeServerCommandsTest {
         var run =
                 Cli.run(
                         "run",
-                        scenario("ipcmk --semaphore 1 && echo started"),
+                        writeScenarioWithServer("ipcmk --semaphore 1 && echo started"),
                         "--out",
                         place.resolve("out").toString());
 

@@ -58,7 +58,7 @@ class NetworkFaultResultsTest {
         }
     }
 
-    private String scenario() throws IOException {
+    private String writeScenario() throws IOException {
         var text = SCENARIO.formatted(Peer.class.getName().replace("$", "$$"));
         return Files.writeString(folder.resolve("moved.yaml"), text).toString();
     }
@@ -67,7 +67,8 @@ class NetworkFaultResultsTest {
     @Tag("quick")
     void logsAndReportNameTheHostsAlsoAfterAnAddressHasChanged() throws IOException {
         var results = folder.resolve("results");
-        assertThat(Cli.run("run", scenario(), "--out", results.toString())).returns(1, Cli::code);
+        assertThat(Cli.run("run", writeScenario(), "--out", results.toString()))
+                .returns(1, Cli::code);
         assertThat(Cli.run("logs", results.toString()).out())
                 .contains(
                         "connection-reset hits the connection between client and server (port"
@@ -83,7 +84,7 @@ class NetworkFaultResultsTest {
     @Test
     void shrinkingKeepsOnlyTheFaultThatIsNeeded() throws IOException {
         var results = folder.resolve("shrunk");
-        Cli.run("shrink", scenario(), "--out", results.toString());
+        Cli.run("shrink", writeScenario(), "--out", results.toString());
         var shrunk = results.resolve("shrunk.yaml");
         assertThat(Files.readAllLines(shrunk))
                 .filteredOn(line -> !line.startsWith("#"))

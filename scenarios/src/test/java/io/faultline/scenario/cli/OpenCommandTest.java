@@ -91,15 +91,17 @@ class OpenCommandTest {
     @Test
     void eachOperatingSystemHasItsOwnBrowserCommand() {
         var page = "a b.html";
-        assertThat(command("Mac OS X", Map.of())).containsExactly("open", "a b.html");
-        assertThat(command("Windows 11", Map.of())).startsWith("rundll32").endsWith("a b.html");
-        assertThat(command("Linux", Map.of("DISPLAY", ":0")))
+        assertThat(browserCommand("Mac OS X", Map.of())).containsExactly("open", "a b.html");
+        assertThat(browserCommand("Windows 11", Map.of()))
+                .startsWith("rundll32")
+                .endsWith("a b.html");
+        assertThat(browserCommand("Linux", Map.of("DISPLAY", ":0")))
                 .containsExactly("xdg-open", "a b.html");
-        assertThat(command("Linux", Map.of())).isEmpty();
+        assertThat(browserCommand("Linux", Map.of())).isEmpty();
         assertThat(new Browser.OfSystem("Linux", Map.of()).open(page)).isFalse();
     }
 
-    private static List<String> command(String system, Map<String, String> environment) {
-        return new Browser.OfSystem(system, environment).command("a b.html");
+    private static List<String> browserCommand(String system, Map<String, String> environment) {
+        return new Browser.OfSystem(system, environment).openCommand("a b.html");
     }
 }

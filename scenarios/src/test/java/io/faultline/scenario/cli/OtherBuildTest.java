@@ -55,7 +55,7 @@ class OtherBuildTest {
         }
     }
 
-    private Cli faultline(String command, String... options) {
+    private Cli runCommand(String command, String... options) {
         return Cli.run(
                 Stream.concat(Stream.of(command, pathOf("build.yaml")), Stream.of(options))
                         .toArray(String[]::new));
@@ -66,11 +66,12 @@ class OtherBuildTest {
     }
 
     private void search() {
-        assertThat(faultline("search", "--seeds", "1", "--out", pathOf("results")).code()).isZero();
+        assertThat(runCommand("search", "--seeds", "1", "--out", pathOf("results")).code())
+                .isZero();
     }
 
     private Cli resume() {
-        return faultline("search", "--seeds", "1", "--resume", pathOf("results"));
+        return runCommand("search", "--seeds", "1", "--resume", pathOf("results"));
     }
 
     private static void assertRefused(Cli command, String reason) {
@@ -84,7 +85,7 @@ class OtherBuildTest {
         writeStoreSource("broken");
         assertRefused(resume(), "Store.java has changed");
         assertRefused(
-                faultline(
+                runCommand(
                         "search",
                         "--seeds",
                         "1",
@@ -115,18 +116,18 @@ class OtherBuildTest {
     @Test
     void aSweepRefusesRunsOfAnotherBuild() throws IOException {
         var vary = "--vary=phases.chaos=1s,2s";
-        assertThat(faultline("sweep", vary, "--repeat", "1", "--out", pathOf("results")).code())
+        assertThat(runCommand("sweep", vary, "--repeat", "1", "--out", pathOf("results")).code())
                 .isZero();
         writeStoreSource("broken");
         assertRefused(
-                faultline("sweep", vary, "--repeat", "1", "--resume", pathOf("results")),
+                runCommand("sweep", vary, "--repeat", "1", "--resume", pathOf("results")),
                 "Store.java has changed");
     }
 
     @Test
     void replayExplainAndShrinkNameWhatHasChanged() throws IOException {
         writeStoreSource("broken");
-        assertThat(faultline("run", "--out", pathOf("results")).code()).isOne();
+        assertThat(runCommand("run", "--out", pathOf("results")).code()).isOne();
         writeStoreSource("sound");
         for (var command : new String[] {"replay", "explain", "shrink"}) {
             var again = Cli.run(command, pathOf("results"));

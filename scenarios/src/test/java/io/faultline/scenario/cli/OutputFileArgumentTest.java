@@ -30,19 +30,20 @@ class OutputFileArgumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"})
     void pathsThatNameStandardOutputWriteToThatStream(String name) throws IOException {
-        assertThat(new OutputFileArgument(Path.of(name)).writer(OUT, ERR)).containsSame(OUT);
+        assertThat(new OutputFileArgument(Path.of(name)).standardStreamWriter(OUT, ERR))
+                .containsSame(OUT);
     }
 
     @Test
     void aSymbolicLinkToStandardErrorWritesToThatStream() throws IOException {
         var link = Files.createSymbolicLink(folder.resolve("log"), Path.of("/dev/stderr"));
-        assertThat(new OutputFileArgument(link).writer(OUT, ERR)).containsSame(ERR);
+        assertThat(new OutputFileArgument(link).standardStreamWriter(OUT, ERR)).containsSame(ERR);
     }
 
     @Test
     void aRegularFileIsOverwritten() throws IOException {
         var file = Files.writeString(folder.resolve("junit.xml"), "something longer");
-        assertThat(new OutputFileArgument(file).writer(OUT, ERR)).isEmpty();
+        assertThat(new OutputFileArgument(file).standardStreamWriter(OUT, ERR)).isEmpty();
         new OutputFileArgument(file).write("text");
         assertThat(file).hasContent("text");
     }

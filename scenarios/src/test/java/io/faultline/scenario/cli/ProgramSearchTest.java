@@ -81,13 +81,13 @@ class ProgramSearchTest {
         return type.getName().replace("$", "$$");
     }
 
-    private void write(int period, String chaos, String killed) throws IOException {
+    private void writeScenario(int period, String chaos, String killed) throws IOException {
         Files.writeString(
                 folder.resolve("workers.yaml"),
                 SCENARIO.formatted(escapedClassName(Server.class), period, chaos, killed));
     }
 
-    private static String role(Class<? extends OwnRole> type) {
+    private static String roleYaml(Class<? extends OwnRole> type) {
         return "{ role: \"" + escapedClassName(type) + "\" }";
     }
 
@@ -107,7 +107,7 @@ class ProgramSearchTest {
 
     @Test
     void aFailureThatAFreshJvmDoesNotReproduceIsReportedAsSuch() throws IOException {
-        write(1000, "1s", role(Warm.class));
+        writeScenario(1000, "1s", roleYaml(Warm.class));
         // Of so many runs, two share one of the few JVMs that the tests have.
         var search = search("--out", "--seeds", "1..8", "--stop-on", "first");
         assertThat(search.out()).contains("not repeatable", "the rerun in a fresh JVM diverged");
@@ -116,7 +116,7 @@ class ProgramSearchTest {
 
     @Test
     void aFailureThatAFreshJvmReproducesIsAViolation() throws IOException {
-        write(1000, "1s", "[server]");
+        writeScenario(1000, "1s", "[server]");
         var search = search("--out", "--seeds", "1..2");
         assertThat(search.out())
                 .contains("2 × violated", "seeds:     1..2", "was rerun in a fresh JVM");
@@ -125,7 +125,7 @@ class ProgramSearchTest {
 
     @Test
     void aSeedThatTakesTooLongIsInconclusiveAndRunsAgainOnResume() throws IOException {
-        write(1, "1000d", "{ role: coordinator }");
+        writeScenario(1, "1000d", "{ role: coordinator }");
         var search = search("--out", "--seeds", "1", "--run-timeout", "200ms");
         assertThat(search.out()).contains("did not finish within 200", "raise --run-timeout");
         assertThat(search.code()).isEqualTo(Exit.NOTHING);
@@ -138,7 +138,7 @@ class ProgramSearchTest {
     @Tag("slow")
     @Tag("programs")
     void aRunWhoseWorkerIsKilledIsRepeatedAtOnceAndThenOnResume() throws IOException {
-        write(1000, "1s", role(Killer.class));
+        writeScenario(1000, "1s", roleYaml(Killer.class));
         Files.writeString(Killer.KILLS_LEFT_FILE, "4");
         var search = search("--out", "--seeds", "1");
         assertThat(search.out()).contains("it was killed");
@@ -149,7 +149,7 @@ class ProgramSearchTest {
 
     @Test
     void replayShowsLogLinesOfEveryLevel() throws IOException {
-        write(1000, "1s", "[server]");
+        writeScenario(1000, "1s", "[server]");
         assertThat(
                         Cli.run(
                                         "replay",

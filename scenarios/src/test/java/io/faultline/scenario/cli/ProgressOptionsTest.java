@@ -21,12 +21,12 @@ import java.util.stream.LongStream;
 @Isolated("It sets a property of the whole JVM.")
 class ProgressOptionsTest {
 
-    private static final String TERMINAL = "faultline.terminal";
+    private static final String TERMINAL_PROPERTY = "faultline.terminal";
     private static final HowFar HALFWAY = HowFar.of(1, 2, "half", "{}");
 
     @AfterEach
     void forget() {
-        System.clearProperty(TERMINAL);
+        System.clearProperty(TERMINAL_PROPERTY);
     }
 
     @ParameterizedTest
@@ -39,7 +39,7 @@ class ProgressOptionsTest {
     })
     void aProgressBarIsShownOnlyOnACapableTerminalOutsideCi(
             String terminal, String kind, String buildServer, ProgressStyle gauge) {
-        System.setProperty(TERMINAL, terminal);
+        System.setProperty(TERMINAL_PROPERTY, terminal);
         var environment =
                 buildServer == null
                         ? Map.of("TERM", kind)
@@ -50,7 +50,7 @@ class ProgressOptionsTest {
     @ParameterizedTest
     @CsvSource({"PLAIN, PLAIN", "JSON, JSON", "NONE, NONE"})
     void anExplicitProgressStyleOverridesTerminalDetection(Form form, ProgressStyle gauge) {
-        System.setProperty(TERMINAL, "true");
+        System.setProperty(TERMINAL_PROPERTY, "true");
         assertThat(form.style(new Terminal(Map.of("TERM", "xterm")))).isEqualTo(gauge);
     }
 
@@ -81,13 +81,13 @@ class ProgressOptionsTest {
 
     @Test
     void aDumbTerminalHasNoColours() {
-        assertThat(new Terminal(Map.of("TERM", "dumb")).colours()).isEqualTo(Ansi.OFF);
-        assertThat(new Terminal(Map.of("TERM", "xterm")).colours()).isEqualTo(Ansi.AUTO);
+        assertThat(new Terminal(Map.of("TERM", "dumb")).ansiMode()).isEqualTo(Ansi.OFF);
+        assertThat(new Terminal(Map.of("TERM", "xterm")).ansiMode()).isEqualTo(Ansi.AUTO);
     }
 
     private static List<Long> secondsWithOutput(ProgressStyle gauge) {
         return LongStream.rangeClosed(1, 1000)
-                .filter(second -> !gauge.text(HALFWAY, second).isEmpty())
+                .filter(second -> !gauge.formatProgress(HALFWAY, second).isEmpty())
                 .boxed()
                 .toList();
     }

@@ -126,12 +126,12 @@ class ReferencePagesTest {
             })
     @Tag("slow")
     @Tag("commands")
-    void aPageCanBeReadOnAnyScreen(String name) {
+    void aPageIsReadableOnAWideLightAndANarrowDarkScreen(String name) {
         var page = folder.resolve("out").resolve(name);
         for (int width : new int[] {1280, 390}) {
             try (var tab = browser.open(page, width, width == 390)) {
-                assertThat(tab.errors()).as("at %d", width).isEmpty();
-                assertThat(tab.requests()).as("at %d", width).isEmpty();
+                assertThat(tab.consoleErrors()).as("at %d", width).isEmpty();
+                assertThat(tab.requestedUrls()).as("at %d", width).isEmpty();
                 assertThat(tab.clippedElements()).as("at %d", width).isEmpty();
                 assertThat(tab.lowContrastTexts()).as("at %d", width).isEmpty();
             }

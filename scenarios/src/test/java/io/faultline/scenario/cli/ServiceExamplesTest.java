@@ -15,8 +15,8 @@ import java.nio.file.Path;
 @Tag("systems")
 class ServiceExamplesTest {
 
-    private static final int BUG_SEEDS = 30;
-    private static final int FIX_SEEDS = Integer.getInteger("examples.seeds", 2);
+    private static final int SEED_COUNT_WITH_BUG = 30;
+    private static final int SEED_COUNT_WITH_FIX = Integer.getInteger("examples.seeds", 2);
 
     @TempDir private Path out;
 
@@ -28,11 +28,11 @@ class ServiceExamplesTest {
         "redis-lock, linearizable, 1"
     })
     void aSearchFindsTheBugAndIsCleanWithTheFix(String example, String check, int first) {
-        var bug = search(example, first, BUG_SEEDS, "--stop-on=first");
+        var bug = search(example, first, SEED_COUNT_WITH_BUG, "--stop-on=first");
         assertThat(bug.code()).as(bug::toString).isEqualTo(1);
         assertThat(bug.out()).contains("violated (safety): " + check);
 
-        var fix = search(example, first, FIX_SEEDS, "--set=fixed=true");
+        var fix = search(example, first, SEED_COUNT_WITH_FIX, "--set=fixed=true");
         assertThat(fix.code()).as(fix::toString).isZero();
     }
 

@@ -32,7 +32,7 @@ final class ShellImage {
                     "sync");
 
     /// Listens on port 7000 until `SIGINT`, without any module.
-    static final String SERVER =
+    static final String SERVER_SCRIPT =
             """
             #!/bin/perl
             $| = 1;
@@ -50,28 +50,28 @@ final class ShellImage {
             other:x:80:80::/:/bin/sh
             """;
 
-    private static byte[] base;
+    private static byte[] baseLayerTar;
 
     private ShellImage() {}
 
     /// An image with one more layer.
     static TestImage imageWith(TestLayer layer) throws IOException {
-        return new TestImage().layer(base()).layer(layer);
+        return new TestImage().addLayer(baseLayerTar()).addLayer(layer);
     }
 
     /// The first layer, as a tar archive.
-    static synchronized byte[] base() throws IOException {
-        if (base == null) {
-            base =
+    static synchronized byte[] baseLayerTar() throws IOException {
+        if (baseLayerTar == null) {
+            baseLayerTar =
                     programs(TOOLS)
                             .symlink("bin/sh", "bash")
                             .file("etc/passwd", PASSWD)
                             .file("etc/group", "root:x:0:\napp:x:71:\nstaff:x:50:app\n")
                             .directory("tmp")
-                            .mode("1777")
-                            .tar();
+                            .withLastEntryMode("1777")
+                            .toTar();
         }
-        return base.clone();
+        return baseLayerTar.clone();
     }
 
     /// A layer with programs in `/bin`, and the libraries that they load.

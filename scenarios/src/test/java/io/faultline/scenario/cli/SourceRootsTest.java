@@ -15,13 +15,13 @@ import java.util.List;
 /// The launcher of a checkout builds after an edit of anything that the jars are made of.
 class SourceRootsTest {
 
-    private static final FileTime BEFORE = FileTime.fromMillis(1_000_000);
-    private static final FileTime BUILT = FileTime.fromMillis(2_000_000);
-    private static final FileTime AFTER = FileTime.fromMillis(3_000_000);
+    private static final FileTime BEFORE_BUILD = FileTime.fromMillis(1_000_000);
+    private static final FileTime BUILD_TIME = FileTime.fromMillis(2_000_000);
+    private static final FileTime AFTER_BUILD = FileTime.fromMillis(3_000_000);
 
     @TempDir private Path root;
 
-    private void create(String file, String text) throws IOException {
+    private void writeFile(String file, String text) throws IOException {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), text);
     }
@@ -29,38 +29,39 @@ class SourceRootsTest {
     /// `FAULTLINE_HAS_LOCK` makes the launcher end after it has decided and built.
     private boolean buildsAfterAnEditOf(String file) throws IOException {
         Files.deleteIfExists(root.resolve("target/faultline-build.ended"));
-        Files.setLastModifiedTime(root.resolve(file), AFTER);
+        Files.setLastModifiedTime(root.resolve(file), AFTER_BUILD);
         var launcher = new ProcessBuilder("sh", root.resolve("faultline").toString());
         launcher.environment().put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
         launcher.environment().put("FAULTLINE_HAS_LOCK", "true");
         try (var out = launcher.redirectErrorStream(true).start().getInputStream()) {
             return new String(out.readAllBytes(), StandardCharsets.UTF_8).contains("building");
         } finally {
-            Files.setLastModifiedTime(root.resolve(file), BEFORE);
+            Files.setLastModifiedTime(root.resolve(file), BEFORE_BUILD);
         }
     }
 
     @Test
     void anEditOfAnySourceButNotOfATestCausesABuild() throws Exception {
-        var sources = JarSources.samples();
+        var sources = JarSources.sampleSourceFiles();
         for (var file : sources) {
-            create(file, "");
+            writeFile(file, "");
         }
-        create(JarSources.TEST, "");
-        create("faultline", Files.readString(Path.of("../faultline")));
-        create("mvnw", "#!/bin/sh\n");
+        writeFile(JarSources.TEST_FILE, "");
+        writeFile("faultline", Files.readString(Path.of("../faultline")));
+        writeFile("mvnw", "#!/bin/sh\n");
         assertThat(root.resolve("mvnw").toFile().setExecutable(true)).isTrue();
-        create("target/faultline-build.log", "");
-        create("scenarios/target/faultline.jar", "");
+        writeFile("target/faultline-build.log", "");
+        writeFile("scenarios/target/faultline.jar", "");
         try (var all = Files.walk(root)) {
             for (var file : all.toList()) {
-                Files.setLastModifiedTime(file, file.endsWith("faultline.jar") ? BUILT : BEFORE);
+                Files.setLastModifiedTime(
+                        file, file.endsWith("faultline.jar") ? BUILD_TIME : BEFORE_BUILD);
             }
         }
         for (var file : sources) {
             assertThat(buildsAfterAnEditOf(file)).as(file).isTrue();
         }
-        assertThat(buildsAfterAnEditOf(JarSources.TEST)).isFalse();
+        assertThat(buildsAfterAnEditOf(JarSources.TEST_FILE)).isFalse();
     }
 
     @Test
@@ -77,7 +78,7 @@ class SourceRootsTest {
                 List.of(list.replace('\\', '/').split("', '")).stream()
                         .map(it -> root.getFileSystem().getPathMatcher("glob:" + it + "{,/**}"))
                         .toList();
-        assertThat(JarSources.samples())
+        assertThat(JarSources.sampleSourceFiles())
                 .allMatch(file -> patterns.stream().anyMatch(it -> it.matches(Path.of(file))));
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 /// only where somebody says so.
 class StrictTest {
 
-    private static final String PAUSED =
+    private static final String PAUSE_SCENARIO =
             """
             apiVersion: faultline/v2
             name: paused
@@ -34,7 +34,7 @@ class StrictTest {
 
     @BeforeEach
     void write() throws IOException {
-        file = Files.writeString(folder.resolve("paused.yaml"), PAUSED).toString();
+        file = Files.writeString(folder.resolve("paused.yaml"), PAUSE_SCENARIO).toString();
     }
 
     private Cli run(String... more) {

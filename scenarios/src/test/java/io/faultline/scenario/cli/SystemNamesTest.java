@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// With a preset, commands use the system's setting names, and `tune`'s advice passes `lint`.
 class SystemNamesTest {
 
-    private static final String STALLING =
+    private static final String STALLING_SCENARIO =
             """
             apiVersion: faultline/v2
             name: stalling
@@ -29,11 +29,12 @@ class SystemNamesTest {
 
     @TempDir private Path folder;
 
-    private String file(String preset) throws IOException {
-        return Files.writeString(folder.resolve("s.yaml"), STALLING.formatted(preset)).toString();
+    private String writeScenario(String preset) throws IOException {
+        return Files.writeString(folder.resolve("s.yaml"), STALLING_SCENARIO.formatted(preset))
+                .toString();
     }
 
-    private Cli campaign(String command, String file, String... more) {
+    private Cli runCampaign(String command, String file, String... more) {
         var first =
                 Stream.of(
                         command, file, "--repeat", "3", "--out", folder.resolve("out").toString());
@@ -58,7 +59,7 @@ class SystemNamesTest {
                 "\n    kind: kafka-brokers"
             })
     void tuneVariesTheSystemsSettingsAndWritesThemIntoThePreset(String preset) throws IOException {
-        var tune = campaign("tune", file(preset));
+        var tune = runCampaign("tune", writeScenario(preset));
         assertThat(tune.out())
                 .startsWith("BETTER")
                 .contains("broker.session.timeout.ms=18000")
@@ -71,7 +72,11 @@ class SystemNamesTest {
     @Test
     void tuneVariesTheSystemsSettingInsteadOfOneThatIsDerivedFromIt() throws IOException {
         var tune =
-                campaign("tune", file("kafka-brokers"), "--vary", "protocol.detector.suspect=18s");
+                runCampaign(
+                        "tune",
+                        writeScenario("kafka-brokers"),
+                        "--vary",
+                        "protocol.detector.suspect=18s");
         assertThat(tune.err())
                 .contains("from broker.session.timeout.ms, so the latter is varied instead");
         assertThat(tune.out())
@@ -82,11 +87,11 @@ class SystemNamesTest {
 
     /// A heartbeat is rarely old enough to exceed 13999 ms, so few seeds cannot show it.
     @Test
-    void tunePassesOverSettingsThatLintRejects() throws IOException {
+    void tuneSkipsSettingsThatLintRejects() throws IOException {
         var tune =
-                campaign(
+                runCampaign(
                         "tune",
-                        file("kafka-brokers"),
+                        writeScenario("kafka-brokers"),
                         "--vary",
                         "broker.session.timeout.ms=13999,15000");
         assertThat(tune.out())
@@ -98,8 +103,11 @@ class SystemNamesTest {
     @Test
     void tuneNamesAContradictionThatItsSettingsCannotRemove() throws IOException {
         var tune =
-                campaign(
-                        "tune", file("kafka-brokers"), "--vary", "broker.session.timeout.ms=10000");
+                runCampaign(
+                        "tune",
+                        writeScenario("kafka-brokers"),
+                        "--vary",
+                        "broker.session.timeout.ms=10000");
         assertThat(tune.out())
                 .startsWith("TODAY")
                 .containsPattern("still to fix .*pause-taken-for-death");
@@ -107,7 +115,9 @@ class SystemNamesTest {
 
     @Test
     void tuneShowsTheCurrentValueOfASystemsSettingAsANumber() throws IOException {
-        var tune = campaign("tune", file("consul"), "--vary", "gossip_lan.suspicion_mult=3,6");
+        var tune =
+                runCampaign(
+                        "tune", writeScenario("consul"), "--vary", "gossip_lan.suspicion_mult=3,6");
         assertThat(tune.out()).containsPattern("current +4 ");
     }
 
@@ -119,17 +129,19 @@ class SystemNamesTest {
                 "sessionTimeout"
             })
     void setAndSweepAcceptTheSystemsNames(String name) throws IOException {
-        var file = file("{ kind: kafka-brokers, sessionTimeout: 10s }");
+        var file = writeScenario("{ kind: kafka-brokers, sessionTimeout: 10s }");
         assertThat(Cli.run("lint", file).code()).isEqualTo(4);
         assertThat(Cli.run("lint", file, "--set", name + "=14000").code()).isZero();
-        assertThat(campaign("sweep", file, "--vary", name + "=around").code()).isZero();
+        assertThat(runCampaign("sweep", file, "--vary", name + "=around").code()).isZero();
         assertThat(Files.readString(folder.resolve("out/plan.ndjson")))
                 .contains("failure: 5s", "failure: 20s");
     }
 
     @Test
     void aMisspeltNameGetsAHint() throws IOException {
-        var sweep = campaign("sweep", file("consul"), "--vary", "gossip_lan.suspicion_mul=3,6");
+        var sweep =
+                runCampaign(
+                        "sweep", writeScenario("consul"), "--vary", "gossip_lan.suspicion_mul=3,6");
         assertThat(sweep.err()).contains("did you mean 'gossip_lan.suspicion_mult'?");
         assertThat(sweep.code()).isEqualTo(65);
     }

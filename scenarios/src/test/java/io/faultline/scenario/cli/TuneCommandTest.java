@@ -35,11 +35,12 @@ class TuneCommandTest {
             observe: { messages: false }
             """;
 
-    private static final String TUNE =
+    private static final String TUNE_COMMAND =
             "tune DIR/lossy.yaml --vary heartbeat=250ms,1s --vary suspect=2s,3s --vary"
                     + " failure=4s,9s --repeat 10 --confirm 20 --goal 'detection.latency p99<5s'";
 
-    private static final List<String> FILES = List.of("tune.json", "tune.html", "tuned.yaml");
+    private static final List<String> OUTPUT_FILES =
+            List.of("tune.json", "tune.html", "tuned.yaml");
 
     @TempDir private static Path folder;
     private static Cli tune;
@@ -47,7 +48,7 @@ class TuneCommandTest {
     @BeforeAll
     static void tune() throws IOException {
         Files.writeString(folder.resolve("lossy.yaml"), SCENARIO);
-        tune = run(TUNE + " --jobs 2 --out DIR/tune --emit DIR/best.yaml");
+        tune = run(TUNE_COMMAND + " --jobs 2 --out DIR/tune --emit DIR/best.yaml");
     }
 
     private static Cli run(String line) {
@@ -98,13 +99,13 @@ class TuneCommandTest {
         Files.copy(folder.resolve("tune/plan.ndjson"), cut.resolve("plan.ndjson"));
         var runs = Files.readString(folder.resolve("tune/runs.ndjson"));
         Files.writeString(cut.resolve("runs.ndjson"), runs.substring(0, runs.length() / 3));
-        var begun = run(TUNE + " --out DIR/cut");
+        var begun = run(TUNE_COMMAND + " --out DIR/cut");
         assertThat(begun.code()).isEqualTo(64);
         assertThat(begun.err()).contains("contains an unfinished tuning");
 
-        var again = run(TUNE + " --jobs 1 --resume DIR/cut");
+        var again = run(TUNE_COMMAND + " --jobs 1 --resume DIR/cut");
         assertThat(again.out()).isEqualTo(tune.out());
-        for (var name : FILES) {
+        for (var name : OUTPUT_FILES) {
             assertThat(cut.resolve(name)).hasSameBinaryContentAs(folder.resolve("tune/" + name));
         }
     }
@@ -112,7 +113,7 @@ class TuneCommandTest {
     /// What is given up early would not have been chosen.
     @Test
     void aThoroughTuningChoosesTheSameSettingsWithoutEarlyStopping() throws IOException {
-        var thorough = run(TUNE + " --thorough --out DIR/thorough --json");
+        var thorough = run(TUNE_COMMAND + " --thorough --out DIR/thorough --json");
         assertThat(thorough.out()).contains("\"verdict\": \"better\"").doesNotContain("givenUp");
         assertThat(Files.readString(folder.resolve("tune/tune.json"))).contains("\"givenUp\"");
         assertThat(folder.resolve("thorough/tuned.yaml"))

@@ -45,7 +45,7 @@ class TuneProgramsTest {
 
     private static final String PING = "PING\r\n";
 
-    private static final String NO_EARLY_FAILOVER =
+    private static final String NO_EARLY_FAILOVER_GOAL =
             "lines.printed{line:/^failover/,node:client}<=1";
 
     @TempDir private Path folder;
@@ -101,7 +101,7 @@ class TuneProgramsTest {
         Files.writeString(folder.resolve("s.yaml"), SCENARIO);
     }
 
-    private Cli cli(String command, String out, String... options) {
+    private Cli runCommand(String command, String out, String... options) {
         var first = Stream.of(command, path("s.yaml"), "--out", path(out));
         return Cli.run(Stream.concat(first, Stream.of(options)).toArray(String[]::new));
     }
@@ -115,10 +115,12 @@ class TuneProgramsTest {
     }
 
     @Test
-    void aTimeoutWithoutValuesGetsThemFromTheLatenciesOfItsAttempts() throws IOException {
+    void tuneDerivesMissingTimeoutValuesFromTheLatenciesOfAttempts() throws IOException {
         Files.writeString(folder.resolve("s.yaml"), SCENARIO.replace("for: 700ms", "for: 70ms"));
 
-        var tuned = cli("tune", "derived", "--vary", "timeout", "--repeat", "2", "--confirm", "2");
+        var tuned =
+                runCommand(
+                        "tune", "derived", "--vary", "timeout", "--repeat", "2", "--confirm", "2");
 
         assertThat(tuned.out())
                 .contains("2 fresh seeds cannot show a significant difference; use --confirm ")
@@ -131,7 +133,7 @@ class TuneProgramsTest {
 
     @Test
     void varyingASettingOtherThanATimeoutRequiresExplicitValues() {
-        var refused = cli("tune", "refused", "--vary", "name");
+        var refused = runCommand("tune", "refused", "--vary", "name");
 
         assertThat(refused.code()).isEqualTo(64);
         assertThat(refused.err()).contains("name is 'failover'", "--vary name=A,B,C");
@@ -157,7 +159,7 @@ class TuneProgramsTest {
     void aRunReportsItsCallsAndAThresholdCatchesTheOutage() throws IOException {
         writeThreshold("success.gap: [max<2s]");
 
-        var slow = cli("run", "slow");
+        var slow = runCommand("run", "slow");
 
         assertThat(slow.code()).as(slow.out() + slow.err()).isEqualTo(4);
         assertThat(slow.out())
@@ -170,7 +172,7 @@ class TuneProgramsTest {
         assertThat(folder.resolve("slow/report.html"))
                 .content()
                 .contains("client.latency{operation:add}");
-        assertThat(cli("run", "fast", "--set", "timeout=1000").code()).isZero();
+        assertThat(runCommand("run", "fast", "--set", "timeout=1000").code()).isZero();
         assertThat(Cli.run("compare", path("slow"), path("fast")).out())
                 .containsPattern("success.gap max +4\\.1\\d*s +1\\.1\\d*s");
     }
@@ -181,7 +183,7 @@ class TuneProgramsTest {
             throws IOException {
         writeThreshold("\"%s{operation:read}\": [\"%s\"]".formatted(metric, condition));
 
-        var run = cli("run", "out");
+        var run = runCommand("run", "out");
 
         assertThat(run.code()).as(run.out() + run.err()).isEqualTo(2);
         assertThat(run.out()).contains("to measure");
@@ -201,7 +203,7 @@ class TuneProgramsTest {
             throws IOException {
         writeThreshold(line);
 
-        var run = cli("run", "out");
+        var run = runCommand("run", "out");
 
         assertThat(run.code()).isEqualTo(65);
         assertThat(run.err()).contains("s.yaml:13:", message);
@@ -211,18 +213,26 @@ class TuneProgramsTest {
     void anErrorInAProgramIsNotBlamedOnItsThresholds() throws IOException {
         writeThreshold("success.gap: [max<2s]");
 
-        assertThat(cli("run", "out", "--set", "programs.client.starts=soon").err())
+        assertThat(runCommand("run", "out", "--set", "programs.client.starts=soon").err())
                 .contains("soon")
                 .doesNotContain("success.gap");
     }
 
     @Test
     void tuneRejectsMissingOrInvalidOptionsBeforeAnyRun() {
-        assertThat(cli("tune", "out").err()).contains("--vary timeout=around");
-        assertThat(cli("tune", "out", "--vary", "timeout=around", "--minimise", "mistakes").err())
+        assertThat(runCommand("tune", "out").err()).contains("--vary timeout=around");
+        assertThat(
+                        runCommand(
+                                        "tune",
+                                        "out",
+                                        "--vary",
+                                        "timeout=around",
+                                        "--minimise",
+                                        "mistakes")
+                                .err())
                 .contains("'false.failures' is not measured for programs");
         assertThat(
-                        cli(
+                        runCommand(
                                         "tune",
                                         "out",
                                         "--vary",
@@ -249,13 +259,13 @@ class TuneProgramsTest {
     @Tag("programs")
     void tuneChoosesTheShortestTimeoutThatOutlastsThePause() throws IOException {
         var tune =
-                cli(
+                runCommand(
                         "tune",
                         "out",
                         "--vary",
                         "timeout=oops,250,1000,2000",
                         "--goal",
-                        NO_EARLY_FAILOVER);
+                        NO_EARLY_FAILOVER_GOAL);
 
         assertThat(tune.out())
                 .as(tune.err())
@@ -279,7 +289,7 @@ class TuneProgramsTest {
         var silent = "programs.client.main=" + escapedClassName(Server.class);
 
         var tune =
-                cli(
+                runCommand(
                         "tune",
                         "out",
                         "--set",
@@ -299,9 +309,16 @@ class TuneProgramsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aSweepShowsTheGapOfEachTimeout() throws IOException {
+    void aSweepReportsTheGapBetweenSuccessesForEachTimeout() throws IOException {
         var sweep =
-                cli("sweep", "out", "--vary", "timeout=1000,3000", "--repeat", "3", "--samples");
+                runCommand(
+                        "sweep",
+                        "out",
+                        "--vary",
+                        "timeout=1000,3000",
+                        "--repeat",
+                        "3",
+                        "--samples");
 
         assertThat(sweep.code()).as(sweep.err()).isZero();
         assertThat(folder.resolve("out/runs.csv")).content().contains("success.gap max");
@@ -313,10 +330,11 @@ class TuneProgramsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void anOutageAbortsTheRunAndACallInFlightDoesNot() throws IOException {
+    void abortOnFailIsTriggeredByAnOutageButNotByACallInFlight() throws IOException {
         writeThreshold("requests.failed: [{ threshold: \"=0\", abortOnFail: true }]");
 
-        assertThat(cli("run", "out", "--set", "timeout=1500").out()).contains("aborted at 7.000s");
+        assertThat(runCommand("run", "out", "--set", "timeout=1500").out())
+                .contains("aborted at 7.000s");
     }
 
     /// The command of docs/guide/client-metrics.md.

@@ -68,7 +68,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void anchorsAndAliasesStay() throws IOException {
+    void yamlAnchorsAndAliasesArePreserved() throws IOException {
         var old =
                 V1_SCENARIO
                         .replace("chaos: 20s, quiet: 10s", "chaos: &long 20s, quiet: *long")
@@ -82,7 +82,7 @@ class UpgradeCommandTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void theFileKeepsItsMode() throws IOException {
+    void theFileKeepsItsPermissions() throws IOException {
         var mode = PosixFilePermissions.fromString("rw-r-----");
         Files.setPosixFilePermissions(file, mode);
 

@@ -50,7 +50,7 @@ class VersionGuardTest {
         Files.writeString(file, new VersionStamp(List.of(version)).applyTo(Files.readString(file)));
     }
 
-    private List<String> contents(String results) throws IOException {
+    private List<String> listFiles(String results) throws IOException {
         try (Stream<Path> files = Files.list(folder.resolve(results))) {
             return files.map(Path::toString).sorted().toList();
         }
@@ -71,13 +71,13 @@ class VersionGuardTest {
         var line = command.endsWith("..") ? command : command + " ";
         run(line + "2 --out DIR/old");
         fakePlanVersion("old/" + plan, "1+aaaaaaaaaaaa");
-        var before = contents("old");
+        var before = listFiles("old");
         var refused = run(line + "4 --resume DIR/old");
         assertThat(refused.code()).isEqualTo(64);
         assertThat(refused.err())
                 .contains("come from faultline 1+aaaaaaaaaaaa, but this is faultline development")
                 .contains("--mix-versions");
-        assertThat(contents("old")).isEqualTo(before);
+        assertThat(listFiles("old")).isEqualTo(before);
 
         var mixed = run(line + "4 --resume DIR/old --mix-versions");
         assertThat(mixed.code()).isLessThan(64);

@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
 /// What the build writes down of its sources.
 class VersionTest {
 
-    private static final Path SCRIPT = Path.of("../.mvn/Commit.java");
+    private static final Path COMMIT_SCRIPT = Path.of("../.mvn/Commit.java");
 
     @TempDir private Path folder;
     private Path root;
@@ -33,7 +33,7 @@ class VersionTest {
         Files.writeString(root.resolve("README"), "a project");
     }
 
-    private void git(String... arguments) throws Exception {
+    private void runGit(String... arguments) throws Exception {
         var command =
                 Stream.concat(
                                 Stream.of("git", "-c", "user.name=a", "-c", "user.email=a@b"),
@@ -45,12 +45,18 @@ class VersionTest {
         assertThat(made.waitFor()).as(text).isZero();
     }
 
-    private String commit(Path sources) throws Exception {
+    private String versionOf(Path sources) throws Exception {
         var classes = Files.createDirectories(folder.resolve("classes"));
         if (!Files.exists(classes.resolve("Commit.class"))) {
             int code =
                     ToolProvider.getSystemJavaCompiler()
-                            .run(null, null, null, "-d", classes.toString(), SCRIPT.toString());
+                            .run(
+                                    null,
+                                    null,
+                                    null,
+                                    "-d",
+                                    classes.toString(),
+                                    COMMIT_SCRIPT.toString());
             assertThat(code).isZero();
         }
         try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
@@ -64,34 +70,34 @@ class VersionTest {
 
     @Test
     void theVersionIsTheCommitAndIsMarkedDirtyIfSourcesDiffer() throws Exception {
-        git("init", "--quiet");
-        git("add", "--all");
-        git("commit", "--quiet", "--message", "a");
-        var clean = commit(root);
+        runGit("init", "--quiet");
+        runGit("add", "--all");
+        runGit("commit", "--quiet", "--message", "a");
+        var clean = versionOf(root);
         assertThat(clean).matches("[0-9a-f]{12}");
         Files.writeString(root.resolve("README"), "not built");
-        assertThat(commit(root)).isEqualTo(clean);
+        assertThat(versionOf(root)).isEqualTo(clean);
         Files.writeString(root.resolve("a/src/main/B.java"), "class B {}");
-        var dirty = commit(root);
+        var dirty = versionOf(root);
         assertThat(dirty).matches(clean + "-dirty\\.[0-9a-f]{12}");
         Files.writeString(root.resolve("a/src/main/B.java"), "class B { int b; }");
-        assertThat(commit(root)).startsWith(clean + "-dirty.").isNotEqualTo(dirty);
+        assertThat(versionOf(root)).startsWith(clean + "-dirty.").isNotEqualTo(dirty);
     }
 
     @Test
     void anEditOfAnySourceButNotOfATestChangesTheVersion() throws Exception {
-        git("init", "--quiet");
-        git("add", "--all");
-        git("commit", "--quiet", "--message", "a");
-        var clean = commit(root);
-        Files.createDirectories(root.resolve(JarSources.TEST).getParent());
-        Files.writeString(root.resolve(JarSources.TEST), "");
-        assertThat(commit(root)).isEqualTo(clean);
+        runGit("init", "--quiet");
+        runGit("add", "--all");
+        runGit("commit", "--quiet", "--message", "a");
+        var clean = versionOf(root);
+        Files.createDirectories(root.resolve(JarSources.TEST_FILE).getParent());
+        Files.writeString(root.resolve(JarSources.TEST_FILE), "");
+        assertThat(versionOf(root)).isEqualTo(clean);
         var versions = new ArrayList<>(List.of(clean));
-        for (var file : JarSources.samples()) {
+        for (var file : JarSources.sampleSourceFiles()) {
             Files.createDirectories(root.resolve(file).getParent());
             Files.writeString(root.resolve(file), "");
-            versions.add(commit(root));
+            versions.add(versionOf(root));
             Files.delete(root.resolve(file));
         }
         assertThat(versions).doesNotHaveDuplicates();
@@ -100,14 +106,14 @@ class VersionTest {
     /// Also in the folder of another repository, whose commit says nothing of it.
     @Test
     void withoutGitTheVersionIsAHashOfTheSources() throws Exception {
-        var sources = commit(root);
+        var sources = versionOf(root);
         assertThat(sources).matches("sources\\.[0-9a-f]{12}");
         var copy = Files.createDirectories(root.resolve("vendor/copy/a/src/main"));
         Files.copy(root.resolve("a/src/main/A.java"), copy.resolve("A.java"));
-        git("init", "--quiet");
-        git("add", "--all");
-        git("commit", "--quiet", "--message", "a");
-        assertThat(commit(root.resolve("vendor/copy"))).isEqualTo(sources);
+        runGit("init", "--quiet");
+        runGit("add", "--all");
+        runGit("commit", "--quiet", "--message", "a");
+        assertThat(versionOf(root.resolve("vendor/copy"))).isEqualTo(sources);
     }
 
     @Test

@@ -53,12 +53,12 @@ class ClientServersTest {
                     image: db.tar, environment: { MARIADB_ROOT_PASSWORD: r, MYSQL_USER: ann }             | ''            | MARIADB  | root      | r
                     image: mariadb, environment: { MYSQL_ROOT_PASSWORD: r, MYSQL_USER: ann, MYSQL_PASSWORD: a } | ', user: ann' | MARIADB | ann  | a
                     """)
-    void aSqlClientLogsInAsTheEnvironmentSays(
+    void aSqlClientUsesTheAccountFromTheServersEnvironment(
             String program, String client, ServiceKind kind, String user, String password) {
         var scenario = parse(program, client);
         var sql = scenario.clients().orElseThrow().clients().get("client").sql().orElseThrow();
 
-        assertThat(sql.kind(servers(scenario))).isEqualTo(kind);
+        assertThat(sql.serverKind(servers(scenario))).isEqualTo(kind);
         assertThat(sql.account(servers(scenario)))
                 .isEqualTo(new Account(user, Optional.ofNullable(password)));
     }
@@ -71,10 +71,11 @@ class ClientServersTest {
                     image: redis, command: [redis-server, --requirepass, a]                                     | REDIS   | default
                     image: mongo, environment: { MONGO_INITDB_ROOT_USERNAME: ann, MONGO_INITDB_ROOT_PASSWORD: a } | MONGODB | ann
                     """)
-    void redisAndMongoDbHaveTheirOwnSettings(String program, ServiceKind kind, String user) {
+    void redisAndMongoDbAccountsAreReadFromTheirOwnSettings(
+            String program, ServiceKind kind, String user) {
         assertThat(
                         servers(parse(program, ""))
-                                .account(
+                                .loginAccount(
                                         new NodeId("db"), kind, Optional.empty(), Optional.empty()))
                 .contains(new Account(user, Optional.of("a")));
     }

@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
 /// How `clients` is read, completed and written.
 class ClientSettingsTest {
 
-    private static final String SHOP =
+    private static final String SHOP_SCENARIO =
             """
             apiVersion: faultline/v2
             name: shop
@@ -43,7 +43,7 @@ class ClientSettingsTest {
 
     @Test
     void parametersAreFilledInAndPlaceholdersKept() {
-        var client = parse(SHOP, Map.of()).clients().orElseThrow().clients().get("orders");
+        var client = parse(SHOP_SCENARIO, Map.of()).clients().orElseThrow().clients().get("orders");
         assertThat(client.write().orElseThrow().json().orElseThrow().text())
                 .isEqualTo(
                         "{\"key\":\"$id\",\"item\":\"book\",\"price\":1.50,\"tags\":[null,\"$(key)x\"]}");
@@ -52,15 +52,15 @@ class ClientSettingsTest {
 
     @Test
     void aScenarioWithClientsSurvivesAWriteAndParseRoundTrip() {
-        var scenario = parse(SHOP, Map.of()).withoutParams();
+        var scenario = parse(SHOP_SCENARIO, Map.of()).withoutParams();
         assertThat(parse(ScenarioWriter.write(scenario), Map.of())).isEqualTo(scenario);
         assertThat(parse(ScenarioWriter.write(scenario.drawn()), Map.of()))
                 .isEqualTo(scenario.drawn());
     }
 
     @Test
-    void theSwarmSparesClientsAndStoredData() {
-        var scenario = parse(SHOP, Map.of());
+    void randomFaultsNeverTargetClientsOrStoredData() {
+        var scenario = parse(SHOP_SCENARIO, Map.of());
         var faults =
                 LongStream.range(0, 100)
                         .mapToObj(seed -> scenario.withSeed(seed).drawn().faults())
@@ -75,7 +75,8 @@ class ClientSettingsTest {
 
     @Test
     void aPlanBelowTheFaultLimitIncludesAFaultThatAffectsAnyHost() {
-        var scenario = parse(SHOP, Map.of("swarm.kinds", "[slow-disk, message-delay, pause]"));
+        var scenario =
+                parse(SHOP_SCENARIO, Map.of("swarm.kinds", "[slow-disk, message-delay, pause]"));
         for (int seed = 0; seed < 100; seed++) {
             var faults = scenario.withSeed(seed).drawn().faults();
             assertThat(faults).hasSizeLessThanOrEqualTo(6);
@@ -124,8 +125,8 @@ class ClientSettingsTest {
                     swarm: { faults: 6 }      | phases: { verify: 0s }       | verify must be at least 1s
                     """)
     void aMistakeIsReportedWithItsRemedy(String right, String wrong, String message) {
-        assertThat(SHOP).contains(right);
-        assertThatThrownBy(() -> parse(SHOP.replace(right, wrong), Map.of()))
+        assertThat(SHOP_SCENARIO).contains(right);
+        assertThatThrownBy(() -> parse(SHOP_SCENARIO.replace(right, wrong), Map.of()))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
     }

@@ -16,7 +16,8 @@ class ChangeConditionTest {
 
     private static final double SECOND = 1e9;
 
-    private static Answer answer(String condition, int pairs, double before, double after) {
+    private static Answer evaluateCondition(
+            String condition, int pairs, double before, double after) {
         var figure = new ComparedMetric("detection.latency p99");
         return ChangeCondition.parse(condition)
                 .evaluate(
@@ -49,7 +50,8 @@ class ChangeConditionTest {
     })
     void aChangeBeyondTheBoundIsARegressionOnlyIfSignificant(
             String condition, int pairs, double after, Answer answer) {
-        assertThat(answer(condition, pairs, 10 * SECOND, after * SECOND)).isEqualTo(answer);
+        assertThat(evaluateCondition(condition, pairs, 10 * SECOND, after * SECOND))
+                .isEqualTo(answer);
     }
 
     @Test

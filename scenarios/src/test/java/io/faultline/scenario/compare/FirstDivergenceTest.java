@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class FirstDivergenceTest {
 
     /// Three sentences, the last of which is said so often that some are left out.
-    private static StoredTimeline page(String log, String leftOut) {
+    private static StoredTimeline storedTimeline(String log, String leftOut) {
         return StoredTimeline.read(
                 """
                 {"end": 9000, "rows": [], "events": {
@@ -24,24 +24,25 @@ class FirstDivergenceTest {
 
     @Test
     void theFirstDifferingEventIsReported() {
-        var before = page("5 a 0 0 0 12\\n1 a 1 1 1 12\\n", "");
-        var after = page("5 a 0 0 0 12\\n1 b 1 1 1 12\\n", "");
+        var before = storedTimeline("5 a 0 0 0 12\\n1 a 1 1 1 12\\n", "");
+        var after = storedTimeline("5 a 0 0 0 12\\n1 b 1 1 1 12\\n", "");
 
         var fork = FirstDivergence.of(before, after);
         assertThat(fork.commonPrefixLength()).isEqualTo(1);
         assertThat(fork.baseEvents())
                 .containsExactly(
                         new Event(6, 20, "P12 is suspected", "P… is suspected", "coordinator"));
-        assertThat(fork.newEvents()).extracting(Event::nanos).containsExactly(21L);
+        assertThat(fork.newEvents()).extracting(Event::timeNanos).containsExactly(21L);
         assertThat(FirstDivergence.of(before, before).isIdentical()).isTrue();
     }
 
     @Test
     void eventsOmittedFromAShortenedReportAreNotADivergence() {
-        var whole = page("5 a 0 0 0 12\\n1 a 2 1 0 1\\n", "");
-        var shortened = page("5 a 0 0 0 12\\n", "1, \"again …\"");
+        var whole = storedTimeline("5 a 0 0 0 12\\n1 a 2 1 0 1\\n", "");
+        var shortened = storedTimeline("5 a 0 0 0 12\\n", "1, \"again …\"");
 
         assertThat(FirstDivergence.of(whole, shortened).isIdentical()).isTrue();
-        assertThat(FirstDivergence.of(whole, page("5 a 0 0 0 12\\n", "")).baseEvents()).hasSize(1);
+        assertThat(FirstDivergence.of(whole, storedTimeline("5 a 0 0 0 12\\n", "")).baseEvents())
+                .hasSize(1);
     }
 }

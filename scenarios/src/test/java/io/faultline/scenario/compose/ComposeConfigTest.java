@@ -58,7 +58,8 @@ class ComposeConfigTest {
                         problems);
 
         assertThat(problems.sorted()).isEmpty();
-        assertThat(ResolvedServices.of(project)).containsExactlyElementsOf(expected(name));
+        assertThat(ResolvedServices.linesOf(project))
+                .containsExactlyElementsOf(expectedLines(name));
     }
 
     @Tag("slow")
@@ -69,7 +70,7 @@ class ComposeConfigTest {
         var home =
                 new CondaEnvironments(
                                 BuildEnvironment.current(),
-                                UserCache.folder().resolve("conda"),
+                                UserCache.cacheDirectory().resolve("conda"),
                                 _ -> {})
                         .get("docker-compose", "")
                         .orElseThrow();
@@ -86,16 +87,16 @@ class ComposeConfigTest {
         command.environment().put("HOME", temporary.toString());
 
         var lines =
-                ResolvedServices.of(
+                ResolvedServices.linesOf(
                         new JsonMapper().readTree(command.start().getInputStream()), directory);
 
         if ("write".equals(System.getProperty("golden"))) {
             Files.write(directory.resolve("resolved.txt"), lines);
         }
-        assertThat(lines).isNotEmpty().containsExactlyElementsOf(expected(name));
+        assertThat(lines).isNotEmpty().containsExactlyElementsOf(expectedLines(name));
     }
 
-    private static List<String> expected(String name) throws IOException {
+    private static List<String> expectedLines(String name) throws IOException {
         return Files.readAllLines(PROJECTS.resolve(name).resolve("resolved.txt"));
     }
 }

@@ -25,10 +25,10 @@ import java.util.List;
 
 class ComposeProgramsTest {
 
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             "apiVersion: faultline/v2\nname: shop\nphases: { chaos: 1s }\n";
-    private static final String COMPOSE = "compose: compose.yaml\n";
-    private static final String SHOP =
+    private static final String COMPOSE_SETTING = "compose: compose.yaml\n";
+    private static final String SHOP_COMPOSE_FILE =
             """
             name: shop
             services:
@@ -64,7 +64,7 @@ class ComposeProgramsTest {
     void writeTheProject() throws IOException {
         Files.createDirectory(directory.resolve("static"));
         Files.createDirectory(directory.resolve("conf"));
-        write("compose.yaml", SHOP);
+        write("compose.yaml", SHOP_COMPOSE_FILE);
     }
 
     private Path write(String name, String text) throws IOException {
@@ -77,10 +77,10 @@ class ComposeProgramsTest {
 
     private Scenario parse(String text) throws IOException {
         return new ScenarioParser(Judge.VOCABULARY, it -> notes.add(stripDirectory(it)))
-                .parse(write("scenario.yaml", HEAD + text));
+                .parse(write("scenario.yaml", SCENARIO_HEADER + text));
     }
 
-    private Programs programs(String text) throws IOException {
+    private Programs parsePrograms(String text) throws IOException {
         return parse(text).programs().orElseThrow();
     }
 
@@ -126,7 +126,7 @@ class ComposeProgramsTest {
                     healthcheck: { test: [CMD-SHELL, ready], interval: 2s }
                 """;
 
-        assertThat(parse(COMPOSE)).isEqualTo(parse(written));
+        assertThat(parse(COMPOSE_SETTING)).isEqualTo(parse(written));
         assertThat(notes).isEmpty();
     }
 
@@ -141,17 +141,17 @@ class ComposeProgramsTest {
                   awaited: { image: a, restart: always }
                   web: { image: a, restart: always, depends_on: { awaited: { condition: service_completed_successfully } } }
                 """);
-        var programs = programs(COMPOSE);
+        var programs = parsePrograms(COMPOSE_SETTING);
 
-        assertThat(programs.hosts())
-                .filteredOn(it -> programs.restarts(it, 0))
+        assertThat(programs.expandName())
+                .filteredOn(it -> programs.restartsProgramOn(it, 0))
                 .containsExactly("web");
-        assertThat(programs.hosts()).allMatch(it -> programs.restarts(it, 1));
+        assertThat(programs.expandName()).allMatch(it -> programs.restartsProgramOn(it, 1));
     }
 
     @Test
     void theStoredScenarioNeedsNoComposeFile() throws IOException {
-        var scenario = parse(COMPOSE);
+        var scenario = parse(COMPOSE_SETTING);
         var stored = write("stored.yaml", ScenarioWriter.write(scenario));
         Files.delete(directory.resolve("compose.yaml"));
 
@@ -161,8 +161,8 @@ class ComposeProgramsTest {
     @Test
     void anEntryUnderProgramsOverridesItsService() throws IOException {
         var programs =
-                programs(
-                        COMPOSE
+                parsePrograms(
+                        COMPOSE_SETTING
                                 + """
                                 programs:
                                   web: { environment: { B: 3 }, command: [other], volumes: [/conf] }
@@ -179,14 +179,14 @@ class ComposeProgramsTest {
         var check = programs.resolvedSettings("my-db").healthcheck().orElseThrow();
         assertThat(check.interval()).hasSeconds(1);
         assertThat(check.test()).map(it -> it.text()).containsExactly("CMD-SHELL", "ready");
-        assertThat(programs.hosts()).containsExactly("web", "migrate", "my-db", "extra");
+        assertThat(programs.expandName()).containsExactly("web", "migrate", "my-db", "extra");
     }
 
     @Test
     void aBackingServiceOrAMainClassReplacesTheImage() throws IOException {
         var programs =
-                programs(
-                        COMPOSE
+                parsePrograms(
+                        COMPOSE_SETTING
                                 + "programs: { my-db: { service: postgres }, migrate: { main:"
                                 + " a.Migrate } }");
 
@@ -207,23 +207,25 @@ class ComposeProgramsTest {
 
     @Test
     void anExcludedServiceIsNotAwaitedButStillBuildsItsImage() throws IOException {
-        var programs = programs("compose: { files: [compose.yaml], exclude: [web, My_Db] }");
+        var programs = parsePrograms("compose: { files: [compose.yaml], exclude: [web, My_Db] }");
 
-        assertThat(programs.hosts()).containsExactly("migrate");
+        assertThat(programs.expandName()).containsExactly("migrate");
         assertThat(programs.resolvedSettings("migrate").dependencyNames()).isEmpty();
         assertThat(programs.resolvedSettings("migrate").image().orElseThrow().build())
                 .contains("docker compose -f compose.yaml build web");
     }
 
     @Test
-    void onlyASingleFileGetsItsOverrideFile() throws IOException {
+    void theOverrideFileAppliesToASingleComposeFileButNotToAList() throws IOException {
         write(
                 "compose.override.yaml",
                 "services: { mail: { image: mail }, admin: { image: admin, profiles: [tools] } }");
 
-        assertThat(programs(COMPOSE).hosts()).contains("mail").doesNotContain("admin");
-        assertThat(programs("compose: [compose.yaml]").hosts()).doesNotContain("mail");
-        assertThat(programs("compose: { files: compose.yaml, profiles: tools }").hosts())
+        assertThat(parsePrograms(COMPOSE_SETTING).expandName())
+                .contains("mail")
+                .doesNotContain("admin");
+        assertThat(parsePrograms("compose: [compose.yaml]").expandName()).doesNotContain("mail");
+        assertThat(parsePrograms("compose: { files: compose.yaml, profiles: tools }").expandName())
                 .contains("admin");
     }
 
@@ -239,7 +241,7 @@ class ComposeProgramsTest {
                         + "    tty: false");
 
         assertRefused(
-                COMPOSE,
+                COMPOSE_SETTING,
                 "compose.yaml:4:5: web.network_mode is not supported: each host has its own network"
                         + " stack; in the scenario, add 'web.network_mode' to compose.exclude");
         notes.clear();
@@ -251,7 +253,7 @@ class ComposeProgramsTest {
     }
 
     @Test
-    void writableMountsThatHostsWouldShareAreNamed() throws IOException {
+    void writableMountsThatHostsWouldShareAreReported() throws IOException {
         write(
                 "compose.yaml",
                 """
@@ -263,7 +265,8 @@ class ComposeProgramsTest {
                 volumes: { own: {}, data: {} }
                 """);
 
-        assertThat(programs(COMPOSE).hosts()).containsExactly("web", "worker", "cache1", "cache2");
+        assertThat(parsePrograms(COMPOSE_SETTING).expandName())
+                .containsExactly("web", "worker", "cache1", "cache2");
         assertThat(notes)
                 .map(it -> it.split(": ")[1])
                 .containsExactly(
@@ -294,10 +297,11 @@ class ComposeProgramsTest {
     @Test
     void anInvalidProgramIsReportedInTheComposeFile() throws IOException {
         write("compose.yaml", "services:\n  web: { image: web, working_dir: app }");
-        assertRefused(COMPOSE, "compose.yaml:2:");
+        assertRefused(COMPOSE_SETTING, "compose.yaml:2:");
 
         write("compose.yaml", "services:\n  a_b: { image: a }\n  a-b: { image: a }");
-        assertRefused(COMPOSE, "compose.yaml:3:3: the services 'a_b' and 'a-b' would both be");
+        assertRefused(
+                COMPOSE_SETTING, "compose.yaml:3:3: the services 'a_b' and 'a-b' would both be");
     }
 
     @ParameterizedTest

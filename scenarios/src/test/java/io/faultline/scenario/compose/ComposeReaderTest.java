@@ -114,7 +114,7 @@ class ComposeReaderTest {
         assertThat(project.services().getFirst().image()).isEqualTo("web:2");
         assertThat(project.services().getFirst().environment())
                 .isEqualTo(Map.of("TOKEN", "t", "A", ""));
-        assertThat(project.processVariables()).containsExactly("TAG", "TOKEN");
+        assertThat(project.variablesFromProcess()).containsExactly("TAG", "TOKEN");
         assertThat(project.unsetVariables())
                 .map(ComposeProject.UnsetVariable::name)
                 .containsExactly("NONE");

@@ -27,19 +27,19 @@ final class ResolvedServices {
         this.directory = directory;
     }
 
-    static List<String> of(ComposeProject project) {
+    static List<String> linesOf(ComposeProject project) {
         var resolved = new ResolvedServices(project.directory());
-        project.services().forEach(resolved::add);
+        project.services().forEach(resolved::addService);
         return List.copyOf(resolved.lines);
     }
 
-    static List<String> of(JsonNode config, Path directory) {
+    static List<String> linesOf(JsonNode config, Path directory) {
         var resolved = new ResolvedServices(directory);
-        config.path("services").propertyNames().forEach(it -> resolved.add(it, config));
+        config.path("services").propertyNames().forEach(it -> resolved.addService(it, config));
         return List.copyOf(resolved.lines);
     }
 
-    private BiConsumer<String, Object> printer(String service) {
+    private BiConsumer<String, Object> lineAdderFor(String service) {
         return (key, value) ->
                 lines.add(
                         "%s.%s: %s"
@@ -50,8 +50,8 @@ final class ResolvedServices {
                                 .replace("\t", "\\t"));
     }
 
-    private void add(ComposeService service) {
-        var out = printer(service.name());
+    private void addService(ComposeService service) {
+        var out = lineAdderFor(service.name());
         out.accept("image", service.image());
         service.build().ifPresent(it -> out.accept("build", it.context()));
         service.command().ifPresent(it -> out.accept("command", it));
@@ -59,7 +59,9 @@ final class ResolvedServices {
         service.user().ifPresent(it -> out.accept("user", it));
         service.workingDir().ifPresent(it -> out.accept("working_dir", it));
         service.stopSignal().ifPresent(it -> out.accept("stop_signal", it));
-        out.accept("lifetime", List.of(service.restart(), service.replicas(), service.hasInit()));
+        out.accept(
+                "lifetime",
+                List.of(service.restartPolicy(), service.replicas(), service.hasInit()));
         service.environment()
                 .forEach((name, value) -> out.accept("environment", name + "=" + value));
         service.aliases().forEach(it -> out.accept("alias", it));
@@ -90,23 +92,24 @@ final class ResolvedServices {
                 });
     }
 
-    private void add(String name, JsonNode config) {
-        var out = printer(name);
+    private void addService(String name, JsonNode config) {
+        var out = lineAdderFor(name);
         var service = config.path("services").path(name);
-        var built = (text(config.path("name")) + "-" + name).toLowerCase(Locale.ROOT);
-        out.accept("image", service.has("image") ? text(service.path("image")) : built);
-        present(service.path("build"), "context").ifPresent(it -> out.accept("build", text(it)));
+        var built = (unescapedText(config.path("name")) + "-" + name).toLowerCase(Locale.ROOT);
+        out.accept("image", service.has("image") ? unescapedText(service.path("image")) : built);
+        nonNullMember(service.path("build"), "context")
+                .ifPresent(it -> out.accept("build", unescapedText(it)));
         for (var key : List.of("command", "entrypoint")) {
-            present(service, key).ifPresent(it -> out.accept(key, texts(it)));
+            nonNullMember(service, key).ifPresent(it -> out.accept(key, unescapedTexts(it)));
         }
         for (var key : List.of("user", "working_dir", "stop_signal")) {
-            present(service, key).ifPresent(it -> out.accept(key, text(it)));
+            nonNullMember(service, key).ifPresent(it -> out.accept(key, unescapedText(it)));
         }
         var policy =
-                present(service.at("/deploy/restart_policy"), "condition")
+                nonNullMember(service.at("/deploy/restart_policy"), "condition")
                         .orElse(service.path("restart"));
         var restart =
-                switch (text(policy).split(":")[0]) {
+                switch (unescapedText(policy).split(":")[0]) {
                     case "", "no", "none" -> Restart.NEVER;
                     case "on-failure" -> Restart.ON_FAILURE;
                     default -> Restart.ALWAYS;
@@ -115,16 +118,20 @@ final class ResolvedServices {
         out.accept("lifetime", List.of(restart, replicas, service.path("init").asBoolean(false)));
         service.path("environment").properties().stream()
                 .filter(it -> !it.getValue().isNull())
-                .forEach(it -> out.accept("environment", it.getKey() + "=" + text(it.getValue())));
+                .forEach(it ->
+                        out.accept(
+                                "environment", it.getKey() + "=" + unescapedText(it.getValue())));
         service.path("depends_on").properties().stream()
                 .filter(it -> config.path("services").has(it.getKey()))
                 .forEach(it ->
                         out.accept(
                                 "depends_on",
-                                List.of(it.getKey(), text(it.getValue().path("condition")))));
+                                List.of(
+                                        it.getKey(),
+                                        unescapedText(it.getValue().path("condition")))));
         addNetwork(out, name, config.path("services"));
         addMounts(out, service, config);
-        present(service, "healthcheck").ifPresent(it -> addHealthcheck(out, it));
+        nonNullMember(service, "healthcheck").ifPresent(it -> addHealthcheck(out, it));
     }
 
     private static void addNetwork(BiConsumer<String, Object> out, String name, JsonNode services) {
@@ -132,11 +139,11 @@ final class ResolvedServices {
         var aliases =
                 new ArrayList<>(
                         List.of(
-                                text(service.path("container_name")),
-                                text(service.path("hostname"))));
-        service.path("networks").forEach(it -> aliases.addAll(texts(it.path("aliases"))));
+                                unescapedText(service.path("container_name")),
+                                unescapedText(service.path("hostname"))));
+        service.path("networks").forEach(it -> aliases.addAll(unescapedTexts(it.path("aliases"))));
         services.valueStream()
-                .flatMap(it -> texts(it.path("links")).stream())
+                .flatMap(it -> unescapedTexts(it.path("links")).stream())
                 .map(it -> List.of(it.split(":")))
                 .filter(it -> it.getFirst().equals(name))
                 .forEach(it -> aliases.add(it.getLast()));
@@ -146,10 +153,10 @@ final class ResolvedServices {
             out.accept(
                     "port",
                     Stream.of("published", "target", "protocol")
-                            .map(it -> text(port.path(it)))
+                            .map(it -> unescapedText(port.path(it)))
                             .toList());
         }
-        for (var port : texts(service.path("expose"))) {
+        for (var port : unescapedTexts(service.path("expose"))) {
             var parts = (port + "/tcp").split("/");
             out.accept("port", List.of("", parts[0], parts[1]));
         }
@@ -161,21 +168,31 @@ final class ResolvedServices {
             out.accept(
                     "mount",
                     List.of(
-                            text(volume.path("type")).toUpperCase(Locale.ROOT),
-                            Path.of(text(volume.path("source"))),
-                            text(volume.path("target")),
+                            unescapedText(volume.path("type")).toUpperCase(Locale.ROOT),
+                            Path.of(unescapedText(volume.path("source"))),
+                            unescapedText(volume.path("target")),
                             volume.path("read_only").asBoolean(false)));
         }
-        texts(service.path("tmpfs"))
+        unescapedTexts(service.path("tmpfs"))
                 .forEach(it -> out.accept("mount", List.of("TMPFS", "", it.split(":")[0], false)));
         Map.of("secrets", "/run/secrets", "configs", "/")
                 .forEach((kind, parent) -> {
                     for (var grant : service.path(kind)) {
-                        var file = config.path(kind).path(text(grant.path("source"))).path("file");
-                        var target = text(present(grant, "target").orElse(grant.path("source")));
+                        var file =
+                                config.path(kind)
+                                        .path(unescapedText(grant.path("source")))
+                                        .path("file");
+                        var target =
+                                unescapedText(
+                                        nonNullMember(grant, "target")
+                                                .orElse(grant.path("source")));
                         out.accept(
                                 "mount",
-                                List.of("BIND", text(file), Path.of(parent).resolve(target), true));
+                                List.of(
+                                        "BIND",
+                                        unescapedText(file),
+                                        Path.of(parent).resolve(target),
+                                        true));
                     }
                 });
     }
@@ -185,23 +202,24 @@ final class ResolvedServices {
                 "test",
                 check.path("disable").asBoolean(false)
                         ? List.of("NONE")
-                        : texts(check.path("test")));
-        present(check, "retries").ifPresent(it -> out.accept("retries", text(it)));
+                        : unescapedTexts(check.path("test")));
+        nonNullMember(check, "retries").ifPresent(it -> out.accept("retries", unescapedText(it)));
         for (var key : List.of("interval", "timeout", "start_period", "start_interval")) {
-            present(check, key).ifPresent(it -> out.accept(key, Durations.parse(text(it))));
+            nonNullMember(check, key)
+                    .ifPresent(it -> out.accept(key, Durations.parse(unescapedText(it))));
         }
     }
 
-    private static Optional<JsonNode> present(JsonNode node, String key) {
+    private static Optional<JsonNode> nonNullMember(JsonNode node, String key) {
         return Optional.ofNullable(node.get(key)).filter(it -> !it.isNull());
     }
 
     /// Compose doubles each dollar sign in its output.
-    private static String text(JsonNode node) {
+    private static String unescapedText(JsonNode node) {
         return node.asString("").replace("$$", "$");
     }
 
-    private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(ResolvedServices::text).toList();
+    private static List<String> unescapedTexts(JsonNode list) {
+        return list.valueStream().map(ResolvedServices::unescapedText).toList();
     }
 }

@@ -23,7 +23,7 @@ enum Jvm {
                 throws IOException, InterruptedException {
             // No other name resolves, so tests that download something fail on both sides.
             var hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
-            var command = new ArrayList<>(OPTIONS);
+            var command = new ArrayList<>(TEST_JVM_OPTIONS);
             command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(
                     List.of(
@@ -35,7 +35,7 @@ enum Jvm {
                             "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")),
                             "-Djdk.net.hosts.file=" + hosts,
                             "-cp",
-                            PreparedSuite.join(suite.classPath()),
+                            PreparedSuite.joinClassPath(suite.classPath()),
                             "RunTests"));
             command.addAll(classes);
             var log = directory.resolve("output");
@@ -75,8 +75,8 @@ enum Jvm {
                             expect: { observed: [{ program-exited: { code: 0 } }] }
                             """
                                     .formatted(
-                                            PreparedSuite.join(suite.classPath()),
-                                            OPTIONS,
+                                            PreparedSuite.joinClassPath(suite.classPath()),
+                                            TEST_JVM_OPTIONS,
                                             classes));
             var run = Run.of(new ScenarioParser().parse(file), "", "");
             return new Output(
@@ -88,12 +88,12 @@ enum Jvm {
     };
 
     /// The status of a class that ended its JVM, or did not end.
-    static final String UNFINISHED = "UNFINISHED";
+    static final String UNFINISHED_STATUS = "UNFINISHED";
 
     private static final int TIMEOUT_MINUTES = 20;
 
     /// What the builds of the libraries pass to their tests.
-    private static final List<String> OPTIONS =
+    private static final List<String> TEST_JVM_OPTIONS =
             Stream.of(
                             "lang",
                             "lang.reflect",
@@ -106,9 +106,9 @@ enum Jvm {
                     .map(name -> "--add-opens=java.base/java." + name + "=ALL-UNNAMED")
                     .toList();
 
-    /// @param status as JUnit names it, or [#UNFINISHED]
-    /// @param detail the exception
-    record Result(String status, String detail) {}
+    /// @param status as JUnit names it, or [#UNFINISHED_STATUS]
+    /// @param exceptionText the exception
+    record Result(String status, String exceptionText) {}
 
     /// @param exitReason why the JVM ended
     record Output(String exitReason, List<String> lines) {}
@@ -121,7 +121,7 @@ enum Jvm {
     SortedMap<String, Result> run(PreparedSuite suite, Path directory)
             throws IOException, InterruptedException {
         var results = new TreeMap<String, Result>();
-        var left = suite.classes();
+        var left = suite.testClasses();
         while (!left.isEmpty()) {
             var output = execute(suite, left, Files.createTempDirectory(directory, "run"));
             int begun = 0;
@@ -141,7 +141,8 @@ enum Jvm {
                 throw new IllegalStateException("no test ran: " + output);
             }
             if (!hasEnded) {
-                results.put(left.get(begun - 1), new Result(UNFINISHED, output.exitReason()));
+                results.put(
+                        left.get(begun - 1), new Result(UNFINISHED_STATUS, output.exitReason()));
             }
             left = left.subList(begun, left.size());
         }

@@ -27,17 +27,19 @@ class LibraryConformanceTest {
 
     private static final Path KNOWN_DIFFERENCES_FILE =
             Path.of("src/test/resources/conformance/differences.txt");
-    private static final Path REPORTS = Path.of("target/conformance");
+    private static final Path REPORT_DIRECTORY = Path.of("target/conformance");
     private static final Result ABSENT = new Result("ABSENT", "");
 
     /// A suite in which fewer tests pass lacks a dependency, and proves little.
     private static final double MIN_PASS_FRACTION = 0.8;
 
     static List<LibrarySuite> suites() {
-        return LibrarySuite.ALL.stream().filter(it -> filter("suites").test(it.name())).toList();
+        return LibrarySuite.ALL.stream()
+                .filter(it -> nameFilterFromProperty("suites").test(it.name()))
+                .toList();
     }
 
-    private static Predicate<String> filter(String property) {
+    private static Predicate<String> nameFilterFromProperty(String property) {
         return Pattern.compile(System.getProperty(property, ".*")).asMatchPredicate();
     }
 
@@ -45,7 +47,8 @@ class LibraryConformanceTest {
     @MethodSource("suites")
     void eachTestHasTheResultThatItHasOnAPlainJvm(LibrarySuite suite, @TempDir Path directory)
             throws Exception {
-        var prepared = PreparedSuite.of(suite, directory).only(filter("classes"));
+        var prepared =
+                PreparedSuite.of(suite, directory).filterClasses(nameFilterFromProperty("classes"));
         var plain = Jvm.PLAIN.run(prepared, directory);
         var simulated = Jvm.SIMULATED.run(prepared, directory);
 
@@ -53,7 +56,7 @@ class LibraryConformanceTest {
         var known = knownDifferences();
         var unknown =
                 differences.stream()
-                        .filter(it -> known.stream().noneMatch(it.test()::contains))
+                        .filter(it -> known.stream().noneMatch(it.testId()::contains))
                         .toList();
         long passing =
                 plain.values().stream().filter(it -> "SUCCESSFUL".equals(it.status())).count();
@@ -63,7 +66,7 @@ class LibraryConformanceTest {
                         .formatted(
                                 suite, plain.size(), passing, differences.size(), unknown.size()));
         differences.forEach(it -> report.add(it.toString()));
-        Files.write(Files.createDirectories(REPORTS).resolve(suite + ".txt"), report);
+        Files.write(Files.createDirectories(REPORT_DIRECTORY).resolve(suite + ".txt"), report);
 
         assertThat(passing)
                 .as(report.getFirst())
@@ -72,7 +75,7 @@ class LibraryConformanceTest {
         assertThat(unknown).as(report.getFirst()).isEmpty();
     }
 
-    private record Difference(String test, Result plain, Result simulated) {}
+    private record Difference(String testId, Result plain, Result simulated) {}
 
     private static List<Difference> differences(
             SortedMap<String, Result> plain, SortedMap<String, Result> simulated) {

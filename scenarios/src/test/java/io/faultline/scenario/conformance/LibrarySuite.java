@@ -6,14 +6,15 @@ import java.util.regex.Pattern;
 
 /// The published test jar of a library.
 ///
-/// @param tests the artifact that has it under the classifier `tests`
+/// @param testArtifact the artifact that has it under the classifier `testArtifact`
 /// @param dependencies what the tests need besides JUnit
-/// @param classes matches the names of the test classes that are run
-record LibrarySuite(String name, String tests, List<String> dependencies, Pattern classes) {
+/// @param testClassPattern matches the names of the test classes that are run
+record LibrarySuite(
+        String name, String testArtifact, List<String> dependencies, Pattern testClassPattern) {
 
-    private static final String PIONEER = "org.junit-pioneer:junit-pioneer:2.3.0";
-    private static final String LANG = "org.apache.commons:commons-lang3:3.20.0";
-    private static final String IO = "commons-io:commons-io:2.20.0";
+    private static final String JUNIT_PIONEER = "org.junit-pioneer:junit-pioneer:2.3.0";
+    private static final String COMMONS_LANG = "org.apache.commons:commons-lang3:3.20.0";
+    private static final String COMMONS_IO = "commons-io:commons-io:2.20.0";
     private static final String MOCKITO = "org.mockito:mockito-core:4.11.0";
     private static final String BYTE_BUDDY = "net.bytebuddy:byte-buddy:1.17.8";
     private static final String HAMCREST = "org.hamcrest:hamcrest:3.0";
@@ -50,21 +51,21 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
             List.of(
                     of(
                             "commons-lang",
-                            LANG,
+                            COMMONS_LANG,
                             ".*Test",
-                            LANG,
-                            PIONEER,
+                            COMMONS_LANG,
+                            JUNIT_PIONEER,
                             BYTE_BUDDY,
                             MOCKITO,
                             "org.easymock:easymock:5.6.0",
                             "org.apache.commons:commons-text:1.14.0"),
                     of(
                             "commons-io",
-                            IO,
+                            COMMONS_IO,
                             ".*Test",
-                            IO,
-                            LANG,
-                            PIONEER,
+                            COMMONS_IO,
+                            COMMONS_LANG,
+                            JUNIT_PIONEER,
                             BYTE_BUDDY,
                             MOCKITO,
                             "com.google.jimfs:jimfs:1.3.1",
@@ -74,7 +75,7 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
                             "org.apache.commons:commons-pool2:2.12.1",
                             ".*\\.Test\\w+",
                             "org.apache.commons:commons-pool2:2.12.1",
-                            LANG,
+                            COMMONS_LANG,
                             HAMCREST,
                             "cglib:cglib:3.3.0"),
                     of(
@@ -112,7 +113,7 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
                             "org.apache.bcel:bcel:6.11.0",
                             ".*Test(Case)?",
                             "org.apache.bcel:bcel:6.11.0",
-                            IO,
+                            COMMONS_IO,
                             BYTE_BUDDY,
                             MOCKITO,
                             "commons-lang:commons-lang:2.6"),
@@ -121,7 +122,7 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
                             "org.apache.commons:commons-jexl3:3.5.0",
                             ".*Test",
                             "org.apache.commons:commons-jexl3:3.5.0",
-                            LANG,
+                            COMMONS_LANG,
                             "com.google.code.gson:gson:2.13.2"));
 
     private static LibrarySuite of(
@@ -130,7 +131,7 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
     }
 
     boolean includesClass(String name) {
-        return classes.matcher(name).matches()
+        return testClassPattern.matcher(name).matches()
                 && !SLOW_CLASSES.contains(name.substring(name.lastIndexOf('.') + 1));
     }
 

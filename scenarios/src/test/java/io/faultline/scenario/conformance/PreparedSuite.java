@@ -19,21 +19,21 @@ import javax.tools.ToolProvider;
 /// A [LibrarySuite] that has been downloaded and unpacked.
 ///
 /// @param classPath begins with the directory of the tests and of `RunTests`
-/// @param classes the names of the test classes, sorted
-record PreparedSuite(List<Path> classPath, List<String> classes) {
+/// @param testClasses the names of the test classes, sorted
+record PreparedSuite(List<Path> classPath, List<String> testClasses) {
 
-    private static final String JUNIT = "5.14.4";
-    private static final List<String> ENGINES =
+    private static final String JUNIT_VERSION = "5.14.4";
+    private static final List<String> JUNIT_ENGINE_ARTIFACTS =
             List.of(
-                    "org.junit.jupiter:junit-jupiter:" + JUNIT,
-                    "org.junit.vintage:junit-vintage-engine:" + JUNIT,
+                    "org.junit.jupiter:junit-jupiter:" + JUNIT_VERSION,
+                    "org.junit.vintage:junit-vintage-engine:" + JUNIT_VERSION,
                     "org.junit.platform:junit-platform-launcher:1.14.4");
 
     static PreparedSuite of(LibrarySuite suite, Path directory)
             throws IOException, InterruptedException {
-        var classPath = new ArrayList<>(resolve(suite, directory));
+        var classPath = new ArrayList<>(resolveJars(suite, directory));
         var tests = directory.resolve("test-classes");
-        var classes = unpack(classPath.set(0, tests), tests);
+        var classes = unpackAndListClasses(classPath.set(0, tests), tests);
         var errors = new ByteArrayOutputStream();
         int code =
                 ToolProvider.getSystemJavaCompiler()
@@ -43,7 +43,7 @@ record PreparedSuite(List<Path> classPath, List<String> classes) {
                                 errors,
                                 "-proc:none",
                                 "-cp",
-                                join(classPath),
+                                joinClassPath(classPath),
                                 "-d",
                                 tests.toString(),
                                 "src/test/resources/conformance/RunTests.java");
@@ -51,25 +51,27 @@ record PreparedSuite(List<Path> classPath, List<String> classes) {
         return new PreparedSuite(classPath, classes.stream().filter(suite::includesClass).toList());
     }
 
-    PreparedSuite only(Predicate<String> names) {
-        return new PreparedSuite(classPath, classes.stream().filter(names).toList());
+    PreparedSuite filterClasses(Predicate<String> names) {
+        return new PreparedSuite(classPath, testClasses.stream().filter(names).toList());
     }
 
-    static String join(List<Path> classPath) {
+    static String joinClassPath(List<Path> classPath) {
         return classPath.stream()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     /// Returns the jars, beginning with that of the tests.
-    private static List<Path> resolve(LibrarySuite suite, Path directory)
+    private static List<Path> resolveJars(LibrarySuite suite, Path directory)
             throws IOException, InterruptedException {
         var alone =
                 "<exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>";
         var dependencies =
-                dependency(suite.tests(), "<classifier>tests</classifier>" + alone)
-                        + Stream.concat(ENGINES.stream(), suite.dependencies().stream())
-                                .map(it -> dependency(it, ""))
+                dependencyXml(suite.testArtifact(), "<classifier>tests</classifier>" + alone)
+                        + Stream.concat(
+                                        JUNIT_ENGINE_ARTIFACTS.stream(),
+                                        suite.dependencies().stream())
+                                .map(it -> dependencyXml(it, ""))
                                 .collect(Collectors.joining());
         var project =
                 Files.writeString(
@@ -102,14 +104,14 @@ record PreparedSuite(List<Path> classPath, List<String> classes) {
                 .toList();
     }
 
-    private static String dependency(String coordinates, String more) {
+    private static String dependencyXml(String coordinates, String more) {
         var parts = coordinates.split(":");
         return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s</dependency>"
                 .formatted(parts[0], parts[1], parts[2], more);
     }
 
     /// Many tests open their resources as files. Returns the names of the top-level classes.
-    private static List<String> unpack(Path jar, Path to) throws IOException {
+    private static List<String> unpackAndListClasses(Path jar, Path to) throws IOException {
         var classes = new ArrayList<String>();
         try (var zip = FileSystems.newFileSystem(jar);
                 var files = Files.walk(zip.getPath("/"))) {

@@ -34,10 +34,10 @@ class RareEventEstimateTest {
 
     private static final Optional<SplittingLog> NO_EARLIER_LOG = Optional.empty();
     private static final Runnable NO_OP = () -> {};
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
+    private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
 
     /// @param minutes how long a repair takes on average
-    private static Scenario outages(int nodes, int minutes) {
+    private static Scenario outageScenario(int nodes, int minutes) {
         var faults =
                 IntStream.range(0, nodes)
                         .mapToObj(node ->
@@ -87,9 +87,9 @@ class RareEventEstimateTest {
     @Test
     @Tag("slow")
     void theIntervalFromSplittingContainsTheExactProbability() {
-        int runs = PRECISE ? 400 : 60;
-        int repetitions = PRECISE ? 60 : 24;
-        var scenario = outages(5, 60);
+        int runs = IS_VALIDATION_RUN ? 400 : 60;
+        int repetitions = IS_VALIDATION_RUN ? 60 : 24;
+        var scenario = outageScenario(5, 60);
         var found =
                 RareEventEstimate.bySplitting(
                         scenario,
@@ -100,11 +100,12 @@ class RareEventEstimateTest {
                         NO_OP);
         double exact = exactProbability(5, 3, 60);
         assertThat(exact).isCloseTo(0.0027, within(0.0005));
-        var interval = found.interval().orElseThrow();
+        var interval = found.confidenceInterval().orElseThrow();
         assertThat(exact).isBetween(interval.low(), interval.high());
-        assertThat(interval.high() - interval.low()).isLessThan((PRECISE ? 0.3 : 1.2) * exact);
+        assertThat(interval.high() - interval.low())
+                .isLessThan((IS_VALIDATION_RUN ? 0.3 : 1.2) * exact);
         // It takes fewer runs than without splitting.
-        assertThat(found.equivalentRuns().orElseThrow()).isGreaterThan(2L * found.runs());
+        assertThat(found.equivalentRuns().orElseThrow()).isGreaterThan(2L * found.totalRuns());
         // Negative control: repairs of twice the length.
         assertThat(exactProbability(5, 3, 120)).isGreaterThan(interval.high());
     }
@@ -112,14 +113,14 @@ class RareEventEstimateTest {
     /// An event that is not rare is found both ways.
     @Tag("slow")
     @Test
-    void splittingAgreesWithIndependentRuns() {
-        var scenario = outages(5, 600);
+    void theSplittingEstimateAgreesWithPlainMonteCarlo() {
+        var scenario = outageScenario(5, 600);
         var peril = RareEvent.of("3-down", scenario);
         var plain = RareEventEstimate.byMonteCarlo(scenario, peril, 2000, NO_EARLIER_LOG, NO_OP);
         var split = RareEventEstimate.bySplitting(scenario, peril, 50, 20, NO_EARLIER_LOG, NO_OP);
         double exact = exactProbability(5, 3, 600);
-        var one = plain.interval().orElseThrow();
-        var other = split.interval().orElseThrow();
+        var one = plain.confidenceInterval().orElseThrow();
+        var other = split.confidenceInterval().orElseThrow();
         assertThat(exact).isBetween(one.low(), one.high()).isBetween(other.low(), other.high());
         assertThat(exactProbability(5, 3, 300)).isLessThan(one.low()).isLessThan(other.low());
     }
@@ -129,7 +130,7 @@ class RareEventEstimateTest {
     @ValueSource(booleans = {true, false})
     void anInterruptedEstimateResumesFromItsLog(boolean plain, @TempDir Path folder)
             throws IOException {
-        var scenario = outages(3, 60);
+        var scenario = outageScenario(3, 60);
         var peril = RareEvent.of("2-down", scenario);
         var whole = estimate(scenario, peril, plain, NO_EARLIER_LOG, NO_OP);
 
@@ -177,7 +178,7 @@ class RareEventEstimateTest {
     /// The scenario and its seed say all.
     @Test
     void theSameSeedGivesTheSameEstimate() {
-        var scenario = outages(3, 60);
+        var scenario = outageScenario(3, 60);
         var peril = RareEvent.of("quorum-loss", scenario);
         var first = RareEventEstimate.bySplitting(scenario, peril, 20, 4, NO_EARLIER_LOG, NO_OP);
         assertThat(RareEventEstimate.bySplitting(scenario, peril, 20, 4, NO_EARLIER_LOG, NO_OP))
@@ -190,7 +191,7 @@ class RareEventEstimateTest {
 
     @Test
     void anEventThatNeverOccursHasProbabilityZeroAndNoInterval() {
-        var scenario = outages(5, 60);
+        var scenario = outageScenario(5, 60);
         var calm =
                 new ScenarioParser()
                         .parse(
@@ -203,19 +204,20 @@ class RareEventEstimateTest {
                 RareEventEstimate.bySplitting(
                         calm, RareEvent.of("quorum-loss", scenario), 5, 2, NO_EARLIER_LOG, NO_OP);
         assertThat(found.probability()).isZero();
-        assertThat(found.interval()).isEmpty();
+        assertThat(found.confidenceInterval()).isEmpty();
         assertThat(found.equivalentRuns()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"4, 2", "5, 3"})
     void aQuorumIsLostWhenNoMajorityIsLeft(int partitions, int steps) {
-        assertThat(RareEvent.of("quorum-loss", outages(partitions, 60)).levels()).isEqualTo(steps);
+        assertThat(RareEvent.of("quorum-loss", outageScenario(partitions, 60)).levels())
+                .isEqualTo(steps);
     }
 
     @Test
     void anEventThatCannotHappenIsRefused() {
-        var scenario = outages(3, 60);
+        var scenario = outageScenario(3, 60);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RareEvent.of("4-down", scenario))
                 .withMessage(

@@ -20,7 +20,7 @@ import java.util.List;
 /// Runs more than a small heap can remember, in a program of its own.
 class MemoryWatchTest {
 
-    private static final int INCONCLUSIVE = 2;
+    private static final int EXIT_INCONCLUSIVE = 2;
 
     private static final String SCENARIO =
             """
@@ -38,7 +38,7 @@ class MemoryWatchTest {
 
     @Test
     void aRunOutOfMemoryIsInconclusiveWithPartialResultsAndARemedy() throws Exception {
-        var said = faultline("run", "--json");
+        var said = runInSmallHeap("run", "--json");
         var result = JsonMapper.shared().readTree(said);
 
         assertThat(result.at("/verdict").asString()).isEqualTo("inconclusive");
@@ -54,13 +54,13 @@ class MemoryWatchTest {
     @Tag("programs")
     @Test
     void aParallelSearchContinuesWhenItsRunsExhaustMemory() throws Exception {
-        assertThat(faultline("search", "--seeds", "1..2"))
+        assertThat(runInSmallHeap("search", "--seeds", "1..2"))
                 .contains("0 clean, 0 failed, 2 inconclusive")
                 .contains("FAULTLINE_JAVA_OPTS=-Xmx");
     }
 
     /// What a command prints in a heap of 48 MB, if it ends as it should.
-    private String faultline(String command, String... options)
+    private String runInSmallHeap(String command, String... options)
             throws IOException, InterruptedException {
         var file = Files.writeString(folder.resolve("busy.yaml"), SCENARIO);
         var line = new ArrayList<String>();
@@ -77,7 +77,9 @@ class MemoryWatchTest {
         var process = new ProcessBuilder(line).redirectError(errors.toFile()).start();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(process.waitFor()).as(said + Files.readString(errors)).isEqualTo(INCONCLUSIVE);
+        assertThat(process.waitFor())
+                .as(said + Files.readString(errors))
+                .isEqualTo(EXIT_INCONCLUSIVE);
         return said;
     }
 }

@@ -19,8 +19,8 @@ import java.util.List;
 /// Programs that fill a small heap, beside one that allocates more but keeps nothing.
 class ProgramMemoryTest {
 
-    private static final int VIOLATED = 1;
-    private static final int INCONCLUSIVE = 2;
+    private static final int EXIT_VIOLATED = 1;
+    private static final int EXIT_INCONCLUSIVE = 2;
 
     private static final String SCENARIO =
             """
@@ -34,7 +34,7 @@ class ProgramMemoryTest {
             """;
 
     /// Each expectation has to read every line; the last two fail.
-    private static final String CHATTY =
+    private static final String VERBOSE_SCENARIO =
             """
             apiVersion: faultline/v2
             name: chatty
@@ -91,7 +91,7 @@ class ProgramMemoryTest {
     void aLeakIsInconclusiveAndNamesItsProgram() throws Exception {
         var scenario = SCENARIO.formatted(Service.class.getName().replace("$", "$$"), "leak");
 
-        assertThat(run(scenario, "-Xmx192m", INCONCLUSIVE))
+        assertThat(run(scenario, "-Xmx192m", EXIT_INCONCLUSIVE))
                 .containsPattern(
                         "culprit is out of memory at .*: it holds \\d+ MB .*"
                                 + " FAULTLINE_JAVA_OPTS=-Xmx");
@@ -101,9 +101,10 @@ class ProgramMemoryTest {
     @Tag("slow")
     @Tag("programs")
     void aMillionLinesFitIntoASmallHeapAndLeaveNoTemporaryFile() throws Exception {
-        var scenario = CHATTY.formatted(Chatty.class.getName().replace("$", "$$"));
+        var scenario = VERBOSE_SCENARIO.formatted(Chatty.class.getName().replace("$", "$$"));
 
-        assertThat(run(scenario, "-Xmx64m", VIOLATED)).contains("order 999999", "1000000 matches");
+        assertThat(run(scenario, "-Xmx64m", EXIT_VIOLATED))
+                .contains("order 999999", "1000000 matches");
         try (var lines = Files.lines(folder.resolve("out/hosts/shop/start-1.stdout"))) {
             assertThat(lines.count()).isEqualTo(1_000_000);
         }

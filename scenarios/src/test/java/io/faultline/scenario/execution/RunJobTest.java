@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 /// A run that is made in another JVM.
 class RunJobTest {
 
-    private static final WorkerJvmPool OTHERS = new WorkerJvmPool(() -> JvmCommand.UNPATCHED);
+    private static final WorkerJvmPool WORKER_JVMS =
+            new WorkerJvmPool(() -> JvmCommand.WITHOUT_JDK_PATCH);
 
     private static Scenario scenario() {
         var text = Catalogue.load().find("three-regions");
@@ -32,7 +33,9 @@ class RunJobTest {
     void aRunInAWorkerJvmHasTheSameTraceAndResultAsInProcess() {
         var options = new Run.Options("as before", "");
         var watched = new ArrayList<SimulationHandle>();
-        var there = OTHERS.run(RunJob.of(scenario(), options), watched::add, _ -> true, _ -> false);
+        var there =
+                WORKER_JVMS.run(
+                        RunJob.of(scenario(), options), watched::add, _ -> true, _ -> false);
         var here = new InProcessRunner().run(scenario(), options);
 
         assertThat(there.trace().entries()).isEqualTo(here.trace().entries());
@@ -51,9 +54,9 @@ class RunJobTest {
 
     @Test
     void aWorkerJvmIsReusedOnlyIfItsLastJobLeftNothingRunning() {
-        long first = OTHERS.run(new Who(), _ -> {}, _ -> false, _ -> false);
-        long second = OTHERS.run(new Who(), _ -> {}, _ -> true, _ -> false);
+        long first = WORKER_JVMS.run(new Who(), _ -> {}, _ -> false, _ -> false);
+        long second = WORKER_JVMS.run(new Who(), _ -> {}, _ -> true, _ -> false);
         assertThat(second).isNotEqualTo(first);
-        assertThat(OTHERS.run(new Who(), _ -> {}, _ -> true, _ -> false)).isEqualTo(second);
+        assertThat(WORKER_JVMS.run(new Who(), _ -> {}, _ -> true, _ -> false)).isEqualTo(second);
     }
 }

@@ -35,7 +35,7 @@ class OverlappingFaultsTest {
         return SYSTEM.formatted(pause, other, "detection.latency{fault:" + kind + "}", "count=0");
     }
 
-    private static List<String> chain(String text) {
+    private static List<String> causalChainSentences(String text) {
         return Explained.text(text).chain().steps().stream().map(Step::sentence).toList();
     }
 
@@ -51,7 +51,7 @@ class OverlappingFaultsTest {
         var kind = outage.substring(outage.indexOf(' ', outage.indexOf(',')) + 1);
 
         assertThat(Explained.isViolated(scenarioBlaming("pause", "10s..13s", outage))).isFalse();
-        var chain = chain(scenarioBlaming(kind, "10s..13s", outage));
+        var chain = causalChainSentences(scenarioBlaming(kind, "10s..13s", outage));
         assertThat(chain.getFirst()).startsWith("fault 1 begins: " + kind);
         assertThat(chain.getLast()).startsWith("P1 suspected → failed");
     }
@@ -61,7 +61,7 @@ class OverlappingFaultsTest {
         var crash = "during: 17s..30s, crash";
 
         assertThat(Explained.isViolated(scenarioBlaming("crash", "10s..20s", crash))).isFalse();
-        assertThat(chain(scenarioBlaming("pause", "10s..20s", crash)).getFirst())
+        assertThat(causalChainSentences(scenarioBlaming("pause", "10s..20s", crash)).getFirst())
                 .startsWith("fault 0 begins: pause on P1");
     }
 
@@ -90,13 +90,13 @@ class OverlappingFaultsTest {
                         "unnecessary.failures{fault:pause}",
                         "=0");
 
-        assertThat(chain(text).getFirst()).startsWith("fault 0 begins: pause on P1");
+        assertThat(causalChainSentences(text).getFirst()).startsWith("fault 0 begins: pause on P1");
     }
 
     @Test
-    void anAggregateIsExplainedByTheLastFailureAndNotByALaterPause() {
+    void anAggregateThresholdIsExplainedByTheLastFailureAndNotByALaterPause() {
         var text = SYSTEM.formatted("2s..3s", "during: 10s..30s, crash", "unavailability", "<1%");
 
-        assertThat(chain(text).getFirst()).startsWith("fault 1 begins: crash");
+        assertThat(causalChainSentences(text).getFirst()).startsWith("fault 1 begins: crash");
     }
 }

@@ -22,23 +22,23 @@ class ProgramCausesTest {
     private static final FaultInjected CRASH = new FaultInjected(0, "crash", "", List.of());
 
     /// What led to the answer of a look at what was written before a crash.
-    private static CausalChain chain(String found) {
+    private static CausalChain causalChain(String found) {
         var told = new Retelling();
-        add(told, 1, "writer", print("call 1: add entries a"));
-        add(told, 2, "writer", print("call 1 returned"));
-        add(told, 3, "faults", CRASH);
-        add(told, 4, "reader", print("call 1: list entries server"));
-        add(told, 5, "reader", print("call 1 returned " + found));
+        addEntry(told, 1, "writer", printedLine("call 1: add entries a"));
+        addEntry(told, 2, "writer", printedLine("call 1 returned"));
+        addEntry(told, 3, "faults", CRASH);
+        addEntry(told, 4, "reader", printedLine("call 1: list entries server"));
+        addEntry(told, 5, "reader", printedLine("call 1 returned " + found));
         var trace = told.trace();
         var loss = ProgramCauses.of(trace.get(4), trace, ClientHistory.of(trace));
         return CausalChain.to(4, loss, trace, Duration.ofSeconds(1), Optional.empty());
     }
 
-    private static Printed print(String line) {
+    private static Printed printedLine(String line) {
         return new Printed(line, false);
     }
 
-    private static void add(Retelling told, int second, String actor, Observation what) {
+    private static void addEntry(Retelling told, int second, String actor, Observation what) {
         var entry =
                 new Trace.Entry(
                         second - 1,
@@ -51,7 +51,7 @@ class ProgramCausesTest {
 
     @Test
     void aLostWriteIsBlamedOnTheFirstFaultAfterItsAcknowledgement() {
-        var chain = chain("b");
+        var chain = causalChain("b");
         assertThat(chain.isComplete()).isTrue();
         assertThat(chain.steps().stream().map(CausalChain.Step::text))
                 .containsExactly(
@@ -62,11 +62,13 @@ class ProgramCausesTest {
 
     @Test
     void noFaultIsToBlameWhereNothingIsLost() {
-        assertThat(chain("a").isComplete()).isFalse();
+        assertThat(causalChain("a").isComplete()).isFalse();
     }
 
     @Test
     void longLinesAreCutOff() {
-        assertThat(chain("b".repeat(1000)).steps().getLast().sentence()).hasSize(109).endsWith("…");
+        assertThat(causalChain("b".repeat(1000)).steps().getLast().sentence())
+                .hasSize(109)
+                .endsWith("…");
     }
 }

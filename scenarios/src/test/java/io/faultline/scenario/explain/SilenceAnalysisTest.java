@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 class SilenceAnalysisTest {
 
     private static final String TEST_CLASS_NAME = SilenceAnalysisTest.class.getCanonicalName();
-    private static final SimTime LATE = SimTime.of(Duration.ofSeconds(10));
+    private static final SimTime LATE_TIME_THRESHOLD = SimTime.of(Duration.ofSeconds(10));
 
     /// A fault of a user's own that does something to all messages that a node sends.
     record BadCable(
@@ -85,23 +85,24 @@ class SilenceAnalysisTest {
         }
     }
 
-    private static List<String> lines(String network, String faults) {
-        return lines(
+    private static List<String> explanationLines(String network, String faults) {
+        return explanationLines(
                 network,
                 "detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 20s"
                         + " }",
                 faults);
     }
 
-    private static List<String> lines(String network, String protocol, String faults) {
-        return lines(chain(1, network, protocol, faults));
+    private static List<String> explanationLines(String network, String protocol, String faults) {
+        return explanationLines(causalChain(1, network, protocol, faults));
     }
 
-    private static List<String> lines(CausalChain chain) {
+    private static List<String> explanationLines(CausalChain chain) {
         return chain.lines(25).stream().map(String::strip).toList();
     }
 
-    private static CausalChain chain(int seed, String network, String protocol, String faults) {
+    private static CausalChain causalChain(
+            int seed, String network, String protocol, String faults) {
         return Explained.text(
                         """
                         apiVersion: faultline/v1
@@ -136,7 +137,7 @@ class SilenceAnalysisTest {
             String fault, String begins, String why) {
         var there = fault.strip().replace("HERE", TEST_CLASS_NAME);
         for (var network : List.of("latency: 1ms", "latency: 1ms, loss: 2%")) {
-            var lines = lines(network, "{ during: 5s..15s, " + there + " }");
+            var lines = explanationLines(network, "{ during: 5s..15s, " + there + " }");
             assertThat(lines.getFirst()).endsWith("fault 0 begins: " + begins.strip());
             assertThat(lines.getLast())
                     .contains(" healthy → suspected")
@@ -164,13 +165,15 @@ class SilenceAnalysisTest {
         var there = fault.strip().replace("HERE", TEST_CLASS_NAME);
         var longAfter =
                 IntStream.rangeClosed(1, 8)
-                        .mapToObj(seed -> chain(seed, "latency: 1ms, loss: 60%", patient, there))
-                        .filter(chain -> chain.steps().getLast().entry().time().isAfter(LATE))
+                        .mapToObj(seed ->
+                                causalChain(seed, "latency: 1ms, loss: 60%", patient, there))
+                        .filter(chain ->
+                                chain.steps().getLast().entry().time().isAfter(LATE_TIME_THRESHOLD))
                         .toList();
         assertThat(longAfter)
                 .hasSizeGreaterThan(2)
                 .allSatisfy(chain ->
-                        assertThat(lines(chain))
+                        assertThat(explanationLines(chain))
                                 .hasSize(2)
                                 .first()
                                 .isEqualTo("throughout  the network loses 60 % of all messages"));
@@ -179,7 +182,7 @@ class SilenceAnalysisTest {
     @Test
     void aPermanentlySlowNetworkIsBlamedForLateHeartbeats() {
         var lines =
-                lines(
+                explanationLines(
                         "latency: 1ms..900ms",
                         "detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 600ms,"
                                 + " failure: 20s }",
@@ -191,7 +194,9 @@ class SilenceAnalysisTest {
 
     @Test
     void aPauseThatHasJustEndedIsBlamedForTheNodesSilence() {
-        var lines = lines("latency: 50ms", "{ during: 5010ms..7080ms, pause: { nodes: [n1] } }");
+        var lines =
+                explanationLines(
+                        "latency: 50ms", "{ during: 5010ms..7080ms, pause: { nodes: [n1] } }");
         assertThat(lines.getFirst()).endsWith("fault 0 begins: pause on P1");
         assertThat(lines.getLast()).endsWith(", because it was paused until 7.080s");
     }
@@ -199,7 +204,8 @@ class SilenceAnalysisTest {
     @Test
     void aPauseOfTheCoordinatorIsBlamedForMissedHeartbeats() {
         var lines =
-                lines("latency: 1ms", "{ during: 5010ms..9s, pause: { nodes: [coordinator] } }");
+                explanationLines(
+                        "latency: 1ms", "{ during: 5010ms..9s, pause: { nodes: [coordinator] } }");
         assertThat(lines.getFirst()).endsWith("fault 0 begins: pause");
         assertThat(lines.getLast()).endsWith(", because the coordinator was paused until 9.000s");
     }
@@ -215,7 +221,7 @@ class SilenceAnalysisTest {
                     """)
     void aClockFaultIsBlamedForASuspicionDespiteArrivingHeartbeats(String fault, String how) {
         var lines =
-                lines(
+                explanationLines(
                         "latency: 1ms",
                         "detector: { kind: heartbeat-timeout, heartbeat: 1900ms, suspect: 2s,"
                                 + " failure: 50s }",
@@ -233,11 +239,13 @@ class SilenceAnalysisTest {
         var ghosts =
                 "suspicion: { policy: counting }, ghosts: { interval: 1s, timeout: 500ms,"
                         + " neighbours: 2 }";
-        var slow = lines("latency: 1ms", ghosts, "{ at: 5s, message-delay: { extra: 400ms } }");
+        var slow =
+                explanationLines(
+                        "latency: 1ms", ghosts, "{ at: 5s, message-delay: { extra: 400ms } }");
         assertThat(slow.getFirst()).contains("fault 0 begins: message-delay");
         assertThat(slow).anyMatch(line -> line.endsWith(", because its response is late"));
 
-        var always = lines("latency: 400ms", ghosts, "");
+        var always = explanationLines("latency: 400ms", ghosts, "");
         assertThat(always.getFirst()).startsWith("throughout  the network is slow");
         assertThat(always).anyMatch(line -> line.endsWith(", because its response is late"));
     }
@@ -245,7 +253,7 @@ class SilenceAnalysisTest {
     @Test
     void aSlowNodeIsBlamedWhenTheNetworkIsHealthy() {
         var lines =
-                lines(
+                explanationLines(
                         "latency: 1ms",
                         "{ at: 5s, slow-node: { nodes: [n1], factor: 1, overhead: 5s } }");
         assertThat(lines.getFirst()).endsWith("fault 0 begins: slow-node on P1");
@@ -274,7 +282,7 @@ class SilenceAnalysisTest {
         var chore = "own: { class: " + TEST_CLASS_NAME + ".Chore, node: n1, takes: %s } }";
         var many = "{ every: 500ms, for: 1ms, within: 5s..8s, " + chore.formatted("900ms");
         var one = "{ during: 8600ms..8601ms, " + chore.formatted("3s");
-        var lines = lines("latency: 1ms", many + ", " + one);
+        var lines = explanationLines("latency: 1ms", many + ", " + one);
         assertThat(lines.getFirst()).isEqualTo("8.600s  fault 1 begins: chore on P1");
         assertThat(lines.getLast())
                 .contains("P1 healthy → suspected")

@@ -34,7 +34,7 @@ class StallAlignmentTest {
         }
     }
 
-    private static Trace trace(long seed, String faults) {
+    private static Trace runAndTrace(long seed, String faults) {
         var text =
                 """
                 apiVersion: faultline/v2
@@ -54,13 +54,17 @@ class StallAlignmentTest {
         var kill = "{ at: 1s, kill: { nodes: [host] } }";
         long seed =
                 LongStream.rangeClosed(1, 20)
-                        .filter(it -> trace(it, kill).all(FileCallStalled.class).count() > 0)
+                        .filter(it -> runAndTrace(it, kill).all(FileCallStalled.class).count() > 0)
                         .findFirst()
                         .orElseThrow();
 
         var alignment =
                 Alignment.of(
-                        0, trace(seed, kill), new TreeMap<>(), trace(seed, ""), new TreeMap<>());
+                        0,
+                        runAndTrace(seed, kill),
+                        new TreeMap<>(),
+                        runAndTrace(seed, ""),
+                        new TreeMap<>());
 
         assertThat(alignment.diverged()).contains(SimTime.of(Duration.ofSeconds(1)));
     }

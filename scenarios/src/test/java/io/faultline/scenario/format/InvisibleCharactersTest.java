@@ -16,7 +16,7 @@ import java.util.Map;
 /// A scenario that was copied from a web page has spaces that are none, where `~` stands here.
 class InvisibleCharactersTest {
 
-    private static String read(String text) {
+    private static String parseToString(String text) {
         var source = new Source("x.yaml", text.replace("\\n", "\n"));
         return new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of()).toString();
     }
@@ -33,7 +33,7 @@ class InvisibleCharactersTest {
             })
     void aNoBreakSpaceIsReportedWhereYamlRequiresASpace(String text, String place) {
         try {
-            read(text.replace('~', '\u00A0'));
+            parseToString(text.replace('~', '\u00A0'));
         } catch (ScenarioException e) {
             assertThat(e.problems())
                     .singleElement()
@@ -53,7 +53,7 @@ class InvisibleCharactersTest {
                 "apiVersion: faultline/v1\nname: x\nabout: 5 s\ntopology: { partitions: 3 }\n"
                         + "phases: { chaos: 5s }";
         var text = clean.replace("name:", "name\u00A0:").replace(": x", ": x\u00A0");
-        assertThat(read(text.replace(": 3", ": \u00A03"))).isEqualTo(read(clean));
-        assertThat(read(clean.replace("5 s", "5\u00A0s"))).contains("5\u00A0s");
+        assertThat(parseToString(text.replace(": 3", ": \u00A03"))).isEqualTo(parseToString(clean));
+        assertThat(parseToString(clean.replace("5 s", "5\u00A0s"))).contains("5\u00A0s");
     }
 }

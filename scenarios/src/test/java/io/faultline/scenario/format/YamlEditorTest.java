@@ -39,7 +39,7 @@ class YamlEditorTest {
 
     @ParameterizedTest
     @CsvSource({"a: 1 # one, a: 2 # one", "a: \"1\", a: 2", "'{a: &v 1, b: *v}', '{a: 2, b: 1}'"})
-    void aValueIsReplaced(String text, String changed) {
-        assertThat(YamlEditor.replace(text, "a", "2")).isEqualTo(changed);
+    void anExistingValueIsReplaced(String text, String changed) {
+        assertThat(YamlEditor.replaceTopLevelValue(text, "a", "2")).isEqualTo(changed);
     }
 }

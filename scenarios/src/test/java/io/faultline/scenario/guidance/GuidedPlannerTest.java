@@ -46,18 +46,25 @@ class GuidedPlannerTest {
                     swarm: { faults: 8, nodes: [host1, host2, host3] }
                     """);
 
-    private static final Duration MOMENT = Duration.ofSeconds(20);
+    private static final Duration TRIGGER_TIME = Duration.ofSeconds(20);
 
-    private static final Trigger LINE = new Trigger(Trigger.Source.PRINTED, "costs \\$ \"a\"");
-    private static final Trigger FSYNC = new Trigger(Trigger.Source.FSYNC_STARTED, "^/log$");
-    private static final Trigger PORT = new Trigger(Trigger.Source.PORT_OPENED, "80");
+    private static final Trigger LINE_TRIGGER =
+            new Trigger(Trigger.Source.PRINTED, "costs \\$ \"a\"");
+    private static final Trigger FSYNC_TRIGGER =
+            new Trigger(Trigger.Source.FSYNC_STARTED, "^/log$");
+    private static final Trigger PORT_TRIGGER = new Trigger(Trigger.Source.PORT_OPENED, "80");
     private static final List<Moment> MOMENTS =
             List.of(
-                    new Moment(LINE, "host2", MOMENT),
-                    new Moment(FSYNC, "host2", MOMENT),
-                    new Moment(PORT, "host4", MOMENT));
+                    new Moment(LINE_TRIGGER, "host2", TRIGGER_TIME),
+                    new Moment(FSYNC_TRIGGER, "host2", TRIGGER_TIME),
+                    new Moment(PORT_TRIGGER, "host4", TRIGGER_TIME));
     private static final Feedback FEEDBACK =
-            feedback(Map.of("host2", host(-1, LINE, FSYNC), "host4", host(-1, PORT)));
+            feedback(
+                    Map.of(
+                            "host2",
+                            hostWithTriggers(-1, LINE_TRIGGER, FSYNC_TRIGGER),
+                            "host4",
+                            hostWithTriggers(-1, PORT_TRIGGER)));
 
     private static Feedback feedback(Map<String, TriggerReach.Host> hosts) {
         var all = new TreeSet<>(IntStream.rangeClosed(0, 8).boxed().toList());
@@ -66,10 +73,10 @@ class GuidedPlannerTest {
     }
 
     /// A host on which some triggers occur until the end of chaos.
-    private static TriggerReach.Host host(long lastStart, Trigger... triggers) {
+    private static TriggerReach.Host hostWithTriggers(long lastStart, Trigger... triggers) {
         return new TriggerReach.Host(
                 lastStart,
-                Stream.of(triggers).map(Trigger::fingerprint).toList(),
+                Stream.of(triggers).map(Trigger::stableHash).toList(),
                 Stream.of(triggers).map(_ -> 59_000L).toList());
     }
 
@@ -78,11 +85,11 @@ class GuidedPlannerTest {
     }
 
     /// The plan of seed 1, and the later plans of a guide that has learnt from it.
-    private static List<GuidedPlan> plans(Scenario scenario) {
+    private static List<GuidedPlan> generatePlans(Scenario scenario) {
         var guide = new GuidedPlanner(scenario);
         return LongStream.rangeClosed(1, 60)
                 .mapToObj(seed -> {
-                    var plan = guide.plan(seed);
+                    var plan = guide.generatePlan(seed);
                     guide.addToCorpus(Optional.of(plan), FEEDBACK);
                     return plan;
                 })
@@ -90,7 +97,7 @@ class GuidedPlannerTest {
     }
 
     private static List<PlannedFault> generatedFaults(Map<String, String> settings) {
-        return plans(parse(settings)).stream()
+        return generatePlans(parse(settings)).stream()
                 .flatMap(it -> it.generatedFaults().stream())
                 .toList();
     }
@@ -99,7 +106,7 @@ class GuidedPlannerTest {
     void plansStayWithinTheLimitsOfTheSwarm() {
         var scenario = parse(Map.of("swarm.kinds", "[kill, partial-split, message-loss]"));
 
-        assertThat(plans(scenario))
+        assertThat(generatePlans(scenario))
                 .allSatisfy(plan -> {
                     assertThat(plan.declaredFaults()).isEqualTo(scenario.faults());
                     assertThat(plan.generatedFaults()).isNotEmpty().hasSizeLessThanOrEqualTo(8);
@@ -115,7 +122,7 @@ class GuidedPlannerTest {
     void evenASingleFaultPlanHasAnOutageThatTargetsHostsByName() {
         var settings = Map.of("swarm", "{ faults: 1, kinds: [isolation, slow-disk] }");
 
-        assertThat(plans(parse(settings)))
+        assertThat(generatePlans(parse(settings)))
                 .extracting(it -> it.generatedFaults().getFirst().fault())
                 .allSatisfy(it -> assertThat(((Isolation) it).nodes().role()).isEmpty());
     }
@@ -141,14 +148,20 @@ class GuidedPlannerTest {
         var guide = new GuidedPlanner(parse(Map.of("swarm.kinds", "[kill, pause]")));
         for (int i = 0; i < 10; i++) {
             guide.addToCorpus(
-                    Optional.empty(), feedback(Map.of("host2", host(59_000, LINE, FSYNC))));
-            guide.addToCorpus(Optional.empty(), feedback(Map.of("host2", host(-1, FSYNC))));
+                    Optional.empty(),
+                    feedback(
+                            Map.of(
+                                    "host2",
+                                    hostWithTriggers(59_000, LINE_TRIGGER, FSYNC_TRIGGER))));
+            guide.addToCorpus(
+                    Optional.empty(),
+                    feedback(Map.of("host2", hostWithTriggers(-1, FSYNC_TRIGGER))));
         }
 
         var aimedAtTheLine =
                 LongStream.rangeClosed(1, 200)
-                        .mapToObj(seed -> guide.plan(seed).generatedFaults())
-                        .filter(plan -> plan.stream().anyMatch(GuidedPlannerTest::waitsForTheLine))
+                        .mapToObj(seed -> guide.generatePlan(seed).generatedFaults())
+                        .filter(plan -> plan.stream().anyMatch(GuidedPlannerTest::hasLineTrigger))
                         .collect(
                                 Collectors.partitioningBy(
                                         GuidedPlannerTest::restartsAHost, Collectors.counting()));
@@ -157,7 +170,7 @@ class GuidedPlannerTest {
         assertThat(aimedAtTheLine.get(false)).as("long shots").isLessThan(8);
     }
 
-    private static boolean waitsForTheLine(PlannedFault fault) {
+    private static boolean hasLineTrigger(PlannedFault fault) {
         return fault.schedule() instanceof After after && "printed".equals(after.pattern().name());
     }
 
@@ -169,7 +182,7 @@ class GuidedPlannerTest {
 
     @Test
     void somePlansEndWithARestartOfTheHostsThatWriteFiles() {
-        var plans = plans(parse(Map.of("swarm.kinds", "[kill, pause]")));
+        var plans = generatePlans(parse(Map.of("swarm.kinds", "[kill, pause]")));
         var restart =
                 new PlannedFault(
                         new During(new Span(Duration.ofMillis(59_699), Duration.ofMinutes(1))),
@@ -190,10 +203,10 @@ class GuidedPlannerTest {
 
     @Test
     void aVariationKeepsTheSeedAndTheEarlierFaultsInTheirPositions() {
-        var plans = plans(parse(Map.of()));
+        var plans = generatePlans(parse(Map.of()));
         var earlier =
                 plans.getFirst().generatedFaults().stream()
-                        .filter(it -> it.earliest().compareTo(MOMENT) <= 0)
+                        .filter(it -> it.earliest().compareTo(TRIGGER_TIME) <= 0)
                         .toList();
 
         assertThat(earlier).isNotEmpty();
@@ -206,10 +219,11 @@ class GuidedPlannerTest {
     }
 
     @Test
-    void theSettingsOfAPlanGiveItsScenario() {
+    void parsingAPlansSettingsGivesTheSameScenarioAsApplyingThePlan() {
         var scenario = parse(Map.of());
 
-        assertThat(plans(scenario))
-                .allSatisfy(it -> assertThat(parse(it.settings())).isEqualTo(it.applyTo(scenario)));
+        assertThat(generatePlans(scenario))
+                .allSatisfy(it ->
+                        assertThat(parse(it.toSettingOverrides())).isEqualTo(it.applyTo(scenario)));
     }
 }

@@ -50,11 +50,11 @@ class PrefixReplayTest {
         }
     }
 
-    private static Trace trace(Scenario scenario, GuidedPlan plan) {
+    private static Trace runAndTrace(Scenario scenario, GuidedPlan plan) {
         return Run.of(plan.applyTo(scenario), "", "").result().trace();
     }
 
-    private static List<String> output(Trace trace, Duration until) {
+    private static List<String> linesPrintedBefore(Trace trace, Duration until) {
         var lines = new ArrayList<String>();
         for (var entry : trace.only(Printed.class)) {
             if (entry.time().nanos() < until.toNanos()) {
@@ -68,12 +68,12 @@ class PrefixReplayTest {
     void aVariationRepeatsTheRunOfItsParentUntilItsFirstNewFault() {
         var scenario = new ScenarioParser().parse(new Source("prefix", SCENARIO), Map.of());
         var guide = new GuidedPlanner(scenario);
-        var parent = guide.plan(1);
-        var original = trace(scenario, parent);
+        var parent = guide.generatePlan(1);
+        var original = runAndTrace(scenario, parent);
         guide.addToCorpus(Optional.of(parent), Feedback.of(original, scenario.phases()));
         var variations =
                 LongStream.rangeClosed(2, 100)
-                        .mapToObj(guide::plan)
+                        .mapToObj(guide::generatePlan)
                         .filter(it -> it.seed() == parent.seed())
                         .limit(5)
                         .toList();
@@ -87,12 +87,12 @@ class PrefixReplayTest {
                                     .map(PlannedFault::earliest)
                                     .min(Duration::compareTo)
                                     .orElseThrow();
-                    var varied = trace(scenario, variation);
-                    assertThat(output(varied, branch))
+                    var varied = runAndTrace(scenario, variation);
+                    assertThat(linesPrintedBefore(varied, branch))
                             .isNotEmpty()
-                            .isEqualTo(output(original, branch));
-                    assertThat(output(varied, Duration.ofMinutes(1)))
-                            .isNotEqualTo(output(original, Duration.ofMinutes(1)));
+                            .isEqualTo(linesPrintedBefore(original, branch));
+                    assertThat(linesPrintedBefore(varied, Duration.ofMinutes(1)))
+                            .isNotEqualTo(linesPrintedBefore(original, Duration.ofMinutes(1)));
                 });
     }
 }

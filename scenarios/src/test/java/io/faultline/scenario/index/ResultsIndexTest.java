@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// What the list of all results says of them.
 class ResultsIndexTest {
 
-    private static final Pattern ROW =
+    private static final Pattern TABLE_ROW =
             Pattern.compile(
                     "<tr><td class=\"verdict\"><span class=\"badge"
                         + " (\\S+)\">(.*?)</span></td><td>(.*?)</td><td><a"
@@ -22,18 +22,19 @@ class ResultsIndexTest {
                         + " [^>]*>(.*?)</td></tr>");
 
     @TempDir private Path folder;
-    private int minute;
+    private int lastModifiedMinute;
 
     private void writeResults(String name, String text) throws IOException {
         var file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
-        Files.setLastModifiedTime(file, FileTime.fromMillis(60_000L * ++minute));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(60_000L * ++lastModifiedMinute));
     }
 
-    private String rows() throws IOException {
+    private String writeIndexAndReadRows() throws IOException {
         var page = Files.readString(new ResultsIndex(folder).write());
-        return ROW.matcher(page)
+        return TABLE_ROW
+                .matcher(page)
                 .results()
                 .map(row ->
                         "%s %s|%s|%s|%s%s|%s|%s|%s|%s"
@@ -52,7 +53,7 @@ class ResultsIndexTest {
     }
 
     @Test
-    void everyKindOfResultHasItsRowTheNewestFirst() throws IOException {
+    void everyKindOfResultIsListedNewestFirst() throws IOException {
         writeResults("a/1/report.html", "page");
         writeResults(
                 "a/1/result.json",
@@ -69,7 +70,7 @@ class ResultsIndexTest {
         writeResults("a/shrunk/shrunk.txt", "a, seed 7\nviolated <b>\n");
         writeResults("a/killed/runs.ndjson", "{}\n");
         writeResults("a/torn/result.json", "{\"schemaVer");
-        assertThat(rows())
+        assertThat(writeIndexAndReadRows())
                 .isEqualTo(
                         """
                         inconclusive damaged|run|./a/torn/result.json|a/torn||the results file cannot be read|a/torn|1970-01-01 00:07
@@ -84,19 +85,20 @@ class ResultsIndexTest {
     @Test
     void directoryNamesAreEscapedInTextAndEncodedInLinks() throws IOException {
         writeResults("50% <b>#1?/result.json", "{}");
-        assertThat(rows()).contains("|./50%25%20%3Cb%3E%231%3F/result.json|50% &lt;b&gt;#1?|");
+        assertThat(writeIndexAndReadRows())
+                .contains("|./50%25%20%3Cb%3E%231%3F/result.json|50% &lt;b&gt;#1?|");
     }
 
     @Test
     void anUnfinishedCampaignLinksToItsInterimReport() throws IOException {
         writeResults("on/runs.ndjson", "{}\n");
         writeResults("on/sweep.html", "page");
-        assertThat(rows()).contains("unfinished|./on/sweep.html|on|");
+        assertThat(writeIndexAndReadRows()).contains("unfinished|./on/sweep.html|on|");
     }
 
     @Test
     void anEmptyDirectoryGetsAnIndexWithoutRows() throws IOException {
-        assertThat(rows()).isEmpty();
+        assertThat(writeIndexAndReadRows()).isEmpty();
         assertThat(folder.resolve("index.html")).content().contains("No results yet.");
     }
 

@@ -24,22 +24,22 @@ class CommandProjectsTest {
 
     @BeforeAll
     static void requireSupervisor() {
-        ServerScenarios.assumeSupervisor();
+        ServerScenarios.assumeSupervisorAvailable();
     }
 
-    private void copy(String language, String... commands) throws IOException {
+    private void copyProject(String language, String... commands) throws IOException {
         InstalledPrograms.assumeInstalled(commands);
         project = TrialProject.copy(language, directory);
     }
 
     @Test
     @Tag("quick")
-    void aServiceWithoutADocumentGetsAClientThatOnlyReads() throws IOException {
-        copy("node", "node");
+    void aServiceWithoutAnOpenApiDocumentGetsAReadOnlyClient() throws IOException {
+        copyProject("node", "node");
 
         assertThat(project.init().output())
                 .contains("reads GET /healthz", "ready:", "no data is checked", "to check data");
-        assertThat(project.text())
+        assertThat(project.scenarioText())
                 .contains(
                         "command: [node, status.js]",
                         "Host: localhost",
@@ -49,9 +49,9 @@ class CommandProjectsTest {
     }
 
     @Test
-    void aServiceThatOtherHostsCannotReachIsWrittenWithTheRemedy() throws IOException {
-        copy("node", "node");
-        project.replace("status.js", "'0.0.0.0'", "'localhost'");
+    void initReportsAServiceThatOtherHostsCannotReachWithTheRemedy() throws IOException {
+        copyProject("node", "node");
+        project.replaceInFile("status.js", "'0.0.0.0'", "'localhost'");
 
         assertThat(project.init().output())
                 .contains("make app listen on 0.0.0.0", "failed:")
@@ -59,9 +59,9 @@ class CommandProjectsTest {
     }
 
     @Test
-    void aServiceThatDoesNotStartIsWrittenWithItsError() throws IOException {
-        copy("node", "node");
-        project.replace("status.js", "node:http", "absent");
+    void aServiceThatDoesNotStartGetsAScenarioAndItsErrorIsShown() throws IOException {
+        copyProject("node", "node");
+        project.replaceInFile("status.js", "node:http", "absent");
 
         assertThat(project.init().output())
                 .contains("failed:", "faultline.yaml:", "Cannot find module 'absent'")
@@ -69,16 +69,16 @@ class CommandProjectsTest {
     }
 
     @Test
-    void theDocumentAndTheTablesOfTheRunningServiceGiveALoginAndAQuery() throws IOException {
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
-        copy("python", "python3", "psql");
+    void initDerivesALoginAndAQueryFromTheOpenApiDocumentAndTheDatabaseTables() throws IOException {
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+        copyProject("python", "python3", "psql");
 
         assertThat(project.init().output())
                 .contains(
                         "OpenAPI document at /openapi.json",
                         "database diary with Note, account",
                         "writes succeed");
-        assertThat(project.text())
+        assertThat(project.scenarioText())
                 .contains(
                         "port: 7070",
                         "forward:",
@@ -89,10 +89,10 @@ class CommandProjectsTest {
     }
 
     @Test
-    void aWriteThatFailsItsTrialLeavesAClientThatOnlyReads() throws IOException {
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
-        copy("python", "python3", "psql");
-        project.replace("server.py", "Bearer secret", "Bearer other");
+    void initFallsBackToAReadOnlyClientIfTheTrialWriteFails() throws IOException {
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+        copyProject("python", "python3", "psql");
+        project.replaceInFile("server.py", "Bearer secret", "Bearer other");
 
         assertThat(project.init().output())
                 .contains("no drafted write passed its trial", "status 403", "no data is checked")
@@ -100,12 +100,13 @@ class CommandProjectsTest {
     }
 
     @Test
-    void aGoServerIsBuiltAndLosesItsMemoryInAKill() throws IOException {
-        copy("go", "go");
+    void aGoServerIsBuiltAndLosesItsInMemoryDataWhenKilled() throws IOException {
+        copyProject("go", "go");
 
         assertThat(project.init().output())
                 .contains("example.com/guests/cmd/server", "writes succeed");
-        assertThat(project.text()).contains("form: { name: \"$id\" }", "/v1/guests?limit=100000");
+        assertThat(project.scenarioText())
+                .contains("form: { name: \"$id\" }", "/v1/guests?limit=100000");
         assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isOne();
     }
 }

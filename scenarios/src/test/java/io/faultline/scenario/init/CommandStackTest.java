@@ -18,7 +18,7 @@ class CommandStackTest {
     @TempDir private Path directory;
 
     /// @param files names, each followed by its text
-    private Stack stack(String... files) throws IOException {
+    private Stack stackFromFiles(String... files) throws IOException {
         var project = Files.createDirectories(directory.toRealPath().resolve("shop"));
         for (int i = 0; i < files.length; i += 2) {
             var file = project.resolve(files[i]).normalize();
@@ -28,14 +28,14 @@ class CommandStackTest {
         return CommandStack.in(project, project, _ -> {}).orElseThrow();
     }
 
-    private static String text(Stack stack) {
-        return ScenarioDraft.yaml(stack.settings(false)).replace("\"", "");
+    private static String settingsYaml(Stack stack) {
+        return ScenarioDraft.toYaml(stack.settings(false)).replace("\"", "");
     }
 
     @Test
-    void nodeGetsItsScriptsItsServicesAndTheVariablesThatItReads() throws IOException {
+    void aNodeProjectsScriptsServicesAndEnvironmentVariablesAreDetected() throws IOException {
         var stack =
-                stack(
+                stackFromFiles(
                         "package.json",
                         """
                         \uFEFF{ "scripts": { "start": "tsx src/main.ts", "migrate": "node migrate.js" },\r
@@ -46,7 +46,7 @@ class CommandStackTest {
                         "src/main.ts",
                         "connect(process.env.MONGODB_URI)");
 
-        assertThat(text(stack))
+        assertThat(settingsYaml(stack))
                 .contains(
                         "command: [npm, run, start]",
                         "command: [node, migrate.js]",
@@ -56,9 +56,9 @@ class CommandStackTest {
     }
 
     @Test
-    void packagesMustBeInstalledFirst() {
+    void aNodeProjectWithoutInstalledPackagesIsRejected() {
         assertThatThrownBy(() ->
-                        stack(
+                        stackFromFiles(
                                 "package.json",
                                 "{\"dependencies\": {\"pg\": \"8\"}}",
                                 "server.js",
@@ -69,7 +69,7 @@ class CommandStackTest {
     @ParameterizedTest
     @CsvSource({"package.json, '{ a'", "pyproject.toml, '[a'"})
     void anInvalidFileIsNamedWithItsPosition(String file, String text) {
-        assertThatThrownBy(() -> stack(file, text))
+        assertThatThrownBy(() -> stackFromFiles(file, text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(file + ":1:");
     }
@@ -77,7 +77,7 @@ class CommandStackTest {
     @Test
     void fastApiRunsInItsVirtualEnvironmentAfterItsMigration() throws IOException {
         var stack =
-                stack(
+                stackFromFiles(
                         "pyproject.toml",
                         "[project]\ndependencies = ['FastAPI[standard]>=0.1', 'psycopg2_binary']",
                         ".venv/bin/python",
@@ -89,7 +89,7 @@ class CommandStackTest {
                         "package.json",
                         "{\"scripts\": {\"start\": \"vite\"}}");
 
-        assertThat(text(stack))
+        assertThat(settingsYaml(stack))
                 .contains(
                         "[.venv/bin/python, -m, uvicorn, api.main:web,",
                         "alembic, upgrade, head",
@@ -99,7 +99,7 @@ class CommandStackTest {
     @Test
     void djangoMigratesAndItsWorkerIsLeftToTheUser() throws IOException {
         var stack =
-                stack(
+                stackFromFiles(
                         "requirements.txt",
                         "-r requirements/base.txt",
                         "requirements/base.txt",
@@ -107,7 +107,7 @@ class CommandStackTest {
                         "manage.py",
                         "");
 
-        assertThat(text(stack))
+        assertThat(settingsYaml(stack))
                 .contains("manage.py, runserver", "manage.py, migrate", "service: mariadb")
                 .doesNotContain("redis");
         assertThat(stack.todoItems()).singleElement().asString().contains("celery");
@@ -116,8 +116,8 @@ class CommandStackTest {
     @Test
     void flaskIsStartedFromItsFactory() throws IOException {
         assertThat(
-                        text(
-                                stack(
+                        settingsYaml(
+                                stackFromFiles(
                                         "Pipfile",
                                         "[packages]\nflask = '*'",
                                         "blog/__init__.py",
@@ -130,8 +130,8 @@ class CommandStackTest {
         var url = "DATABASE_URL=postgres://ann:secret@localhost/shop";
 
         assertThat(
-                        text(
-                                stack(
+                        settingsYaml(
+                                stackFromFiles(
                                         "package.json",
                                         "{}",
                                         "server.js",
@@ -139,7 +139,7 @@ class CommandStackTest {
                                         ".env.example",
                                         url)))
                 .contains("ann:secret@localhost", "service: postgres");
-        assertThat(text(stack(".env", url)))
+        assertThat(settingsYaml(stackFromFiles(".env", url)))
                 .contains("service: postgres")
                 .doesNotContain("DATABASE_URL");
     }

@@ -22,7 +22,7 @@ class ComposeStackTest {
 
     @TempDir private Path directory;
 
-    private ComposeStack stack(String services) throws IOException {
+    private ComposeStack stackWithServices(String services) throws IOException {
         Files.writeString(
                 directory.resolve("compose.yaml"), "name: shop\nservices:\n" + services.indent(2));
         return ComposeStack.in(directory.toRealPath(), directory.toRealPath(), Map.of())
@@ -32,7 +32,7 @@ class ComposeStackTest {
     @Test
     void addressesAreOrderedByProxyThenPublishedThenExposedPort() throws IOException {
         var stack =
-                stack(
+                stackWithServices(
                         """
                         inner: { build: ., expose: [9000] }
                         my_api: { build: ., ports: ["80:8000", "9229:9229"], healthcheck: { test: "curl -f 'http://localhost:8000/ready'" } }
@@ -41,12 +41,12 @@ class ComposeStackTest {
                         mail: { image: mailhog/mailhog, ports: ["8025:8025"] }
                         """);
 
-        assertThat(stack.addresses())
+        assertThat(stack.candidateAddresses())
                 .containsExactly(
                         new Stack.Address("front", 80),
                         new Stack.Address("my-api", 8000),
                         new Stack.Address("inner", 9000));
-        assertThat(stack.healthPaths()).containsExactly("/ready");
+        assertThat(stack.healthCheckPaths()).containsExactly("/ready");
         assertThat(stack.settings(false)).isEqualTo(Map.of("compose", "compose.yaml"));
     }
 
@@ -55,7 +55,7 @@ class ComposeStackTest {
         Files.writeString(directory.resolve(".env"), "SHOP_PASSWORD=secret");
 
         var stack =
-                stack(
+                stackWithServices(
                         "db: { image: postgres:17, environment: [POSTGRES_USER=ann,"
                                 + " POSTGRES_PASSWORD=$SHOP_PASSWORD] }");
 
@@ -72,25 +72,25 @@ class ComposeStackTest {
     @Test
     void excludedKeysAndServicesAreReported() throws IOException {
         var stack =
-                stack(
+                stackWithServices(
                         """
                         web: { build: ., group_add: [audio] }
                         admin: { image: adminer, ports: ["8080:8080"] }
                         """);
 
-        assertThat(ScenarioDraft.yaml(stack.settings(false)))
+        assertThat(ScenarioDraft.toYaml(stack.settings(false)))
                 .contains("exclude: [web.group_add, admin]");
         assertThat(stack.todoItems())
                 .singleElement()
                 .asString()
                 .contains("web works without group_add");
         assertThat(stack.warnings()).singleElement().asString().contains("admin is left out");
-        assertThat(stack.addresses()).isEmpty();
+        assertThat(stack.candidateAddresses()).isEmpty();
     }
 
     @Test
     void anInvalidFileIsReportedAtItsPlace() {
-        assertThatThrownBy(() -> stack("web: { imag: a }"))
+        assertThatThrownBy(() -> stackWithServices("web: { imag: a }"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("compose.yaml:3:");
     }
@@ -120,15 +120,15 @@ class ComposeStackTest {
     @Test
     void djangosDevelopmentServerGetsItsMigrationOnce() throws IOException {
         var stack =
-                stack(
+                stackWithServices(
                         """
                         db: { image: postgres }
                         web: { build: ., command: "python src/manage.py runserver 0.0.0.0:8000" }
                         """);
 
-        assertThat(stack.addMigration()).isTrue();
-        assertThat(stack.addMigration()).isFalse();
-        assertThat(ScenarioDraft.yaml(stack.settings(false)).replace("\"", ""))
+        assertThat(stack.tryAddDjangoMigration()).isTrue();
+        assertThat(stack.tryAddDjangoMigration()).isFalse();
+        assertThat(ScenarioDraft.toYaml(stack.settings(false)).replace("\"", ""))
                 .contains("web:", "command: [python, src/manage.py, migrate, --noinput]");
     }
 }

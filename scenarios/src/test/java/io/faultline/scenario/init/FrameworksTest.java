@@ -22,21 +22,22 @@ class FrameworksTest {
     @TempDir private Path directory;
     private TrialProject project;
 
-    private void copy(String framework) throws IOException {
+    private void copyProject(String framework) throws IOException {
         project = TrialProject.copy(framework, directory);
     }
 
-    private String init() throws IOException {
+    private String initAndReadScenario() throws IOException {
         assertThat(project.init().output()).contains("ready:").doesNotContain("to do:");
-        return project.text();
+        return project.scenarioText();
     }
 
     @Test
-    void springBootGetsItsProfilesALoginAndPagesAndItsDuplicateIsExplained() throws IOException {
-        copy("spring-boot");
+    void springBootGetsProfilesLoginAndPaginationAndItsDuplicateWriteIsExplained()
+            throws IOException {
+        copyProject("spring-boot");
         var pause = "faults=[{ at: 2s, for: 3s, pause: { nodes: [db] } }]";
 
-        assertThat(init())
+        assertThat(initAndReadScenario())
                 .contains(
                         "-Pproduction",
                         "SPRING_PROFILES_ACTIVE: postgres",
@@ -51,7 +52,7 @@ class FrameworksTest {
 
     @Test
     void aDraftThatDoesNotStartIsWrittenWithTheExceptionAndTheLineToEdit() throws IOException {
-        copy("spring-boot");
+        copyProject("spring-boot");
         Files.writeString(
                 directory.resolve("app/src/main/resources/db/migration/V2__broken.sql"),
                 "DROP TABLE absent");
@@ -59,22 +60,22 @@ class FrameworksTest {
         assertThat(project.init().output())
                 .contains("failed:", "faultline.yaml:5:", "\"absent\" does not exist")
                 .doesNotContain("ready:");
-        assertThat(project.scenario()).exists();
+        assertThat(project.scenarioFile()).exists();
     }
 
     @Test
-    void quarkusIsPackagedAndLosesItsMemoryInAKill() throws IOException {
-        copy("quarkus");
+    void quarkusIsPackagedAndLosesItsInMemoryDataWhenKilled() throws IOException {
+        copyProject("quarkus");
 
-        assertThat(init()).contains("post: /stock");
+        assertThat(initAndReadScenario()).contains("post: /stock");
         assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isOne();
     }
 
     @Test
     void micronautTakesItsSettingsFromComposeAndIsReadWithSql() throws IOException {
-        copy("micronaut");
+        copyProject("micronaut");
 
-        assertThat(init())
+        assertThat(initAndReadScenario())
                 .contains("port: 8070", "init: schema.sql", "paymentId", "select id from payments");
         assertThat(project.run(TrialProject.killSetting("postgres")).exitCode()).isZero();
     }
@@ -83,10 +84,10 @@ class FrameworksTest {
     @Tag("quick")
     void dropwizardMigratesBeforeItServes() throws IOException {
         InstalledPrograms.assumeInstalled("mvn");
-        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
-        copy("dropwizard");
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+        copyProject("dropwizard");
 
-        assertThat(init()).contains("[db, migrate, guests.yml]", "replicas: 2");
+        assertThat(initAndReadScenario()).contains("[db, migrate, guests.yml]", "replicas: 2");
         assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isZero();
     }
 }

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 /// What `init` reads from a compiled project.
 class ProjectScenarioTest {
 
-    private static final String BOOT = "spring-boot-3.5.6 spring-webmvc-6.2.11";
+    private static final String SPRING_BOOT_JARS = "spring-boot-3.5.6 spring-webmvc-6.2.11";
 
     /// The annotations are declared here, so that the tests need no framework.
-    private static final Map<String, String> ANNOTATIONS =
+    private static final Map<String, String> ANNOTATION_SOURCES =
             Map.of(
                     "org.springframework.web.bind.annotation",
                             "RequestMapping { String[] value(); }; PostMapping { String[] value()"
@@ -90,11 +90,11 @@ class ProjectScenarioTest {
     static void compile() throws IOException {
         var annotations = new ArrayList<String>();
         var imports = new StringBuilder("import java.util.*;");
-        for (var group : ANNOTATIONS.entrySet()) {
+        for (var group : ANNOTATION_SOURCES.entrySet()) {
             imports.append("import ").append(group.getKey()).append(".*;");
             for (var declaration : group.getValue().split("; (?=[A-Z])")) {
                 annotations.add(
-                        source(
+                        writeSource(
                                 declaration.split(" ")[0],
                                 "package %s; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) public @interface %s"
                                         .formatted(group.getKey(), declaration)));
@@ -102,11 +102,13 @@ class ProjectScenarioTest {
         }
         compile("annotations", annotations);
         for (var module : SOURCES.entrySet()) {
-            compile(module.getKey(), List.of(source(module.getKey(), imports + module.getValue())));
+            compile(
+                    module.getKey(),
+                    List.of(writeSource(module.getKey(), imports + module.getValue())));
         }
     }
 
-    private static String source(String name, String text) throws IOException {
+    private static String writeSource(String name, String text) throws IOException {
         return Files.writeString(classes.resolve(name + ".java"), text).toString();
     }
 
@@ -145,17 +147,18 @@ class ProjectScenarioTest {
                         project);
         var choice =
                 new ProjectScenario.Choice(
-                        scenario.clients().stream().findFirst(), scenario.canBeReplicated());
+                        scenario.candidateClients().stream().findFirst(),
+                        scenario.canBeReplicated());
         return new Draft(
-                scenario.text(choice).replace("\"", ""),
+                scenario.scenarioText(choice).replace("\"", ""),
                 scenario.todoItems(choice),
                 scenario.warnings(choice));
     }
 
     /// @param text without quotation marks
-    private record Draft(String text, List<String> gaps, List<String> warnings) {}
+    private record Draft(String text, List<String> undetectedSettings, List<String> warnings) {}
 
-    private Draft scenario(String controllers, String jars, String file, String config)
+    private Draft draftWithConfigFile(String controllers, String jars, String file, String config)
             throws IOException {
         write("My Shop/" + file, config);
         return draft(resources.resolve("My Shop"), module("My Shop", controllers, jars));
@@ -164,9 +167,9 @@ class ProjectScenarioTest {
     @Test
     void aSpringServiceGetsItsBackingServicesAndAClientThatRetries() throws IOException {
         var scenario =
-                scenario(
+                draftWithConfigFile(
                         "orders",
-                        BOOT
+                        SPRING_BOOT_JARS
                                 + " spring-jdbc-6 postgresql-42.7.7 lettuce-core-6"
                                 + " spring-data-redis-3 kafka-clients-3 spring-kafka-3",
                         "application.yml",
@@ -181,7 +184,7 @@ class ProjectScenarioTest {
                         spring.config.activate.on-profile: production
                         server.port: 80
                         """);
-        assertThat(scenario.gaps()).isEmpty();
+        assertThat(scenario.undetectedSettings()).isEmpty();
         assertThat(scenario.text())
                 .contains(
                         "my-shop:",
@@ -208,7 +211,8 @@ class ProjectScenarioTest {
     @Test
     void aWriteWithoutAnIdempotencyKeyIsNotRetried() throws IOException {
         var scenario =
-                scenario("notes", "other-1", "application.properties", "quarkus.http.port=0");
+                draftWithConfigFile(
+                        "notes", "other-1", "application.properties", "quarkus.http.port=0");
         assertThat(scenario.text())
                 .contains(
                         "QUARKUS_HTTP_PORT: 8080",
@@ -222,12 +226,12 @@ class ProjectScenarioTest {
     @Test
     void undetectedSettingsAreListedAsGapsAndTheClientIsCommentedOut() throws IOException {
         var scenario =
-                scenario(
+                draftWithConfigFile(
                         "",
-                        BOOT + " jedis-5.2.0 amqp-client-5.25.0",
+                        SPRING_BOOT_JARS + " jedis-5.2.0 amqp-client-5.25.0",
                         "application.properties",
                         "token=${API_TOKEN}");
-        assertThat(scenario.gaps())
+        assertThat(scenario.undetectedSettings())
                 .satisfiesExactly(
                         gap -> assertThat(gap).contains("connect to cache:6379"),
                         gap -> assertThat(gap).contains("RabbitMQ"),
@@ -240,7 +244,8 @@ class ProjectScenarioTest {
     @Test
     void inheritedRoutesGiveAValidRequestAPagedListAndALogin() throws IOException {
         assertThat(
-                        scenario("people", BOOT, "application.properties", "")
+                        draftWithConfigFile(
+                                        "people", SPRING_BOOT_JARS, "application.properties", "")
                                 .text()
                                 .replaceAll("\\s+", " "))
                 .contains(
@@ -262,9 +267,9 @@ class ProjectScenarioTest {
     @Test
     void withoutAListRouteTheClientQueriesTheDatabase() throws IOException {
         assertThat(
-                        scenario(
+                        draftWithConfigFile(
                                         "payments",
-                                        BOOT + " spring-jdbc-6 mysql-connector-j-9",
+                                        SPRING_BOOT_JARS + " spring-jdbc-6 mysql-connector-j-9",
                                         "application.properties",
                                         "spring.datasource.url=jdbc:mysql://localhost/bank?useSSL=false")
                                 .text())
@@ -286,9 +291,9 @@ class ProjectScenarioTest {
                 "My Shop/application-pg.properties",
                 "spring.datasource.url=jdbc:postgresql://localhost/shop\nserver.port=81");
         var scenario =
-                scenario(
+                draftWithConfigFile(
                         "orders",
-                        BOOT + " spring-jdbc-6 h2-2 postgresql-42 mysql-connector-j-9",
+                        SPRING_BOOT_JARS + " spring-jdbc-6 h2-2 postgresql-42 mysql-connector-j-9",
                         "application.properties",
                         "spring.profiles.active=h2,jpa");
 
@@ -298,16 +303,16 @@ class ProjectScenarioTest {
                         "jdbc:postgresql://db:5432/shop",
                         "port: 81")
                 .doesNotContain("mariadb");
-        assertThat(scenario.gaps()).isEmpty();
+        assertThat(scenario.undetectedSettings()).isEmpty();
         assertThat(scenario.warnings()).isEmpty();
     }
 
     @Test
     void settingsThatLoseAllDataAtARestartAreNamed() throws IOException {
         assertThat(
-                        scenario(
+                        draftWithConfigFile(
                                         "orders",
-                                        BOOT + " h2-2",
+                                        SPRING_BOOT_JARS + " h2-2",
                                         "application.properties",
                                         "spring.jpa.hibernate.ddl-auto=create-drop")
                                 .warnings())
@@ -341,8 +346,8 @@ class ProjectScenarioTest {
         var scenario =
                 draft(
                         resources,
-                        module("shop", "orders", BOOT + " postgresql-42"),
-                        module("stock", "", BOOT),
+                        module("shop", "orders", SPRING_BOOT_JARS + " postgresql-42"),
+                        module("stock", "", SPRING_BOOT_JARS),
                         module("load-tests", "", "gatling-3"));
 
         assertThat(scenario.text())
@@ -364,9 +369,9 @@ class ProjectScenarioTest {
     @Test
     void anOpenApiDocumentDescribesAServiceWithoutAnnotations() throws IOException {
         var scenario =
-                scenario(
+                draftWithConfigFile(
                         "",
-                        BOOT,
+                        SPRING_BOOT_JARS,
                         "openapi.yaml",
                         """
                         openapi: 3.0.3
@@ -405,7 +410,7 @@ class ProjectScenarioTest {
     @Test
     void aDropwizardApplicationGetsItsMigrationAndItsConfigurationFile() throws IOException {
         assertThat(
-                        scenario(
+                        draftWithConfigFile(
                                         "notes",
                                         "dropwizard-core-4 dropwizard-migrations-4 postgresql-42",
                                         "shop.yml",
@@ -425,7 +430,8 @@ class ProjectScenarioTest {
     @Test
     void anInvalidConfigurationIsNamed() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> scenario("", BOOT, "application.yml", "server: [1"))
+                .isThrownBy(() ->
+                        draftWithConfigFile("", SPRING_BOOT_JARS, "application.yml", "server: [1"))
                 .withMessageContainingAll("application.yml is invalid", "line 1");
     }
 }

@@ -29,31 +29,31 @@ record TrialProject(Path directory) {
         return "faults=[{ at: 2s, for: 1s, kill: { nodes: [%s] } }]".formatted(program);
     }
 
-    Path scenario() {
+    Path scenarioFile() {
         return directory.resolve("faultline.yaml");
     }
 
-    String text() throws IOException {
-        return Files.readString(scenario());
+    String scenarioText() throws IOException {
+        return Files.readString(scenarioFile());
     }
 
-    void replace(String file, String text, String other) throws IOException {
+    void replaceInFile(String file, String text, String other) throws IOException {
         Files.writeString(
                 directory.resolve(file),
                 Files.readString(directory.resolve(file)).replace(text, other));
     }
 
     Outcome init() {
-        return faultline(Stream.of("init", "" + scenario()));
+        return runCommand(Stream.of("init", "" + scenarioFile()));
     }
 
     /// Runs the scenario briefly, with these settings instead of random faults.
     Outcome run(String... settings) {
-        return faultline(
+        return runCommand(
                 Stream.concat(
                         Stream.of(
                                 "run",
-                                "" + scenario(),
+                                "" + scenarioFile(),
                                 "--out",
                                 "" + directory.resolveSibling("out")),
                         Stream.concat(
@@ -62,7 +62,7 @@ record TrialProject(Path directory) {
                                 .flatMap(it -> Stream.of("--set", it))));
     }
 
-    private static Outcome faultline(Stream<String> arguments) {
+    private static Outcome runCommand(Stream<String> arguments) {
         var output = new StringWriter();
         var out = new PrintWriter(output, true);
         return new Outcome(Main.run(out, out, arguments.toArray(String[]::new)), output.toString());

@@ -42,13 +42,13 @@ import java.util.Optional;
 /// are in seconds.
 class ClientProgressCheckTest {
 
-    private static final String OK = "returned";
-    private static final String ERROR = "has no answer: java.io.IOException: no leader";
-    private static final List<String> KINDS =
+    private static final String OK_OUTCOME = "returned";
+    private static final String ERROR_OUTCOME = "has no answer: java.io.IOException: no leader";
+    private static final List<String> FAULT_KINDS =
             List.of("isolation", "wipe", "address-change", "restart");
 
-    private static final Scenario DEFAULT = scenario("{}");
-    private static final Scenario STRICT = scenario("{ progress: 5s }");
+    private static final Scenario DEFAULT_SCENARIO = scenario("{}");
+    private static final Scenario STRICT_SCENARIO = scenario("{ progress: 5s }");
 
     private static Scenario parse(String text) {
         return new ScenarioParser(Judge.VOCABULARY).parse(new Source("s.yaml", text), Map.of());
@@ -76,24 +76,24 @@ class ClientProgressCheckTest {
     private static final class Story {
         private record Moment(double time, String actor, Observation observation) {}
 
-        private final List<Moment> moments = new ArrayList<>();
+        private final List<Moment> observations = new ArrayList<>();
         private int calls;
         private int faults;
 
         Story at(double time, String actor, Observation what) {
-            moments.add(new Moment(time, actor, what));
+            observations.add(new Moment(time, actor, what));
             return this;
         }
 
         Story fault(String kind, double from) {
-            int number = KINDS.indexOf(kind);
+            int number = FAULT_KINDS.indexOf(kind);
             at(from, "faults", new FaultInjected(number, kind, "", List.of(), ++faults));
             return at(from, "faults", new FaultTookEffect(number, faults));
         }
 
         Story fault(String kind, double from, double to) {
             fault(kind, from);
-            return at(to, "faults", new FaultHealed(KINDS.indexOf(kind), kind, faults));
+            return at(to, "faults", new FaultHealed(FAULT_KINDS.indexOf(kind), kind, faults));
         }
 
         Story call(String client, double from, String what) {
@@ -117,19 +117,19 @@ class ClientProgressCheckTest {
             return calls(from, to, "write x 1", outcome);
         }
 
-        Story finishes(String client, double time) {
+        Story finishClient(String client, double time) {
             return at(time, client, new ProgramExited(0));
         }
 
         Trace trace() {
             var builder = new TraceBuilder();
-            moments.stream()
+            observations.stream()
                     .sorted(Comparator.comparingDouble(Moment::time))
                     .forEach(it -> builder.by(it.actor, it.time * 1000, it.observation));
             return builder.build();
         }
 
-        ClientProgressCheck check(Scenario scenario, int end) {
+        ClientProgressCheck progressCheck(Scenario scenario, int end) {
             return ClientProgressCheck.of(
                             scenario,
                             trace(),
@@ -139,34 +139,34 @@ class ClientProgressCheckTest {
         }
 
         Judgement judgement(int end) {
-            return check(DEFAULT, end).judge(true).orElseThrow();
+            return progressCheck(DEFAULT_SCENARIO, end).judge(true).orElseThrow();
         }
 
         Judgement strictJudgement(int end) {
-            return check(STRICT, end).judge(true).orElseThrow();
+            return progressCheck(STRICT_SCENARIO, end).judge(true).orElseThrow();
         }
 
         String finding(int end) {
-            return check(DEFAULT, end).undecidedFinding().orElseThrow().sentence();
+            return progressCheck(DEFAULT_SCENARIO, end).undecidedFinding().orElseThrow().sentence();
         }
 
         Optional<Answer> answer(int end) {
-            return check(DEFAULT, end).judge(true).map(Judgement::answer);
+            return progressCheck(DEFAULT_SCENARIO, end).judge(true).map(Judgement::answer);
         }
     }
 
     /// Writes work until a fault from 10 s to 12 s.
-    private static Story afterFault(String kind) {
-        return new Story().writes(0, 10, OK).fault(kind, 10, 12);
+    private static Story storyWithFault(String kind) {
+        return new Story().writes(0, 10, OK_OUTCOME).fault(kind, 10, 12);
     }
 
-    private static Story afterFault() {
-        return afterFault("isolation");
+    private static Story storyWithFault() {
+        return storyWithFault("isolation");
     }
 
     @Test
     void aClientThatKeepsFailingIsAViolation() {
-        var story = afterFault().writes(10, 60, ERROR);
+        var story = storyWithFault().writes(10, 60, ERROR_OUTCOME);
         var judgement = story.judgement(60);
         assertThat(judgement.concern()).isEqualTo(Concern.LIVENESS);
         assertThat(judgement.answer()).isEqualTo(Answer.VIOLATED);
@@ -175,24 +175,27 @@ class ClientProgressCheckTest {
                         "client had no successful write from 12.000s to 59.100s, with no fault"
                                 + " active since 12.000s (default of expect.progress: 30.100s): 48"
                                 + " calls failed, the last with 'call 60 "
-                                + ERROR
+                                + ERROR_OUTCOME
                                 + "'; if such failures are correct, as on a former leader, report"
                                 + " them as refused (RefusedException) or set expect.progress:"
                                 + " off");
         assertThat(story.trace().get(judgement.witness().orElseThrow()).what())
-                .hasToString("call 60 " + ERROR);
+                .hasToString("call 60 " + ERROR_OUTCOME);
     }
 
     @ParameterizedTest
     @CsvSource({"40, HELD", "45, VIOLATED"})
     void aStallThatEndsCountsIfItOutlastedTheBound(int recovery, Answer answer) {
-        var story = afterFault().writes(10, recovery, ERROR).writes(recovery, 60, OK);
+        var story =
+                storyWithFault()
+                        .writes(10, recovery, ERROR_OUTCOME)
+                        .writes(recovery, 60, OK_OUTCOME);
         assertThat(story.answer(60)).contains(answer);
     }
 
     @Test
     void aCallThatHangsIsTheWitness() {
-        var story = afterFault().call("client", 11, "write x 2");
+        var story = storyWithFault().call("client", 11, "write x 2");
         var judgement = story.judgement(60);
         assertThat(judgement.answer()).isEqualTo(Answer.VIOLATED);
         assertThat(judgement.finding()).endsWith("'call 11: write x 2' has waited since 11.000s");
@@ -202,21 +205,27 @@ class ClientProgressCheckTest {
 
     @Test
     void neitherReadsNorOtherClientsHideFailingWrites() {
-        var story = afterFault().writes(10, 60, ERROR).calls(10, 60, "read x", OK);
-        assertThat(story.call("other", 30, 31, "write x 3", OK).answer(60))
+        var story =
+                storyWithFault().writes(10, 60, ERROR_OUTCOME).calls(10, 60, "read x", OK_OUTCOME);
+        assertThat(story.call("other", 30, 31, "write x 3", OK_OUTCOME).answer(60))
                 .contains(Answer.VIOLATED);
     }
 
     @Test
-    void eachFaultRestartsTheClock() {
-        var story = afterFault().fault("isolation", 30, 31).writes(10, 55, ERROR);
-        assertThat(story.writes(55, 60, OK).answer(60)).contains(Answer.HELD);
+    void eachFaultResetsTheRecoveryDeadline() {
+        var story = storyWithFault().fault("isolation", 30, 31).writes(10, 55, ERROR_OUTCOME);
+        assertThat(story.writes(55, 60, OK_OUTCOME).answer(60)).contains(Answer.HELD);
     }
 
     @Test
-    void nothingIsCheckedWithoutAFaultOrDuringAPermanentOne() {
-        assertThat(new Story().writes(0, 5, OK).writes(5, 60, ERROR).answer(60)).isEmpty();
-        var story = afterFault().writes(12, 20, OK).fault("isolation", 20).writes(20, 90, ERROR);
+    void progressIsNotCheckedWithoutAFaultOrDuringAPermanentOne() {
+        assertThat(new Story().writes(0, 5, OK_OUTCOME).writes(5, 60, ERROR_OUTCOME).answer(60))
+                .isEmpty();
+        var story =
+                storyWithFault()
+                        .writes(12, 20, OK_OUTCOME)
+                        .fault("isolation", 20)
+                        .writes(20, 90, ERROR_OUTCOME);
         assertThat(story.judgement(90).answer()).isEqualTo(Answer.HELD);
         assertThat(story.judgement(90).finding()).contains("not checked after 20.000s");
     }
@@ -226,11 +235,11 @@ class ClientProgressCheckTest {
         var server = new NodeId("server");
         var story =
                 new Story()
-                        .writes(0, 10, OK)
+                        .writes(0, 10, OK_OUTCOME)
                         .fault("restart", 10)
                         .at(10, "faults", new NodeCrashed(server))
                         .at(25, "faults", new NodeRestarted(server, 2))
-                        .writes(10, 60, ERROR);
+                        .writes(10, 60, ERROR_OUTCOME);
         assertThat(story.judgement(60).finding()).contains("no fault active since 25.000s");
     }
 
@@ -239,10 +248,10 @@ class ClientProgressCheckTest {
     void aRetransmissionMayTakeAsLongAsTheOutage(int healed, Answer answer) {
         var story =
                 new Story()
-                        .writes(0, 10, OK)
+                        .writes(0, 10, OK_OUTCOME)
                         .fault("isolation", 10, healed)
-                        .call("client", 10, healed + 55, "write x 2", OK)
-                        .finishes("client", 130);
+                        .call("client", 10, healed + 55, "write x 2", OK_OUTCOME)
+                        .finishClient("client", 130);
         assertThat(story.answer(200)).contains(answer);
     }
 
@@ -250,16 +259,16 @@ class ClientProgressCheckTest {
     void backoffExcusesAtMostTwoMinutes() {
         var story =
                 new Story()
-                        .writes(0, 10, OK)
+                        .writes(0, 10, OK_OUTCOME)
                         .fault("isolation", 10, 400)
-                        .call("client", 10, 540, "write x 2", OK);
+                        .call("client", 10, 540, "write x 2", OK_OUTCOME);
         assertThat(story.answer(600)).contains(Answer.VIOLATED);
     }
 
     @ParameterizedTest
     @CsvSource({"isolation, VIOLATED", "address-change, HELD", "wipe, HELD"})
     void cachedAddressesAndLostDataExcuseALongerStall(String kind, Answer answer) {
-        var story = afterFault(kind).writes(10, 50, ERROR).writes(50, 60, OK);
+        var story = storyWithFault(kind).writes(10, 50, ERROR_OUTCOME).writes(50, 60, OK_OUTCOME);
         assertThat(story.answer(60)).contains(answer);
     }
 
@@ -270,18 +279,21 @@ class ClientProgressCheckTest {
                 new Story()
                         .at(0, "server", new ProgramStarted(1))
                         .at(listens, "server", new PortOpened(80))
-                        .writes(40, 50, OK)
+                        .writes(40, 50, OK_OUTCOME)
                         .fault("isolation", 50, 52)
-                        .writes(50, 93, ERROR)
-                        .writes(93, 99, OK);
+                        .writes(50, 93, ERROR_OUTCOME)
+                        .writes(93, 99, OK_OUTCOME);
         assertThat(story.answer(100)).contains(answer);
     }
 
     @Test
-    void theClockWaitsForARestartButNotForACrashLoop() {
-        var once = afterFault().at(13, "supervised", new ProgramExited(1)).writes(10, 60, ERROR);
+    void theRecoveryDeadlineWaitsForARestartButNotForACrashLoop() {
+        var once =
+                storyWithFault()
+                        .at(13, "supervised", new ProgramExited(1))
+                        .writes(10, 60, ERROR_OUTCOME);
         assertThat(once.answer(60)).isEmpty();
-        var loop = afterFault().writes(10, 60, ERROR);
+        var loop = storyWithFault().writes(10, 60, ERROR_OUTCOME);
         for (int time = 13; time < 59; time += 2) {
             loop.at(time, "supervised", new ProgramExited(1));
             loop.at(time + 1, "supervised", new ProgramStarted(time));
@@ -293,12 +305,14 @@ class ClientProgressCheckTest {
     void aServerThatFailedIsNamedAndOneThatFinishedEndsTheCheck() {
         for (int code = 0; code < 2; code++) {
             var story =
-                    afterFault()
+                    storyWithFault()
                             .at(0, "server", new ProgramStarted(1))
                             .at(0, "server", new PortOpened(80))
                             .at(13, "server", new ProgramExited(code))
-                            .writes(10, 60, ERROR);
-            assertThat(story.check(DEFAULT, 60).judge(true).stream().map(Judgement::finding))
+                            .writes(10, 60, ERROR_OUTCOME);
+            assertThat(
+                            story.progressCheck(DEFAULT_SCENARIO, 60).judge(true).stream()
+                                    .map(Judgement::finding))
                     .hasSize(code)
                     .allMatch(it ->
                             it.endsWith("exited at 13.000s with code 1 and has no restartAfter"));
@@ -308,19 +322,19 @@ class ClientProgressCheckTest {
     @Test
     void idleTimeBetweenCallsDoesNotCountAsAStall() {
         var story =
-                afterFault()
-                        .writes(12, 13, ERROR)
-                        .writes(100, 101, ERROR)
-                        .writes(200, 201, OK)
-                        .call("reader", 250, 251, "list s server", OK)
-                        .finishes("client", 290)
-                        .finishes("reader", 290);
+                storyWithFault()
+                        .writes(12, 13, ERROR_OUTCOME)
+                        .writes(100, 101, ERROR_OUTCOME)
+                        .writes(200, 201, OK_OUTCOME)
+                        .call("reader", 250, 251, "list s server", OK_OUTCOME)
+                        .finishClient("client", 290)
+                        .finishClient("reader", 290);
         assertThat(story.answer(300)).contains(Answer.HELD);
     }
 
     @Test
     void aClientThatFallsSilentAfterOneSuccessHasNotRecovered() {
-        var story = afterFault().writes(12, 13, OK);
+        var story = storyWithFault().writes(12, 13, OK_OUTCOME);
         assertThat(story.answer(60)).isEmpty();
         assertThat(story.finding(60))
                 .isEqualTo(
@@ -328,19 +342,19 @@ class ClientProgressCheckTest {
                                 + " undecided, because it may be stuck or idle; let a client exit"
                                 + " when it has finished");
         assertThat(story.strictJudgement(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(story.finishes("client", 14).answer(60)).contains(Answer.HELD);
-        assertThat(story.check(DEFAULT, 60).undecidedFinding()).isEmpty();
+        assertThat(story.finishClient("client", 14).answer(60)).contains(Answer.HELD);
+        assertThat(story.progressCheck(DEFAULT_SCENARIO, 60).undecidedFinding()).isEmpty();
     }
 
     @Test
     void aRunThatForbidsAnythingIsInconclusiveIfAClientMayBeStuck() {
         var strict = scenario("{ never: [anything] }");
-        var story = afterFault().writes(12, 13, OK);
-        assertThat(story.check(strict, 60).judge(true).map(Judgement::answer))
+        var story = storyWithFault().writes(12, 13, OK_OUTCOME);
+        assertThat(story.progressCheck(strict, 60).judge(true).map(Judgement::answer))
                 .contains(Answer.INCONCLUSIVE);
         assertThat(
-                        story.finishes("client", 14)
-                                .check(strict, 60)
+                        story.finishClient("client", 14)
+                                .progressCheck(strict, 60)
                                 .judge(true)
                                 .map(Judgement::answer))
                 .contains(Answer.HELD);
@@ -348,33 +362,46 @@ class ClientProgressCheckTest {
 
     @Test
     void oneSuccessDoesNotProveRecoveryIfAShortRunEndsWithoutProgress() {
-        assertThat(afterFault().writes(12, 13, OK).answer(18)).isEmpty();
-        assertThat(afterFault().writes(12, 13, OK).call("client", 13, "write x 2").answer(18))
+        assertThat(storyWithFault().writes(12, 13, OK_OUTCOME).answer(18)).isEmpty();
+        assertThat(
+                        storyWithFault()
+                                .writes(12, 13, OK_OUTCOME)
+                                .call("client", 13, "write x 2")
+                                .answer(18))
                 .isEmpty();
-        assertThat(afterFault().writes(12, 13, OK).writes(13, 18, ERROR).answer(18)).isEmpty();
-        assertThat(afterFault().writes(12, 30, OK).call("client", 30, "write x 2").answer(35))
+        assertThat(
+                        storyWithFault()
+                                .writes(12, 13, OK_OUTCOME)
+                                .writes(13, 18, ERROR_OUTCOME)
+                                .answer(18))
+                .isEmpty();
+        assertThat(
+                        storyWithFault()
+                                .writes(12, 30, OK_OUTCOME)
+                                .call("client", 30, "write x 2")
+                                .answer(35))
                 .contains(Answer.HELD);
     }
 
     @Test
     void workingReadsDoNotHideWritesThatHaveStopped() {
-        var story = afterFault().calls(0, 60, "read x", OK).writes(12, 13, OK);
+        var story = storyWithFault().calls(0, 60, "read x", OK_OUTCOME).writes(12, 13, OK_OUTCOME);
         assertThat(story.answer(60)).isEmpty();
-        assertThat(story.check(DEFAULT, 60).undecidedFinding()).isEmpty();
+        assertThat(story.progressCheck(DEFAULT_SCENARIO, 60).undecidedFinding()).isEmpty();
     }
 
     @Test
     void aClientMaySwitchFromWritingToVerifying() {
-        var story = afterFault().calls(0, 1, "read x", OK).writes(12, 20, OK);
-        assertThat(story.calls(50, 60, "read x", OK).answer(60)).contains(Answer.HELD);
+        var story = storyWithFault().calls(0, 1, "read x", OK_OUTCOME).writes(12, 20, OK_OUTCOME);
+        assertThat(story.calls(50, 60, "read x", OK_OUTCOME).answer(60)).contains(Answer.HELD);
     }
 
     @ParameterizedTest
     @CsvSource({"110, HELD", "200, "})
     void aClientMayPauseAsLongAsItUsuallyDoes(int end, Answer answer) {
-        var story = afterFault().writes(40, 41, OK).writes(80, 81, OK);
+        var story = storyWithFault().writes(40, 41, OK_OUTCOME).writes(80, 81, OK_OUTCOME);
         assertThat(story.answer(end)).isEqualTo(Optional.ofNullable(answer));
-        assertThat(story.check(DEFAULT, end).undecidedFinding()).isEmpty();
+        assertThat(story.progressCheck(DEFAULT_SCENARIO, end).undecidedFinding()).isEmpty();
     }
 
     @Test
@@ -390,26 +417,34 @@ class ClientProgressCheckTest {
                         phases: { chaos: 42s, quiet: 30s }
                         faults: [{ at: 1s, isolation: { nodes: [server] } }]
                         """);
-        var story = new Story().writes(0, 5, OK).writes(30, 40, OK).fault("isolation", 40, 42);
-        assertThat(story.writes(42, 43, OK).answer(72)).contains(Answer.HELD);
-        assertThat(story.check(varied, 72).judge(true)).isEmpty();
+        var story =
+                new Story()
+                        .writes(0, 5, OK_OUTCOME)
+                        .writes(30, 40, OK_OUTCOME)
+                        .fault("isolation", 40, 42);
+        assertThat(story.writes(42, 43, OK_OUTCOME).answer(72)).contains(Answer.HELD);
+        assertThat(story.progressCheck(varied, 72).judge(true)).isEmpty();
     }
 
     @Test
     void silenceIsNoFindingUnlessItBeginsWithTheLastFault() {
-        var early = new Story().writes(0, 5, OK).fault("isolation", 10, 12);
-        var late = afterFault().writes(12, 50, OK);
-        var verifier = afterFault().writes(12, 90, OK).call("reader", 20, 21, "read x", OK);
+        var early = new Story().writes(0, 5, OK_OUTCOME).fault("isolation", 10, 12);
+        var late = storyWithFault().writes(12, 50, OK_OUTCOME);
+        var verifier =
+                storyWithFault()
+                        .writes(12, 90, OK_OUTCOME)
+                        .call("reader", 20, 21, "read x", OK_OUTCOME);
         var leader =
-                afterFault()
-                        .writes(12, 90, OK)
-                        .call("member", 1, 2, "acquire l", OK)
-                        .call("member", 13, 14, "release l", OK);
+                storyWithFault()
+                        .writes(12, 90, OK_OUTCOME)
+                        .call("member", 1, 2, "acquire l", OK_OUTCOME)
+                        .call("member", 13, 14, "release l", OK_OUTCOME);
         for (var story : List.of(early, late, verifier, leader)) {
             assertThat(story.answer(90)).isEmpty();
-            assertThat(story.check(DEFAULT, 90).undecidedFinding()).isEmpty();
+            assertThat(story.progressCheck(DEFAULT_SCENARIO, 90).undecidedFinding()).isEmpty();
         }
-        assertThat(afterFault().writes(10, 11, OK).finding(90)).contains("from 10.100s to 90.000s");
+        assertThat(storyWithFault().writes(10, 11, OK_OUTCOME).finding(90))
+                .contains("from 10.100s to 90.000s");
     }
 
     @ParameterizedTest
@@ -428,45 +463,56 @@ class ClientProgressCheckTest {
                 phases: { warmup: 0s, chaos: 12s, quiet: 8s, verify: 5s }
                 faults: [{ at: 1s, isolation: { nodes: [server] } }]
                 """;
-        var story = new Story().calls(0, 10, write, OK).fault("isolation", 10, 12);
-        assertThat(story.check(parse(text), 25).judge(true)).isEmpty();
-        var check = story.calls(20, 25, read, "returned []").check(parse(text), 25);
+        var story = new Story().calls(0, 10, write, OK_OUTCOME).fault("isolation", 10, 12);
+        assertThat(story.progressCheck(parse(text), 25).judge(true)).isEmpty();
+        var check = story.calls(20, 25, read, "returned []").progressCheck(parse(text), 25);
         assertThat(check.judge(true).orElseThrow())
                 .returns("reads make progress", Judgement::name)
                 .returns(Answer.HELD, Judgement::answer);
         assertThat(check.judge(false)).isEmpty();
-        assertThat(story.check(parse(text + "expect: { progress: 5s }"), 25).judge(true))
+        assertThat(story.progressCheck(parse(text + "expect: { progress: 5s }"), 25).judge(true))
                 .map(Judgement::answer)
                 .contains(Answer.INCONCLUSIVE);
-        assertThat(story.calls(12, 13, write, ERROR).check(parse(text), 25).judge(true)).isEmpty();
+        assertThat(
+                        story.calls(12, 13, write, ERROR_OUTCOME)
+                                .progressCheck(parse(text), 25)
+                                .judge(true))
+                .isEmpty();
     }
 
     @Test
     void aClientThatHasEndedMustHaveCompletedItsWork() {
-        var story = afterFault().call("other", 20, 21, "read x", OK).finishes("other", 22);
+        var story =
+                storyWithFault()
+                        .call("other", 20, 21, "read x", OK_OUTCOME)
+                        .finishClient("other", 22);
         assertThat(story.at(13, "client", new ProgramExited(0)).answer(90)).contains(Answer.HELD);
-        assertThat(story.writes(11, 12, ERROR).answer(90)).isEmpty();
-        var crashed = afterFault().call("other", 20, 21, "read x", OK).finishes("other", 22);
+        assertThat(story.writes(11, 12, ERROR_OUTCOME).answer(90)).isEmpty();
+        var crashed =
+                storyWithFault()
+                        .call("other", 20, 21, "read x", OK_OUTCOME)
+                        .finishClient("other", 22);
         assertThat(crashed.at(13, "client", new ProgramExited(1)).answer(90)).isEmpty();
     }
 
     @Test
-    void aCallWithoutAnOutcomeIsNeverHeldAndViolatesIfTheClientHasThreads() {
-        var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
+    void aCallWithoutAnOutcomeNeverPassesAndIsAViolationIfTheClientIsMultithreaded() {
+        var story = storyWithFault().writes(12, 13, OK_OUTCOME).calls(15, 60, "read x", OK_OUTCOME);
         assertThat(story.answer(60)).contains(Answer.HELD);
         assertThat(story.call("client", 14, "write x 2").answer(60)).isEmpty();
         assertThat(story.strictJudgement(60).finding()).startsWith("client reported no outcome of");
-        assertThat(story.call("client", 1.05, 1.5, "read x", OK).answer(60))
+        assertThat(story.call("client", 1.05, 1.5, "read x", OK_OUTCOME).answer(60))
                 .contains(Answer.VIOLATED);
     }
 
     @Test
     void aClientWithThreadsMayOmitTheOutcomeOfACallThatItRepeats() {
         var story =
-                afterFault()
-                        .call("client", 1.05, 1.5, "read x", OK)
+                storyWithFault()
+                        .call("client", 1.05, 1.5, "read x", OK_OUTCOME)
                         .call("client", 11, "write x 2");
-        assertThat(story.writes(13, 20, OK).calls(13, 90, "read x", OK).answer(90)).isEmpty();
+        assertThat(story.writes(13, 20, OK_OUTCOME).calls(13, 90, "read x", OK_OUTCOME).answer(90))
+                .isEmpty();
     }
 
     @Test
@@ -485,50 +531,53 @@ class ClientProgressCheckTest {
                         phases: { chaos: 10m, quiet: 10s, verify: 10s }
                         faults: [{ at: 1s, isolation: { nodes: [server] } }]
                         """);
-        var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
-        assertThat(story.check(declared, 60).judge(true).map(Judgement::answer))
+        var story = storyWithFault().writes(12, 13, OK_OUTCOME).calls(15, 60, "read x", OK_OUTCOME);
+        assertThat(story.progressCheck(declared, 60).judge(true).map(Judgement::answer))
                 .contains(Answer.HELD);
         story.call("client", 14, "write x 2");
-        assertThat(story.check(declared, 60).judge(true).map(Judgement::answer))
+        assertThat(story.progressCheck(declared, 60).judge(true).map(Judgement::answer))
                 .contains(Answer.VIOLATED);
     }
 
     @Test
-    void everySeriesMustSucceedAfterTheLastFault() {
-        var story = afterFault().writes(12, 20, OK).fault("isolation", 20, 22);
+    void everyKindOfCallMustSucceedAfterTheLastFault() {
+        var story = storyWithFault().writes(12, 20, OK_OUTCOME).fault("isolation", 20, 22);
         assertThat(story.answer(60)).isEmpty();
         assertThat(story.strictJudgement(60).finding())
                 .isEqualTo("no call succeeded after the last fault");
-        assertThat(story.calls(22, 60, "read x", OK).answer(60)).isEmpty();
+        assertThat(story.calls(22, 60, "read x", OK_OUTCOME).answer(60)).isEmpty();
         assertThat(story.strictJudgement(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(story.strictJudgement(60).finding())
                 .startsWith("client had no successful write");
-        assertThat(story.writes(30, 60, OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.writes(30, 60, OK_OUTCOME).answer(60)).contains(Answer.HELD);
         assertThat(story.strictJudgement(60).answer()).isEqualTo(Answer.HELD);
     }
 
     @ParameterizedTest
     @CsvSource({"12, ", "20, ", "55, HELD"})
     void workingReadsDoNotHideWritesThatAreAlwaysRefused(int since, Answer answer) {
-        var story = afterFault().writes(12, since, OK).writes(since, 60, "was refused: read-only");
-        assertThat(story.calls(12, 60, "read x", OK).answer(60))
+        var story =
+                storyWithFault()
+                        .writes(12, since, OK_OUTCOME)
+                        .writes(since, 60, "was refused: read-only");
+        assertThat(story.calls(12, 60, "read x", OK_OUTCOME).answer(60))
                 .isEqualTo(Optional.ofNullable(answer));
     }
 
     @ParameterizedTest
     @CsvSource({"returned, HELD", "has no answer: closed, VIOLATED"})
-    void anotherHolderDoesNotHideAcquiresThatFail(String outcome, Answer answer) {
+    void anotherClientsUseOfALockDoesNotHideFailingAcquires(String outcome, Answer answer) {
         var story =
-                afterFault()
-                        .writes(12, 120, OK)
-                        .calls(1, 2, "acquire l", OK)
-                        .calls(2, 3, "release l", OK);
+                storyWithFault()
+                        .writes(12, 120, OK_OUTCOME)
+                        .calls(1, 2, "acquire l", OK_OUTCOME)
+                        .calls(2, 3, "release l", OK_OUTCOME);
         for (int time = 12; time < 120; time += 2) {
-            story.call("holder", time, time + 0.1, "acquire l", OK);
-            story.call("holder", time + 1, time + 1.1, "release l", OK);
+            story.call("holder", time, time + 0.1, "acquire l", OK_OUTCOME);
+            story.call("holder", time + 1, time + 1.1, "release l", OK_OUTCOME);
             story.call("client", time + 1.2, time + 1.3, "acquire l", outcome);
-            if (outcome.equals(OK)) {
-                story.call("client", time + 1.4, time + 1.5, "release l", OK);
+            if (outcome.equals(OK_OUTCOME)) {
+                story.call("client", time + 1.4, time + 1.5, "release l", OK_OUTCOME);
             }
         }
         assertThat(story.answer(120)).contains(answer);
@@ -538,28 +587,29 @@ class ClientProgressCheckTest {
     @Test
     void byDefaultAnAcquireMayTimeOutWhileTheLockIsHeld() {
         var story =
-                afterFault()
-                        .call("holder", 1, 2, "acquire l", OK)
-                        .calls(12, 90, "acquire l", ERROR);
+                storyWithFault()
+                        .call("holder", 1, 2, "acquire l", OK_OUTCOME)
+                        .calls(12, 90, "acquire l", ERROR_OUTCOME);
         assertThat(story.answer(90)).isEmpty();
         assertThat(story.finding(90)).contains("78 calls failed");
     }
 
     @Test
     void aSuccessOnAnyLockShowsThatAClientHasRecovered() {
-        var story = afterFault().writes(12, 60, OK).calls(1, 2, "acquire a", OK);
+        var story =
+                storyWithFault().writes(12, 60, OK_OUTCOME).calls(1, 2, "acquire a", OK_OUTCOME);
         assertThat(story.answer(60)).isEmpty();
-        assertThat(story.calls(20, 21, "acquire b", OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.calls(20, 21, "acquire b", OK_OUTCOME).answer(60)).contains(Answer.HELD);
     }
 
     @Test
     void aWorkerThatWaitsForItsNextItemNeedNotWrite() {
         var story =
-                afterFault()
-                        .call("producer", 12, 12.5, "add q a", OK)
-                        .finishes("producer", 13)
+                storyWithFault()
+                        .call("producer", 12, 12.5, "add q a", OK_OUTCOME)
+                        .finishClient("producer", 13)
                         .call("client", 13, 14, "take q", "returned a")
-                        .writes(14, 15, OK)
+                        .writes(14, 15, OK_OUTCOME)
                         .call("client", 15, "take q");
         assertThat(story.answer(60)).contains(Answer.HELD);
     }
@@ -567,32 +617,33 @@ class ClientProgressCheckTest {
     @Test
     void byDefaultALockMayOutliveItsHolder() {
         var story =
-                afterFault()
-                        .call("holder", 1, 2, "acquire l", OK)
+                storyWithFault()
+                        .call("holder", 1, 2, "acquire l", OK_OUTCOME)
                         .at(11, "holder", new ProgramExited(1))
                         .call("client", 14, "acquire l");
         assertThat(story.answer(70)).isEmpty();
         assertThat(story.finding(70)).contains("its lease may not have expired");
         assertThat(story.strictJudgement(70).answer()).isEqualTo(Answer.VIOLATED);
-        assertThat(story.call("holder", 3, 4, "release l", OK).answer(70))
+        assertThat(story.call("holder", 3, 4, "release l", OK_OUTCOME).answer(70))
                 .contains(Answer.VIOLATED);
     }
 
     @Test
-    void aClientWithAPortDoesNotSuspendTheCheck() {
-        var late = afterFault().writes(10, 50, ERROR).writes(50, 70, OK);
+    void aClientThatListensOnAPortDoesNotSuspendTheCheck() {
+        var late = storyWithFault().writes(10, 50, ERROR_OUTCOME).writes(50, 70, OK_OUTCOME);
         late.at(55, "other", new ProgramStarted(1)).at(55, "other", new PortOpened(80));
         assertThat(late.answer(70)).contains(Answer.HELD);
-        assertThat(late.call("other", 56, 57, "read x", OK).answer(70)).contains(Answer.VIOLATED);
+        assertThat(late.call("other", 56, 57, "read x", OK_OUTCOME).answer(70))
+                .contains(Answer.VIOLATED);
         var early =
-                afterFault()
+                storyWithFault()
                         .at(0, "other", new ProgramStarted(1))
                         .at(0, "other", new PortOpened(80))
-                        .call("other", 1, 2, "read x", OK)
+                        .call("other", 1, 2, "read x", OK_OUTCOME)
                         .at(15, "other", new ProgramExited(0))
-                        .writes(12, 20, OK);
+                        .writes(12, 20, OK_OUTCOME);
         assertThat(early.answer(20)).contains(Answer.HELD);
-        assertThat(early.writes(20, 70, ERROR).answer(70)).isEmpty();
+        assertThat(early.writes(20, 70, ERROR_OUTCOME).answer(70)).isEmpty();
         assertThat(early.finding(70)).contains("may have served the others");
         assertThat(early.strictJudgement(70).answer()).isEqualTo(Answer.VIOLATED);
     }
@@ -606,69 +657,82 @@ class ClientProgressCheckTest {
         "was refused: java.net.ConnectException, VIOLATED"
     })
     void aRefusalIsAResponseUnlessTheServiceIsUnavailable(String outcome, Answer answer) {
-        assertThat(afterFault().calls(10, 60, "swap x 1 2", outcome).answer(60))
+        assertThat(storyWithFault().calls(10, 60, "swap x 1 2", outcome).answer(60))
                 .isEqualTo(Optional.ofNullable(answer));
     }
 
     @Test
     void aClientMayWaitForALockOnlyWhileItIsHeld() {
         var story =
-                afterFault()
-                        .writes(12, 13, OK)
-                        .call("holder", 1, 2, "acquire l", OK)
+                storyWithFault()
+                        .writes(12, 13, OK_OUTCOME)
+                        .call("holder", 1, 2, "acquire l", OK_OUTCOME)
                         .call("client", 14, "acquire l");
         assertThat(story.answer(90)).isEmpty();
-        assertThat(story.call("holder", 40, 41, "release l", OK).judgement(90).finding())
+        assertThat(story.call("holder", 40, 41, "release l", OK_OUTCOME).judgement(90).finding())
                 .startsWith("client had no successful call on lock l from 40.000s to 90.000s");
     }
 
     @Test
-    void aBlockedTakeHoldsOnlyIfItsQueueIsEmpty() {
+    void aBlockedTakePassesTheCheckOnlyIfItsQueueIsEmpty() {
         var story =
-                afterFault()
-                        .calls(12, 13, "add q a", OK)
+                storyWithFault()
+                        .calls(12, 13, "add q a", OK_OUTCOME)
                         .call("consumer", 13, 14, "take q", "returned a")
                         .call("consumer", 15, "take q")
-                        .finishes("client", 30);
+                        .finishClient("client", 30);
         assertThat(story.answer(60)).contains(Answer.HELD);
-        assertThat(story.calls(20, 21, "add q b", OK).answer(60)).isEmpty();
+        assertThat(story.calls(20, 21, "add q b", OK_OUTCOME).answer(60)).isEmpty();
     }
 
     @Test
     void aStandbyThatAlwaysFailsIsNoViolation() {
-        var story = afterFault().writes(12, 60, OK);
+        var story = storyWithFault().writes(12, 60, OK_OUTCOME);
         for (int time = 0; time < 60; time++) {
-            story.call("standby", time, time + 0.1, "write x 1", ERROR);
+            story.call("standby", time, time + 0.1, "write x 1", ERROR_OUTCOME);
         }
         assertThat(story.answer(60)).isEmpty();
     }
 
     @Test
     void aStallThatTheRunIsTooShortToDecideIsOnlyAFinding() {
-        var story = afterFault().writes(10, 20, ERROR).call("other", 13, 14, "read x", OK);
-        var check = story.check(DEFAULT, 20);
+        var story =
+                storyWithFault()
+                        .writes(10, 20, ERROR_OUTCOME)
+                        .call("other", 13, 14, "read x", OK_OUTCOME);
+        var check = story.progressCheck(DEFAULT_SCENARIO, 20);
         assertThat(check.judge(true)).isEmpty();
         assertThat(check.undecidedFinding().orElseThrow().sentence())
                 .contains("8 calls failed", "progress is undecided, because 30.100s is allowed");
         assertThat(check.undecidedFinding().orElseThrow().resultIfForbidden()).isEmpty();
-        assertThat(afterFault().writes(10, 20, OK).check(DEFAULT, 20).undecidedFinding()).isEmpty();
+        assertThat(
+                        storyWithFault()
+                                .writes(10, 20, OK_OUTCOME)
+                                .progressCheck(DEFAULT_SCENARIO, 20)
+                                .undecidedFinding())
+                .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"15, 30, HELD", "19, 30, VIOLATED", "15, 15, INCONCLUSIVE", "12, 12, INCONCLUSIVE"})
-    void aConfiguredBoundIsExactAndMustBeTested(int recovery, int end, Answer answer) {
-        var story = afterFault("wipe").writes(10, recovery, ERROR).writes(recovery, end, OK);
-        assertThat(story.check(STRICT, end).judge(true).map(Judgement::answer)).contains(answer);
+    void aConfiguredBoundIsExactAndARunTooShortToTestItIsInconclusive(
+            int recovery, int end, Answer answer) {
+        var story =
+                storyWithFault("wipe")
+                        .writes(10, recovery, ERROR_OUTCOME)
+                        .writes(recovery, end, OK_OUTCOME);
+        assertThat(story.progressCheck(STRICT_SCENARIO, end).judge(true).map(Judgement::answer))
+                .contains(answer);
     }
 
     @Test
     void theCheckCanBeTurnedOff() {
         var off = scenario("{ progress: off }");
-        var trace = afterFault().trace();
+        var trace = storyWithFault().trace();
         assertThat(ClientProgressCheck.of(off, trace, ClientHistory.of(trace), SimTime.ZERO))
                 .isEmpty();
         assertThat(off.expect().isEmpty()).isTrue();
-        assertThat(STRICT.expect().isEmpty()).isFalse();
+        assertThat(STRICT_SCENARIO.expect().isEmpty()).isFalse();
         assertThat(parse(ScenarioWriter.write(off))).isEqualTo(off);
     }
 

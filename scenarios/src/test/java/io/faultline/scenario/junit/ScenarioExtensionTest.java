@@ -19,7 +19,7 @@ import java.util.List;
 /// [ScenarioTest] is green only for runs that held.
 class ScenarioExtensionTest {
 
-    private static final String FILES = "src/test/resources/junit/";
+    private static final String SCENARIO_DIRECTORY = "src/test/resources/junit/";
 
     @EnabledIf("isNested")
     static class Examples {
@@ -27,33 +27,33 @@ class ScenarioExtensionTest {
             return context.getConfigurationParameter("nested").isPresent();
         }
 
-        @ScenarioTest(value = FILES + "held.yaml", seeds = "3..4")
+        @ScenarioTest(value = SCENARIO_DIRECTORY + "held.yaml", seeds = "3..4")
         void held() {}
 
-        @ScenarioTest(value = FILES + "violated.yaml", seeds = "7")
+        @ScenarioTest(value = SCENARIO_DIRECTORY + "violated.yaml", seeds = "7")
         void violated() {}
 
-        @ScenarioTest(FILES + "inconclusive.yaml")
+        @ScenarioTest(SCENARIO_DIRECTORY + "inconclusive.yaml")
         void inconclusive() {}
 
-        @ScenarioTest(value = FILES + "missing.yaml", seeds = "1..5")
+        @ScenarioTest(value = SCENARIO_DIRECTORY + "missing.yaml", seeds = "1..5")
         void missing() {}
     }
 
-    private static EngineTestKit.Builder test(String method) {
+    private static EngineTestKit.Builder testKitFor(String method) {
         return EngineTestKit.engine("junit-jupiter")
                 .configurationParameter("nested", "true")
                 .selectors(selectMethod(Examples.class, method));
     }
 
-    private static List<String> failures(Events events) {
+    private static List<String> failureMessages(Events events) {
         return events.failed()
                 .map(it -> it.getRequiredPayload(TestExecutionResult.class))
                 .map(it -> it.getThrowable().orElseThrow().getMessage())
                 .toList();
     }
 
-    private static List<String> passed(EngineTestKit.Builder test) {
+    private static List<String> runAndListPassedTests(EngineTestKit.Builder test) {
         return test.execute()
                 .testEvents()
                 .succeeded()
@@ -63,17 +63,19 @@ class ScenarioExtensionTest {
 
     @Test
     void eachSeedIsATestAndAPropertyOverridesTheSeeds() {
-        assertThat(passed(test("held"))).containsExactly("seed 3", "seed 4");
-        assertThat(passed(test("held").configurationParameter("faultline.seeds", "9")))
+        assertThat(runAndListPassedTests(testKitFor("held"))).containsExactly("seed 3", "seed 4");
+        assertThat(
+                        runAndListPassedTests(
+                                testKitFor("held").configurationParameter("faultline.seeds", "9")))
                 .containsExactly("seed 9");
     }
 
     @Test
     void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt(@TempDir Path elsewhere)
             throws Exception {
-        var message = failures(test("violated").execute().testEvents()).getFirst();
+        var message = failureMessages(testKitFor("violated").execute().testEvents()).getFirst();
         assertThat(message)
-                .startsWith("seed 7 of " + FILES + "violated.yaml: VIOLATED")
+                .startsWith("seed 7 of " + SCENARIO_DIRECTORY + "violated.yaml: VIOLATED")
                 .contains("node-crashed", "1.000s");
         var lines = message.lines().toList().reversed();
         assertThat(Path.of(URI.create(lines.get(1).replace("report: ", "")))).isNotEmptyFile();
@@ -98,15 +100,15 @@ class ScenarioExtensionTest {
 
     @Test
     void anInconclusiveRunFails() {
-        assertThat(failures(test("inconclusive").execute().testEvents()))
+        assertThat(failureMessages(testKitFor("inconclusive").execute().testEvents()))
                 .singleElement()
                 .asString()
                 .contains("INCONCLUSIVE");
     }
 
     @Test
-    void aMissingFileFailsOnce() {
-        assertThat(failures(test("missing").execute().allEvents()))
+    void aMissingScenarioFileGivesASingleTestFailure() {
+        assertThat(failureMessages(testKitFor("missing").execute().allEvents()))
                 .singleElement()
                 .asString()
                 .contains("no such file");

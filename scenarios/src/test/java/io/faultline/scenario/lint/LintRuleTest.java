@@ -46,13 +46,14 @@ class LintRuleTest {
             """;
 
     /// The rules that each scenario of the catalogue breaks.
-    private static final Map<Source, List<String>> CATALOGUE = new LinkedHashMap<>();
+    private static final Map<Source, List<String>> BROKEN_RULES_BY_SCENARIO = new LinkedHashMap<>();
 
     @BeforeAll
     static void lintTheCatalogue() {
         for (var source : Catalogue.load().all()) {
             var written = new ScenarioParser(Judge.VOCABULARY).read(source, Map.of());
-            CATALOGUE.put(source, violatedRules(written).stream().distinct().toList());
+            BROKEN_RULES_BY_SCENARIO.put(
+                    source, violatedRules(written).stream().distinct().toList());
         }
     }
 
@@ -79,19 +80,19 @@ class LintRuleTest {
         }
     }
 
-    private static ToDoubleFunction<Result> metric(String name) {
+    private static ToDoubleFunction<Result> metricValue(String name) {
         return result ->
                 result.measurements().get(name).value(Statistic.Plain.VALUE).orElse(Double.NaN);
     }
 
-    private static ToDoubleFunction<Result> count(String observation) {
+    private static ToDoubleFunction<Result> observationCount(String observation) {
         return result ->
                 result.trace().stream()
                         .filter(seen -> Kind.name(seen.what()).equals(observation))
                         .count();
     }
 
-    private static final Map<String, String> DETECTOR =
+    private static final Map<String, String> HEARTBEAT_DETECTOR_SETTINGS =
             Map.of("protocol.detector", "{ kind: heartbeat-timeout }");
 
     private static final Map<String, String> FIVE_CRASHES =
@@ -105,8 +106,8 @@ class LintRuleTest {
                         NeedlessSuspicions.class,
                         Map.of("topology.network.jitter", "exponential(mean=50ms)"),
                         Map.of("protocol.detector", "{ kind: heartbeat-timeout, suspect: 600ms }"),
-                        DETECTOR,
-                        metric("false.suspicions")),
+                        HEARTBEAT_DETECTOR_SETTINGS,
+                        metricValue("false.suspicions")),
                 new Twins(
                         NoSecondChance.class,
                         Map.of("topology.network.loss", "30%"),
@@ -116,17 +117,17 @@ class LintRuleTest {
                         Map.of(
                                 "protocol.detector",
                                 "{ kind: heartbeat-timeout, suspect: 2050ms, failure: 5s }"),
-                        metric("false.failures")),
+                        metricValue("false.failures")),
                 new Twins(
                         RecoveryDelaysHeartbeats.class,
                         Map.of(
                                 "faults", "[{ at: 5s, crash: { partitions: [P1] } }]",
                                 "protocol.recovery", "{ spread: 2, transfer: { ingest: 15ms } }"),
-                        DETECTOR,
+                        HEARTBEAT_DETECTOR_SETTINGS,
                         Map.of(
                                 "protocol.detector",
                                 "{ kind: heartbeat-timeout, suspect: 10s, failure: 20s }"),
-                        metric("false.failures")),
+                        metricValue("false.failures")),
                 new Twins(
                         BarrierNeverFirst.class,
                         Map.of(
@@ -137,32 +138,32 @@ class LintRuleTest {
                                 "faults",
                                 "[{ during: 5s..50s, message-loss: { messages: [barrier-arrive],"
                                         + " from: [n1] } }]"),
-                        DETECTOR,
+                        HEARTBEAT_DETECTOR_SETTINGS,
                         Map.of(),
-                        result -> -count("status-changed").applyAsDouble(result)),
+                        result -> -observationCount("status-changed").applyAsDouble(result)),
                 new Twins(
                         PauseTakenForDeath.class,
                         Map.of("faults", "[{ during: 5s..13s, pause: { nodes: [coordinator] } }]"),
-                        DETECTOR,
+                        HEARTBEAT_DETECTOR_SETTINGS,
                         Map.of("protocol.detector", "{ kind: heartbeat-timeout, failure: 10s }"),
-                        metric("false.failures")),
+                        metricValue("false.failures")),
                 new Twins(
                         ClockStepTakenForSilence.class,
                         Map.of(
                                 "faults",
                                 "[{ during: 5s..50s, clock-skew: { nodes: [coordinator], by: +8s }"
                                         + " }]"),
-                        DETECTOR,
+                        HEARTBEAT_DETECTOR_SETTINGS,
                         Map.of(
                                 "protocol.detector",
                                 "{ kind: heartbeat-timeout, suspect: 9s, failure: 10s }"),
-                        metric("false.failures")),
+                        metricValue("false.failures")),
                 new Twins(
                         HopelessAttempts.class,
                         FIVE_CRASHES,
                         Map.of("protocol.recovery.timeout", "100ms"),
                         Map.of(),
-                        count("escalated")),
+                        observationCount("escalated")),
                 new Twins(
                         CheckpointsTimeOut.class,
                         Map.of(),
@@ -174,13 +175,13 @@ class LintRuleTest {
                                 "protocol.recovery.strategy",
                                 "{ kind: restore, checkpoints: { interval: 5s, duration: 4s,"
                                         + " timeout: 5s } }"),
-                        count("checkpoint-aborted")),
+                        observationCount("checkpoint-aborted")),
                 new Twins(
                         TurnNeverComes.class,
                         FIVE_CRASHES,
                         Map.of("protocol.recovery.lockTimeout", "100ms"),
                         Map.of(),
-                        count("lock-timed-out")),
+                        observationCount("lock-timed-out")),
                 new Twins(
                         TurnsCollide.class,
                         FIVE_CRASHES,
@@ -189,7 +190,7 @@ class LintRuleTest {
                                 "protocol.recovery",
                                 "{ contention: collide, attempts: 20, backoff: { base: 1s, factor:"
                                         + " 1, jitter: full } }"),
-                        count("escalated")),
+                        observationCount("escalated")),
                 new Twins(
                         OperationsOutlastPause.class,
                         Map.of(
@@ -198,7 +199,7 @@ class LintRuleTest {
                                 "workload", "{ rate: 4/s, service: 150ms }"),
                         Map.of("protocol.recovery.pauseTimeout", "20ms"),
                         Map.of(),
-                        count("pause-timed-out")),
+                        observationCount("pause-timed-out")),
                 new Twins(
                         RetriesFeedOverload.class,
                         Map.of(
@@ -214,7 +215,7 @@ class LintRuleTest {
                                 "workload",
                                 "{ rate: 80/s, service: 10ms, workers: { count: 1, queue: 50 },"
                                         + " clients: { timeout: 1s, retries: 1 } }"),
-                        count("request-failed")),
+                        observationCount("request-failed")),
                 new Twins(
                         NeedlessElections.class,
                         Map.of("topology.network.jitter", "exponential(mean=20ms)"),
@@ -224,7 +225,7 @@ class LintRuleTest {
                         Map.of(
                                 "protocol.leadership",
                                 "{ kind: election, heartbeat: 100ms, timeout: 1s..2s }"),
-                        metric("elections")),
+                        metricValue("elections")),
                 new Twins(
                         VotesComeTooLate.class,
                         Map.of("topology.network.latency", "100ms"),
@@ -234,7 +235,7 @@ class LintRuleTest {
                         Map.of(
                                 "protocol.leadership",
                                 "{ kind: election, heartbeat: 100ms, timeout: 1s..2s }"),
-                        result -> -count("leader-elected").applyAsDouble(result)),
+                        result -> -observationCount("leader-elected").applyAsDouble(result)),
                 new Twins(
                         ResignsTooLate.class,
                         Map.of("faults", "[{ at: 12s, isolation: { nodes: [n0] } }]"),
@@ -264,7 +265,7 @@ class LintRuleTest {
                         Map.of("faults", "[{ at: 30s, crash: { partitions: [P1] } }]"),
                         Map.of("protocol.prediction", "{ interval: 1s, lead: 10s, takes: 11s }"),
                         Map.of("protocol.prediction", "{ interval: 1s, lead: 10s, takes: 8s }"),
-                        count("node-crashed")),
+                        observationCount("node-crashed")),
                 new Twins(
                         GoalOutOfReach.class,
                         FIVE_CRASHES,
@@ -282,17 +283,17 @@ class LintRuleTest {
                                 "{ timeout: 20s, phases: { redistributing: 15s } }"),
                         Map.of("protocol.monitor", "{ limits: { detection: 10s, recovery: 10s } }"),
                         Map.of("protocol.monitor", "{ limits: { detection: 10s, recovery: 30s } }"),
-                        metric("alerts.raised")),
+                        metricValue("alerts.raised")),
                 new Twins(
                         QuorumLostForGood.class,
-                        DETECTOR,
+                        HEARTBEAT_DETECTOR_SETTINGS,
                         Map.of(
                                 "faults",
                                 "[{ at: 5s, crash: { nodes: { mode: fixed, count: 6 } } }]"),
                         Map.of(
                                 "faults",
                                 "[{ at: 5s, crash: { nodes: { mode: fixed, count: 5 } } }]"),
-                        count("escalated")),
+                        observationCount("escalated")),
                 new Twins(
                         MajorityLostForGood.class,
                         Map.of(
@@ -306,7 +307,7 @@ class LintRuleTest {
                                 "faults",
                                 "[{ at: 5s, crash: { nodes: [n1, n2, n3, n4] } },"
                                         + " { at: 20s, crash: { nodes: [n0] } }]"),
-                        result -> -count("leader-elected").applyAsDouble(result)),
+                        result -> -observationCount("leader-elected").applyAsDouble(result)),
                 new Twins(
                         TimeoutChangedInPart.class,
                         Map.of(
@@ -347,7 +348,7 @@ class LintRuleTest {
     }
 
     private static List<String> violatedRules(ParsedScenario written) {
-        return LintRule.checkAll(written).stream().map(Contradiction::rule).toList();
+        return LintRule.checkAll(written).stream().map(Contradiction::ruleName).toList();
     }
 
     @ParameterizedTest
@@ -372,26 +373,26 @@ class LintRuleTest {
         var before = violatedRules(ill);
         var remedies =
                 LintRule.checkAll(ill).stream()
-                        .filter(found -> found.rule().equals(twins.name()))
+                        .filter(found -> found.ruleName().equals(twins.name()))
                         .flatMap(found -> found.remedies().stream())
                         .toList();
         assertThat(remedies).isNotEmpty();
-        double worst = harm(twins, ill);
-        double best = harm(twins, parse(twins.settings, twins.healthySettings));
+        double worst = measureHarm(twins, ill);
+        double best = measureHarm(twins, parse(twins.settings, twins.healthySettings));
         for (var remedy : remedies) {
             var repaired = RemedyVerifierTest.applyRemedy(ill, remedy);
             assertThat(violatedRules(repaired)).doesNotContain(twins.name()).isSubsetOf(before);
             if (twins.rule != BarrierNeverFirst.class) {
                 double limit =
                         remedy.equals(remedies.getFirst()) ? best + (worst - best) / 10 : worst;
-                assertThat(harm(twins, repaired)).as(remedy.description()).isLessThan(limit);
+                assertThat(measureHarm(twins, repaired)).as(remedy.description()).isLessThan(limit);
             }
         }
     }
 
     @Test
     void everyScenarioOfTheCatalogueCanBeRepaired() {
-        CATALOGUE.forEach((source, rules) -> {
+        BROKEN_RULES_BY_SCENARIO.forEach((source, rules) -> {
             if (!rules.isEmpty()) {
                 RemedyVerifierTest.repairUntilClean(
                         new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()));
@@ -399,7 +400,7 @@ class LintRuleTest {
         });
     }
 
-    private static double harm(Twins twins, ParsedScenario written) {
+    private static double measureHarm(Twins twins, ParsedScenario written) {
         return twins.harm.applyAsDouble(Run.of(written.scenario(), "", "").result());
     }
 
@@ -460,7 +461,7 @@ class LintRuleTest {
         var changed = parse(settings, Map.of(other.getKey(), other.getValue()));
         boolean isIdle =
                 LintRule.checkAll(changed).stream()
-                        .filter(found -> found.rule().equals("without-effect"))
+                        .filter(found -> found.ruleName().equals("without-effect"))
                         .anyMatch(
                                 found -> found.settings().getFirst().path().equals(other.getKey()));
         if (!isIdle) {
@@ -480,7 +481,7 @@ class LintRuleTest {
     @Test
     void exactlyTheExpectedCatalogueScenariosHaveContradictions() {
         var found =
-                CATALOGUE.entrySet().stream()
+                BROKEN_RULES_BY_SCENARIO.entrySet().stream()
                         .filter(it -> !it.getValue().isEmpty())
                         .map(it -> it.getKey().name() + ": " + String.join(", ", it.getValue()))
                         .collect(Collectors.joining("\n", "", "\n"));
@@ -586,11 +587,11 @@ class LintRuleTest {
                                 "topology.network.loss", "10%"),
                         Map.of("protocol.detector", detector));
         double measured =
-                metric("false.suspicions")
+                metricValue("false.suspicions")
                         .applyAsDouble(Run.of(written.scenario(), "", "").result());
         var foretold =
                 LintRule.checkAll(written).stream()
-                        .filter(found -> found.rule().equals("needless-suspicions"))
+                        .filter(found -> found.ruleName().equals("needless-suspicions"))
                         .map(found -> found.consequence().replaceAll("\\D", ""))
                         .mapToDouble(Double::parseDouble)
                         .sum();
@@ -600,12 +601,12 @@ class LintRuleTest {
     /// A scenario that loses its quorum by plan recovers nothing.
     @Test
     void scenariosFlaggedForPermanentQuorumLossFinishNoRecovery() {
-        for (var source : CATALOGUE.keySet()) {
-            if (CATALOGUE.get(source).contains("quorum-lost-for-good")) {
+        for (var source : BROKEN_RULES_BY_SCENARIO.keySet()) {
+            if (BROKEN_RULES_BY_SCENARIO.get(source).contains("quorum-lost-for-good")) {
                 var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
                 var result = Run.of(scenario, "", "").result();
-                assertThat(count("status-changed").applyAsDouble(result)).isPositive();
-                assertThat(count("attempt-finished").applyAsDouble(result))
+                assertThat(observationCount("status-changed").applyAsDouble(result)).isPositive();
+                assertThat(observationCount("attempt-finished").applyAsDouble(result))
                         .as(source.name())
                         .isZero();
             }
@@ -621,7 +622,7 @@ class LintRuleTest {
         assertThat(found)
                 .singleElement()
                 .satisfies(lease -> {
-                    assertThat(lease.inequality()).isEqualTo("valid 40s > lasts 30s");
+                    assertThat(lease.offendingRelation()).isEqualTo("valid 40s > lasts 30s");
                     assertThat(lease.describeRemedies())
                             .isEqualTo("set protocol.leadership.valid to 25s");
                     assertThat(lease.settings())

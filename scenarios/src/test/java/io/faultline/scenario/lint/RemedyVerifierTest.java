@@ -34,7 +34,7 @@ class RemedyVerifierTest {
     private static final boolean THOROUGH = Boolean.getBoolean("validation");
     private static final int ROUNDS = THOROUGH ? 5 : 1;
 
-    private static ParsedScenario read(String... lines) {
+    private static ParsedScenario parseScenario(String... lines) {
         var text =
                 "apiVersion: faultline/v2\nname: advised\nobserve: { messages: false }\n"
                         + String.join("\n", lines);
@@ -67,12 +67,12 @@ class RemedyVerifierTest {
         return repairUntilClean(applyRemedy(written, first.remedies().getFirst()));
     }
 
-    private static double metric(ParsedScenario written, String name) {
+    private static double runAndMeasure(ParsedScenario written, String name) {
         var found = Run.of(written.scenario(), "", "").result().measurements().get(name);
         return found.value(Statistic.Plain.VALUE).orElse(0);
     }
 
-    private static double count(ParsedScenario written, String observation) {
+    private static double runAndCount(ParsedScenario written, String observation) {
         return Run.of(written.scenario(), "", "").result().trace().stream()
                 .filter(seen -> Kind.name(seen.what()).equals(observation))
                 .count();
@@ -80,14 +80,15 @@ class RemedyVerifierTest {
 
     /// A scenario, and the harm that its remedies must remove.
     ///
-    /// @param isBounded whether no harm at all may remain; otherwise it must decrease
+    /// @param requiresZeroHarm whether no harm at all may remain; otherwise it must decrease
     private record Trouble(
             ParsedScenario parsedScenario,
             ToDoubleFunction<ParsedScenario> harm,
-            boolean isBounded) {}
+            boolean requiresZeroHarm) {}
 
     /// Random faults and networks that outlast a protocol's timeouts.
-    private static List<Trouble> troubles(String protocol, Duration noticed, Random random) {
+    private static List<Trouble> randomHarmfulScenarios(
+            String protocol, Duration noticed, Random random) {
         long millis = noticed.toMillis() + random.nextLong(noticed.toMillis());
         var start =
                 "seed: %s\nprotocol: %s\nphases: { warmup: %sms, chaos: %sms }"
@@ -99,8 +100,8 @@ class RemedyVerifierTest {
         ToDoubleFunction<ParsedScenario> mistakes =
                 it ->
                         it.scenario().protocol().detector().isPresent()
-                                ? metric(it, "false.failures")
-                                : Math.abs(count(it, "leader-elected") - 1);
+                                ? runAndMeasure(it, "false.failures")
+                                : Math.abs(runAndCount(it, "leader-elected") - 1);
         var troubles = new ArrayList<Trouble>();
         for (var fault :
                 List.of(
@@ -109,7 +110,10 @@ class RemedyVerifierTest {
                         "memory-pressure: { nodes: [n0, n1, n2, n3, n4], share: 20%%, pause: %sms }"
                                 + " }]")) {
             troubles.add(
-                    new Trouble(read(start, near, at + fault.formatted(millis)), mistakes, true));
+                    new Trouble(
+                            parseScenario(start, near, at + fault.formatted(millis)),
+                            mistakes,
+                            true));
         }
         if (!THOROUGH) {
             return troubles;
@@ -117,9 +121,9 @@ class RemedyVerifierTest {
         var jittery = "topology: { partitions: 5, network: { latency: 1ms, jitter: 0ms..%sms } }";
         troubles.add(
                 new Trouble(
-                        read(start, jittery.formatted(2 * millis)),
+                        parseScenario(start, jittery.formatted(2 * millis)),
                         it ->
-                                metric(
+                                runAndMeasure(
                                         it,
                                         it.scenario().protocol().detector().isPresent()
                                                 ? "false.suspicions"
@@ -133,11 +137,11 @@ class RemedyVerifierTest {
         var random = new Random(protocol.hashCode());
         var followed = new ArrayList<Remedy>();
         for (int round = 0; round < ROUNDS; round++) {
-            for (var trouble : troubles(protocol, noticed, random)) {
+            for (var trouble : randomHarmfulScenarios(protocol, noticed, random)) {
                 var found = LintRule.checkAll(trouble.parsedScenario());
                 if (!found.isEmpty()) {
                     double limit =
-                            trouble.isBounded()
+                            trouble.requiresZeroHarm()
                                     ? 1
                                     : trouble.harm().applyAsDouble(trouble.parsedScenario());
                     assertThat(
@@ -159,7 +163,7 @@ class RemedyVerifierTest {
         for (var preset : Presets.names()) {
             var noticed = Presets.named(preset).noticed().orElse(Duration.ofSeconds(20));
             for (var remedy : followAllRemedies("{ preset: " + preset + " }", noticed)) {
-                assertThat(remedy.values().keySet())
+                assertThat(remedy.newValuesByPath().keySet())
                         .as(preset)
                         .isSubsetOf(Presets.parameters(preset).keySet());
                 advised.add(preset);
@@ -200,34 +204,34 @@ class RemedyVerifierTest {
     @Test
     void aTimeoutMustCoverThePauseAndOneHeartbeat() {
         var written =
-                read(
+                parseScenario(
                         "topology: { partitions: 8, network: { latency: 1ms } }",
                         "protocol: { preset: { kind: kafka-brokers, sessionTimeout: 20100 } }",
                         "phases: { warmup: 10s, chaos: 40s }",
                         "faults: [{ at: 5s, for: 20s, pause: { nodes: [coordinator] } }]");
         var found = LintRule.checkAll(written).getFirst();
-        assertThat(found.inequality())
+        assertThat(found.offendingRelation())
                 .isEqualTo(
                         "a pause of 20s + broker.heartbeat.interval.ms 2s >"
                                 + " broker.session.timeout.ms 20100ms");
         assertThat(found.describeRemedies()).isEqualTo("set broker.session.timeout.ms to 22000");
         assertThat(found.settings().getFirst().path()).isEqualTo("broker.session.timeout.ms");
         assertThat(found.settings().getFirst().location()).isEqualTo("a.yaml:5:60");
-        assertThat(metric(written, "false.failures")).isPositive();
-        assertThat(metric(repairUntilClean(written), "false.failures")).isZero();
+        assertThat(runAndMeasure(written, "false.failures")).isPositive();
+        assertThat(runAndMeasure(repairUntilClean(written), "false.failures")).isZero();
     }
 
     @Test
     void aCoordinatorThatNoticesItsOwnPauseIsNotReported() {
         var written =
-                read(
+                parseScenario(
                         "topology: { partitions: 3 }",
                         "protocol: { detector: heartbeat-timeout, suspicion: { ownPause: { longer:"
                                 + " 2s } } }",
                         "phases: { chaos: 40s }",
                         "faults: [{ at: 5s, for: 20s, pause: { nodes: [coordinator] } }]");
         assertThat(LintRule.checkAll(written)).isEmpty();
-        assertThat(metric(written, "false.failures")).isZero();
+        assertThat(runAndMeasure(written, "false.failures")).isZero();
     }
 
     @ParameterizedTest
@@ -243,7 +247,7 @@ class RemedyVerifierTest {
     void aRemedyChangesTheSettingWhereItsValueComesFrom(
             String params, String protocol, String remedy) {
         var written =
-                read(
+                parseScenario(
                         "params: " + params,
                         "protocol: " + protocol,
                         "topology: { partitions: 3, network: { latency: 1ms } }",
@@ -257,7 +261,7 @@ class RemedyVerifierTest {
     @Test
     void aLargerClusterIsNotAdvisedIfAMajorityOfAnySizeCrashes() {
         var written =
-                read(
+                parseScenario(
                         "topology: { partitions: 5 }",
                         "protocol: { leadership: election }",
                         "phases: { chaos: 1m }",
@@ -273,7 +277,7 @@ class RemedyVerifierTest {
     @Test
     void aProgramThatIsDueAfterTheEndGetsTimeToRun() {
         var written =
-                read(
+                parseScenario(
                         "programs: { late: { main: %s, starts: 1m } }"
                                 .formatted(Late.class.getName().replace("$", "$$")),
                         "phases: { chaos: 10s }");
@@ -301,13 +305,13 @@ class RemedyVerifierTest {
                     """)
     void checkpointsAreReportedExactlyIfNoneCompletes(boolean isReported, String settings) {
         var written =
-                read(
+                parseScenario(
                         "topology: { partitions: 1 }",
                         "phases: { chaos: 10m }",
                         "protocol: { recovery: { strategy: { kind: restore, checkpoints: { interval: 1m, timeout: 30s, %s } } } }"
                                 .formatted(settings));
         assertThat(LintRule.checkAll(written)).hasSize(isReported ? 1 : 0);
-        assertThat(count(written, "checkpoint-written") == 0).isEqualTo(isReported);
-        assertThat(count(repairUntilClean(written), "checkpoint-aborted")).isZero();
+        assertThat(runAndCount(written, "checkpoint-written") == 0).isEqualTo(isReported);
+        assertThat(runAndCount(repairUntilClean(written), "checkpoint-aborted")).isZero();
     }
 }

@@ -19,7 +19,7 @@ class HostLogsTest {
 
     @TempDir private Path results;
 
-    private void write(String... hosts) throws IOException {
+    private void writeHostLogs(String... hosts) throws IOException {
         var trace = new Retelling();
         var line = new Printed("hello", false);
         for (int i = 0; i < hosts.length; i++) {
@@ -36,7 +36,7 @@ class HostLogsTest {
 
     @Test
     void hostNamesAreEscapedSoThatLogsStayInTheResultsDirectory() throws IOException {
-        write("..", "../up", "merged.log");
+        writeHostLogs("..", "../up", "merged.log");
 
         assertThat(entries("")).containsExactly("hosts");
         assertThat(entries("hosts"))
@@ -45,21 +45,21 @@ class HostLogsTest {
 
     @Test
     void aRerunLeavesNothingOfTheEarlierRun() throws IOException {
-        write("one", "two");
+        writeHostLogs("one", "two");
         Files.createFile(results.resolve("hosts/two/crash-1.txt"));
-        write("two");
+        writeHostLogs("two");
         assertThat(entries("hosts")).containsExactly("merged.log", "two");
         assertThat(entries("hosts/two")).containsExactly("start-1.stderr", "start-1.stdout");
 
-        write();
+        writeHostLogs();
         assertThat(results).isEmptyDirectory();
     }
 
     @Test
-    void theUsersOwnFilesStay() throws IOException {
-        write("one");
+    void writingLogsKeepsTheUsersOwnFiles() throws IOException {
+        writeHostLogs("one");
         var own = Files.createFile(results.resolve("hosts/one/inventory.yaml"));
-        write();
+        writeHostLogs();
 
         assertThat(own).exists();
     }

@@ -23,7 +23,7 @@ class ChosenPresetTest {
 
     @TempDir Path folder;
 
-    private String protocol(String preset) throws IOException {
+    private String resolvedProtocol(String preset) throws IOException {
         var file = folder.resolve("s.yaml");
         Files.writeString(
                 file,
@@ -62,7 +62,7 @@ class ChosenPresetTest {
                     """)
     void protocolSettingsAreDerivedFromTheSystemsOwnParameters(String preset, String settings)
             throws IOException {
-        assertThat(protocol(preset)).contains(settings);
+        assertThat(resolvedProtocol(preset)).contains(settings);
     }
 
     @ParameterizedTest
@@ -79,13 +79,14 @@ class ChosenPresetTest {
     void aSystemsConfigurationFileIsReadUnmodified(
             String preset, String name, String text, String settings) throws IOException {
         Files.writeString(folder.resolve(name), text.replace(';', '\n') + "\n");
-        assertThat(protocol("{ kind: " + preset + ", file: " + name + " }")).contains(settings);
+        assertThat(resolvedProtocol("{ kind: " + preset + ", file: " + name + " }"))
+                .contains(settings);
     }
 
     @Test
     void aParameterInTheScenarioOverridesTheConfigurationFile() throws IOException {
         Files.writeString(folder.resolve("redis.conf"), "cluster-node-timeout 5000\n");
-        assertThat(protocol("{ kind: redis-cluster, file: redis.conf, nodeTimeout: 2s }"))
+        assertThat(resolvedProtocol("{ kind: redis-cluster, file: redis.conf, nodeTimeout: 2s }"))
                 .contains("timeout: 2s");
     }
 
@@ -104,7 +105,7 @@ class ChosenPresetTest {
                     { kind: kafka-brokers, sessionTimeout: 1s } | 4:29: heartbeat-timeout: heartbeat < suspect <= failure must hold
                     """)
     void anInvalidPresetSettingIsReportedAtItsPosition(String preset, String message) {
-        assertThatThrownBy(() -> protocol(preset))
+        assertThatThrownBy(() -> resolvedProtocol(preset))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
     }

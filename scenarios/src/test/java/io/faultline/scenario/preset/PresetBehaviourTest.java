@@ -16,10 +16,10 @@ import java.util.Map;
 
 /// Presets react to the loss of a quorum, to network partitions and to crashes as their systems do.
 class PresetBehaviourTest {
-    private static final int VIOLATED = 1;
-    private static final int THRESHOLD_MISSED = 4;
+    private static final int EXIT_VIOLATED = 1;
+    private static final int EXIT_THRESHOLD_MISSED = 4;
 
-    private static final String SENTINELS =
+    private static final String SENTINEL_SCENARIO =
             """
             topology: { partitions: 5, zones: 3, buckets: { count: 5, replicas: 4 }, network: { latency: 1ms } }
             protocol:
@@ -30,14 +30,14 @@ class PresetBehaviourTest {
             expect: { observed: [%s] }
             """;
 
-    private static int exitCode(String text, Map<String, String> changes) {
+    private static int exitCodeOfRun(String text, Map<String, String> changes) {
         var source = new Source("s.yaml", "apiVersion: faultline/v2\nname: s\n" + text);
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, changes);
         return Run.of(scenario, "", "").result().verdict().exitCode();
     }
 
-    private static int exitCode(String text) {
-        return exitCode(text, Map.of());
+    private static int exitCodeOfRun(String text) {
+        return exitCodeOfRun(text, Map.of());
     }
 
     @ParameterizedTest
@@ -55,16 +55,20 @@ class PresetBehaviourTest {
                     - { between: 13s..30s, count: 0, request-answered: {} }
                     - { between: 45s..60s, count: 0, request-failed: {} }
                 """;
-        assertThat(exitCode(text.formatted(preset, "[n0, n2, n4]"))).isZero();
-        assertThat(exitCode(text.formatted(preset, "[n0, n2]"))).isEqualTo(VIOLATED);
+        assertThat(exitCodeOfRun(text.formatted(preset, "[n0, n2, n4]"))).isZero();
+        assertThat(exitCodeOfRun(text.formatted(preset, "[n0, n2]"))).isEqualTo(EXIT_VIOLATED);
     }
 
     @Test
     void aMinorityOfSentinelsDoesNotFailOver() {
         var none = "{ count: 0, attempt-finished: {} }";
-        assertThat(exitCode(SENTINELS.formatted("crash: { nodes: [n0, n1, n2] }", none))).isZero();
-        assertThat(exitCode(SENTINELS.formatted("crash: { nodes: [n0, n1] }", none)))
-                .isEqualTo(VIOLATED);
+        assertThat(
+                        exitCodeOfRun(
+                                SENTINEL_SCENARIO.formatted(
+                                        "crash: { nodes: [n0, n1, n2] }", none)))
+                .isZero();
+        assertThat(exitCodeOfRun(SENTINEL_SCENARIO.formatted("crash: { nodes: [n0, n1] }", none)))
+                .isEqualTo(EXIT_VIOLATED);
     }
 
     @ParameterizedTest
@@ -76,12 +80,13 @@ class PresetBehaviourTest {
             })
     void theMajorityOfSentinelsFailsOverWhereverTheCoordinatorIs(String fault) {
         var text =
-                SENTINELS.formatted(
+                SENTINEL_SCENARIO.formatted(
                         fault,
                         "{ attempt-finished: { partition: P0 } },"
                                 + " { count: 0, attempt-finished: { partition: P4 } }");
-        assertThat(exitCode(text)).isZero();
-        assertThat(exitCode(text, Map.of("protocol.leadership.placement", "own-node"))).isNotZero();
+        assertThat(exitCodeOfRun(text)).isZero();
+        assertThat(exitCodeOfRun(text, Map.of("protocol.leadership.placement", "own-node")))
+                .isNotZero();
     }
 
     @ParameterizedTest
@@ -104,7 +109,7 @@ class PresetBehaviourTest {
                     - { between: 20s..49s, count: 0, status-changed: { to: healthy } }
                     - { between: 50s..80s, status-changed: { to: healthy } }
                 """;
-        assertThat(exitCode(text.formatted(preset, fault))).isZero();
+        assertThat(exitCodeOfRun(text.formatted(preset, fault))).isZero();
     }
 
     @ParameterizedTest
@@ -119,9 +124,9 @@ class PresetBehaviourTest {
                 thresholds: { orphaned.time: ["max<20s"] }
                 expect: { tolerates: [quorum-loss, quorum-misperception] }
                 """;
-        assertThat(exitCode(text.formatted(preset, "failover"))).isZero();
-        assertThat(exitCode(text.formatted(preset, "{ kind: failover, cooldown: 1m }")))
-                .isEqualTo(THRESHOLD_MISSED);
+        assertThat(exitCodeOfRun(text.formatted(preset, "failover"))).isZero();
+        assertThat(exitCodeOfRun(text.formatted(preset, "{ kind: failover, cooldown: 1m }")))
+                .isEqualTo(EXIT_THRESHOLD_MISSED);
     }
 
     @Test
@@ -134,7 +139,7 @@ class PresetBehaviourTest {
                 faults: [{ during: 0s..1m, flapping: { nodes: { mode: all }, down: 1s, up: 19s, by: pause } }]
                 expect: { never: [quorum-loss] }
                 """;
-        assertThat(exitCode(text)).isZero();
-        assertThat(exitCode(text, Map.of("topology.inStep", "true"))).isNotZero();
+        assertThat(exitCodeOfRun(text)).isZero();
+        assertThat(exitCodeOfRun(text, Map.of("topology.inStep", "true"))).isNotZero();
     }
 }

@@ -38,11 +38,11 @@ import java.util.stream.Stream;
 @Tag("statistics")
 class PresetsTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int SEEDS = PRECISE ? 200 : 50;
+    private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
+    private static final int SEED_COUNT = IS_VALIDATION_RUN ? 200 : 50;
 
     /// How late the slowest one is at least, in percent of the time that the system gives.
-    private static final int MIN_SLOWEST_PERCENT = PRECISE ? 95 : 90;
+    private static final int MIN_SLOWEST_PERCENT = IS_VALIDATION_RUN ? 95 : 90;
 
     private static ParsedScenario parse(String protocol, List<String> remarks) {
         var text =
@@ -165,7 +165,7 @@ class PresetsTest {
     void everyParameterOfAPresetIsUsedByAFormula(String name) {
         assertThat(Presets.parameters(name).keySet())
                 .allSatisfy(parameter ->
-                        assertThat(Presets.formulas(name).values())
+                        assertThat(Presets.formulasByPath(name).values())
                                 .anyMatch(formula -> formula.refersTo(parameter)));
     }
 
@@ -194,7 +194,7 @@ class PresetsTest {
     @Tag("slow")
     void theSlowestDetectionIsCloseToTheSystemsDocumentedBound(String name) {
         var noticed = Presets.named(name).noticed().orElseThrow();
-        assertThat(slowestDetection(name, noticed, SEEDS))
+        assertThat(slowestDetection(name, noticed, SEED_COUNT))
                 .isLessThanOrEqualTo(noticed)
                 .isGreaterThan(noticed.multipliedBy(MIN_SLOWEST_PERCENT).dividedBy(100));
     }
@@ -213,7 +213,7 @@ class PresetsTest {
     @Tag("slow")
     void redisClusterDetectionIncludesTheTimeForFailureReportsToSpread() {
         var suspicion = Duration.ofMillis(22_500);
-        assertThat(slowestDetection("redis-cluster", 12, suspicion, SEEDS))
+        assertThat(slowestDetection("redis-cluster", 12, suspicion, SEED_COUNT))
                 .isBetween(suspicion.multipliedBy(MIN_SLOWEST_PERCENT).dividedBy(100), suspicion);
         assertThat(slowestDetection("redis-cluster", 3, suspicion, 200))
                 .isStrictlyBetween(suspicion, suspicion.plusMillis(7500));

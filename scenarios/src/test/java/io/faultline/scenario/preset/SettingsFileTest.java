@@ -100,7 +100,7 @@ class SettingsFileTest {
         ChosenPreset.read(given.orElseThrow(), inputs)
                 .orElseThrow()
                 .parameters()
-                .forEach((key, value) -> values.put(key, value.text()));
+                .forEach((key, value) -> values.put(key, value.toScenarioText()));
         return values;
     }
 

@@ -36,11 +36,11 @@ import javax.tools.ToolProvider;
 /// SDK's jars to `target/antithesis`.
 class AssertionCallsTest {
 
-    private static final List<Path> SDK =
+    private static final List<Path> SDK_JARS =
             ClassPath.of(Path.of("target/antithesis").toAbsolutePath() + "/*", "the test")
                     .entries();
 
-    private static final String BANK =
+    private static final String BANK_SOURCE =
             """
             import static com.antithesis.sdk.Assert.*;
             import com.fasterxml.jackson.databind.ObjectMapper;
@@ -65,7 +65,7 @@ class AssertionCallsTest {
             }
             """;
 
-    private static final String COMPUTED =
+    private static final String COMPUTED_MESSAGE_SOURCE =
             """
             import static com.antithesis.sdk.Assert.*;
             class Computed {
@@ -81,7 +81,8 @@ class AssertionCallsTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        for (var source : Map.of("Bank", BANK, "Computed", COMPUTED).entrySet()) {
+        for (var source :
+                Map.of("Bank", BANK_SOURCE, "Computed", COMPUTED_MESSAGE_SOURCE).entrySet()) {
             var directory = Files.createDirectory(folder.resolve(source.getKey()));
             var file =
                     Files.writeString(
@@ -101,7 +102,7 @@ class AssertionCallsTest {
     }
 
     private static String classPathWithSdk(Path place) {
-        return Stream.concat(Stream.of(place), SDK.stream())
+        return Stream.concat(Stream.of(place), SDK_JARS.stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
@@ -123,12 +124,12 @@ class AssertionCallsTest {
                 .fault("{ at: 1s, for: 100ms, kill: { nodes: [bank] } }");
     }
 
-    private static Map<String, Answer> answers(Sketch sketch) {
+    private static Map<String, Answer> runAndCollectAnswers(Sketch sketch) {
         return sketch.run().result().verdict().judgements().stream()
                 .collect(Collectors.toMap(Judgement::name, Judgement::answer));
     }
 
-    private static Path jar(Path file, String classPath, Map<String, Path> entries)
+    private static Path writeJar(Path file, String classPath, Map<String, Path> entries)
             throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -167,17 +168,17 @@ class AssertionCallsTest {
     @Test
     void assertionsAreFoundInNestedJars(@TempDir Path place) throws IOException {
         var sdk =
-                SDK.stream()
+                SDK_JARS.stream()
                         .filter(it -> it.getFileName().toString().startsWith("sdk"))
                         .findFirst()
                         .orElseThrow();
         var bank =
-                jar(
+                writeJar(
                         place.resolve("bank.jar"),
                         "",
                         Map.of("Bank.class", folder.resolve("Bank/Bank.class")));
         var fat =
-                jar(
+                writeJar(
                         place.resolve("fat.jar"),
                         "",
                         Map.of("BOOT-INF/lib/sdk.jar", sdk, "BOOT-INF/lib/bank.jar", bank));
@@ -185,26 +186,28 @@ class AssertionCallsTest {
     }
 
     @Test
-    void theSdkWorksBehindTheClassPathOfAManifest(@TempDir Path place) throws IOException {
-        var urls = SDK.stream().map(it -> it.toUri().toString()).collect(Collectors.joining(" "));
+    void theSdkWorksWhenLoadedThroughAManifestClassPath(@TempDir Path place) throws IOException {
+        var urls =
+                SDK_JARS.stream().map(it -> it.toUri().toString()).collect(Collectors.joining(" "));
         var bank =
-                jar(
+                writeJar(
                         place.resolve("bank.jar"),
                         urls,
                         Map.of("Bank.class", folder.resolve("Bank/Bank.class")));
         assertThat(assertionsIn(bank.toString()).knownAssertions()).hasSize(4);
         assertThat(
-                        answers(
+                        runAndCollectAnswers(
                                 restartScenario("forgetful")
                                         .with("programs.classPath", (Object) bank.toString())))
                 .containsEntry("always \"balance\"", Answer.VIOLATED);
     }
 
     @Test
-    void aFalseAlwaysIsAViolationEvenAfterAnUnfinishedLine() {
-        assertThat(answers(restartScenario("forgetful")))
+    void aFailedAlwaysAssertionIsAViolationEvenAfterAnUnterminatedOutputLine() {
+        assertThat(runAndCollectAnswers(restartScenario("forgetful")))
                 .containsEntry("always \"balance\"", Answer.VIOLATED);
-        assertThat(answers(restartScenario("sound"))).doesNotContainValue(Answer.VIOLATED);
+        assertThat(runAndCollectAnswers(restartScenario("sound")))
+                .doesNotContainValue(Answer.VIOLATED);
     }
 
     @Test
@@ -214,14 +217,14 @@ class AssertionCallsTest {
                         .with(
                                 "programs.bank.environment",
                                 "{ ANTITHESIS_SDK_LOCAL_OUTPUT: sdk.jsonl }");
-        assertThat(answers(own)).containsEntry("always \"balance\"", Answer.VIOLATED);
+        assertThat(runAndCollectAnswers(own)).containsEntry("always \"balance\"", Answer.VIOLATED);
     }
 
     @Test
     void anAssertionWithAComputedMessageMustBeReachedToo() {
-        assertThat(answers(program("Computed", "[]")))
+        assertThat(runAndCollectAnswers(program("Computed", "[]")))
                 .isEqualTo(Map.of("reachable at Computed.java:5", Answer.INCONCLUSIVE));
-        assertThat(answers(program("Computed", "[a]")))
+        assertThat(runAndCollectAnswers(program("Computed", "[a]")))
                 .isEqualTo(Map.of("assertions", Answer.HELD));
     }
 
@@ -249,7 +252,7 @@ class AssertionCallsTest {
     }
 
     @Test
-    void aSearchNeedsOneRunInWhichASometimesIsTrue(@TempDir Path place) throws IOException {
+    void aSearchNeedsOneRunInWhichASometimesAssertionHolds(@TempDir Path place) throws IOException {
         assertThat(search("sound", 0, place))
                 .contains("6 clean", "3 of 3 satisfied by at least one run");
         assertThat(Files.readString(place.resolve("out/runs.ndjson")))

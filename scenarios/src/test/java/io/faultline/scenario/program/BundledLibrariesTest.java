@@ -13,18 +13,18 @@ import java.util.List;
 
 class BundledLibrariesTest {
 
-    private static final String FACTORY = "org.slf4j.LoggerFactory";
+    private static final String LOGGER_FACTORY_CLASS = "org.slf4j.LoggerFactory";
 
     @Test
     void anExtensionUsesItsOwnSlf4j(@TempDir Path classes) throws Exception {
         var file =
                 Files.createDirectories(classes.resolve("org/slf4j"))
                         .resolve("LoggerFactory.class");
-        ClassFile.of().buildTo(file, ClassDesc.of(FACTORY), _ -> {});
+        ClassFile.of().buildTo(file, ClassDesc.of(LOGGER_FACTORY_CLASS), _ -> {});
         var loader = OwnCode.loader(List.of(classes));
 
-        assertThat(loader.loadClass(FACTORY).getClassLoader()).isSameAs(loader);
-        assertThat(getClass().getClassLoader().loadClass(FACTORY).getClassLoader())
+        assertThat(loader.loadClass(LOGGER_FACTORY_CLASS).getClassLoader()).isSameAs(loader);
+        assertThat(getClass().getClassLoader().loadClass(LOGGER_FACTORY_CLASS).getClassLoader())
                 .isNotSameAs(loader);
     }
 }

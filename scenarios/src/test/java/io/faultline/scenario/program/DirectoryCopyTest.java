@@ -26,7 +26,7 @@ class DirectoryCopyTest {
         Files.writeString(outside.resolve("a.conf"), "shared");
     }
 
-    private static Path link(Path link, Object target) throws IOException {
+    private static Path createSymlink(Path link, Object target) throws IOException {
         return Files.createSymbolicLink(link, Path.of(target.toString()));
     }
 
@@ -37,14 +37,14 @@ class DirectoryCopyTest {
         return copy;
     }
 
-    private String target(String name) throws IOException {
+    private String linkTarget(String name) throws IOException {
         return Files.readSymbolicLink(root.resolve(name)).toString();
     }
 
     @Test
-    void aLinkToTheOutsideArrivesAsItsContent() throws IOException {
-        link(source.resolve("conf"), "../outside");
-        link(source.resolve("one.conf"), outside.resolve("a.conf"));
+    void aLinkOutOfTheDirectoryIsCopiedAsItsContent() throws IOException {
+        createSymlink(source.resolve("conf"), "../outside");
+        createSymlink(source.resolve("one.conf"), outside.resolve("a.conf"));
         copy(source);
         Files.writeString(outside.resolve("a.conf"), "changed since");
         assertThat(root.resolve("conf/a.conf")).hasContent("shared");
@@ -53,39 +53,39 @@ class DirectoryCopyTest {
 
     @Test
     void theFolderItselfMayBeALink() throws IOException {
-        copy(link(place.resolve("alias"), "outside"));
+        copy(createSymlink(place.resolve("alias"), "outside"));
         assertThat(root.resolve("a.conf")).hasContent("shared");
     }
 
     @Test
-    void aLinkToTheInsideOrToNothingStaysALink() throws IOException {
-        link(source.resolve("current"), "v1");
-        link(source.resolve("absolute"), source.resolve("v1"));
-        link(source.resolve("detour"), "../source/v1");
-        link(source.resolve("dangling"), "data/later");
+    void anInternalOrDanglingLinkStaysALink() throws IOException {
+        createSymlink(source.resolve("current"), "v1");
+        createSymlink(source.resolve("absolute"), source.resolve("v1"));
+        createSymlink(source.resolve("detour"), "../source/v1");
+        createSymlink(source.resolve("dangling"), "data/later");
         copy(source);
-        assertThat(target("current")).isEqualTo("v1");
-        assertThat(target("absolute")).isEqualTo("/v1");
-        assertThat(target("detour")).isEqualTo("/v1");
-        assertThat(target("dangling")).isEqualTo("data/later");
+        assertThat(linkTarget("current")).isEqualTo("v1");
+        assertThat(linkTarget("absolute")).isEqualTo("/v1");
+        assertThat(linkTarget("detour")).isEqualTo("/v1");
+        assertThat(linkTarget("dangling")).isEqualTo("data/later");
     }
 
     @Test
-    void cyclesStayLinks() throws IOException {
-        link(source.resolve("up"), "..");
-        link(source.resolve("loop"), "loop");
-        link(source.resolve("conf"), outside);
-        link(outside.resolve("back"), source);
+    void cyclicLinksAreCopiedAsLinks() throws IOException {
+        createSymlink(source.resolve("up"), "..");
+        createSymlink(source.resolve("loop"), "loop");
+        createSymlink(source.resolve("conf"), outside);
+        createSymlink(outside.resolve("back"), source);
         copy(source);
-        assertThat(target("up")).isEqualTo("..");
-        assertThat(target("loop")).isEqualTo("loop");
-        assertThat(target("conf/back")).isEqualTo("/");
+        assertThat(linkTarget("up")).isEqualTo("..");
+        assertThat(linkTarget("loop")).isEqualTo("loop");
+        assertThat(linkTarget("conf/back")).isEqualTo("/");
     }
 
     @Test
     void aPathThroughASymbolicLinkResolvesInsideTheRoot() throws IOException {
-        link(source.resolve("current"), "v1");
-        link(source.resolve("up"), "..");
+        createSymlink(source.resolve("current"), "v1");
+        createSymlink(source.resolve("up"), "..");
         var copy = copy(source);
         assertThat(copy.resolveCopiedLinks(root.resolve("current/id")))
                 .isEqualTo(root.resolve("v1/id"));

@@ -39,7 +39,7 @@ class LibrariesTest {
 
     @TempDir private Path directory;
 
-    private Scenario read(String libraries) throws IOException {
+    private Scenario parseWithLibraries(String libraries) throws IOException {
         Files.writeString(
                 directory.resolve("App.java"),
                 "class App { public static void main(String[] arguments) {} }");
@@ -49,7 +49,7 @@ class LibrariesTest {
 
     private void assertRefused(String libraries, String... parts) {
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> read(libraries))
+                .isThrownBy(() -> parseWithLibraries(libraries))
                 .satisfies(
                         e -> assertThat(e.problems()).singleElement().asString().contains(parts));
     }
@@ -81,9 +81,9 @@ class LibrariesTest {
     @Tag("programs")
     void aBomSetsVersionsAndAnExclusionRemovesADependency() throws IOException {
         var old = "org.junit.jupiter:junit-jupiter-params:5.10.2";
-        assertThat(classPath(read(old))).contains("jupiter-api-5.10.2", "opentest4j");
+        assertThat(classPath(parseWithLibraries(old))).contains("jupiter-api-5.10.2", "opentest4j");
         var scenario =
-                read(
+                parseWithLibraries(
                         String.join(
                                 ", ",
                                 BOM,

@@ -49,7 +49,7 @@ class ProjectTest {
             expect: { observed: [{ by: app2, printed: { line: hello } }] }
             """;
 
-    private static final String GREETING =
+    private static final String GREETING_SOURCE =
             "package lib; public class Greeting { public static String text() { return \"hello\"; }"
                     + " }";
 
@@ -64,27 +64,28 @@ class ProjectTest {
         Files.writeString(root.resolve(file), text);
     }
 
-    private Scenario read(String project) throws IOException {
+    private Scenario parseWithProject(String project) throws IOException {
         write("sim/app.yaml", SCENARIO.replace("PROJECT", project));
         return new ScenarioParser()
                 .read(Source.of(root.resolve("sim/app.yaml")), Map.of())
-                .build(remarks::add)
+                .buildPrograms(remarks::add)
                 .scenario();
     }
 
-    private ProjectModule module(String directory) {
+    private ProjectModule buildModule(String directory) {
         var path = root.resolve(directory).toString();
-        return new ProjectModules(new Project(path, Optional.empty(), Optional.empty())).module();
+        return new ProjectModules(new Project(path, Optional.empty(), Optional.empty()))
+                .moduleToRun();
     }
 
     private void assertRefused(String project, String... parts) {
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> read(project))
+                .isThrownBy(() -> parseWithProject(project))
                 .satisfies(e -> assertThat(e.problems().getFirst().toString()).contains(parts));
     }
 
     private void writeSources() throws IOException {
-        write(GREETING_FILE, GREETING);
+        write(GREETING_FILE, GREETING_SOURCE);
         write(
                 "app/src/main/java/app/App.java",
                 """
@@ -141,8 +142,8 @@ class ProjectTest {
                           <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><scope>test</scope></dependency>
                         </dependencies>
                         """));
-        runsAndRebuildsOnlyAfterAChange("../app");
-        assertThat(module("app").classPath())
+        assertRunsAndRebuildsOnlyAfterAChange("../app");
+        assertThat(buildModule("app").classPath())
                 .contains("junit-jupiter-api-5.14.4.jar")
                 .doesNotContain("opentest4j", "junit-jupiter-params");
 
@@ -174,7 +175,7 @@ class ProjectTest {
                         "lib",
                         "<parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version><relativePath>../parent</relativePath></parent>"));
 
-        assertThat(module("lib").mainClasses()).containsExactly("framework.Main");
+        assertThat(buildModule("lib").mainClasses()).containsExactly("framework.Main");
     }
 
     @Test
@@ -212,11 +213,11 @@ class ProjectTest {
                 application { mainClass = 'app.App' }
                 dependencies { implementation project(':lib') }
                 """);
-        runsAndRebuildsOnlyAfterAChange("..");
+        assertRunsAndRebuildsOnlyAfterAChange("..");
     }
 
-    private void runsAndRebuildsOnlyAfterAChange(String project) throws IOException {
-        var scenario = read(project);
+    private void assertRunsAndRebuildsOnlyAfterAChange(String project) throws IOException {
+        var scenario = parseWithProject(project);
         Run.of(new ScenarioParser().parse(root.resolve("sim/app.yaml")), "", "").mustHold();
         var first = BuildManifest.of(Stream.of(scenario));
         Sketch.of(Source.of(root.resolve("sim/app.yaml"))).seed(2).run().mustHold();
@@ -240,22 +241,23 @@ class ProjectTest {
                 "--seeds=1..2",
                 "--out",
                 root.resolve("found").toString());
-        read(project);
+        parseWithProject(project);
         assertThat(remarks).singleElement().asString().startsWith("building ");
 
-        write(GREETING_FILE, GREETING.replace("hello", "goodbye"));
-        var changed = read(project);
+        write(GREETING_FILE, GREETING_SOURCE.replace("hello", "goodbye"));
+        var changed = parseWithProject(project);
         assertThat(Sketch.of(changed).run().held()).isFalse();
         assertThat(first.describeChanges(BuildManifest.of(Stream.of(changed))))
                 .get()
                 .asString()
                 .contains("has changed");
 
-        write(GREETING_FILE, GREETING.replace("return", "return +"));
+        write(GREETING_FILE, GREETING_SOURCE.replace("return", "return +"));
         assertRefused(project, "app.yaml:4:", "cannot build", GREETING_FILE, "build.log");
 
-        write(GREETING_FILE, GREETING);
-        assertThat(first.describeChanges(BuildManifest.of(Stream.of(read(project))))).isEmpty();
+        write(GREETING_FILE, GREETING_SOURCE);
+        assertThat(first.describeChanges(BuildManifest.of(Stream.of(parseWithProject(project)))))
+                .isEmpty();
         assertThat(remarks).hasSize(3);
     }
 
@@ -267,7 +269,7 @@ class ProjectTest {
                 "echo >> %s/calls; echo '[ERROR] COMPILATION ERROR :'; echo \"[ERROR] $PWD/A.java:[1,2] no\"; exit 1"
                         .formatted(root));
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> read(".."))
+                .isThrownBy(() -> parseWithProject(".."))
                 .satisfies(e ->
                         assertThat(e.problems())
                                 .singleElement()
@@ -283,7 +285,7 @@ class ProjectTest {
     }
 
     @Test
-    void parsingBuildsNothing() throws IOException {
+    void parsingAScenarioDoesNotBuildItsProject() throws IOException {
         write("pom.xml", pom("app", ""));
         write("mvnw", "echo >> %s/calls; exit 1".formatted(root));
         write("sim/app.yaml", SCENARIO.replace("PROJECT", ".."));
@@ -291,7 +293,7 @@ class ProjectTest {
         var parsed = new ScenarioParser().read(Source.of(root.resolve("sim/app.yaml")), Map.of());
 
         assertThat(root.resolve("calls")).doesNotExist();
-        assertThatExceptionOfType(ScenarioException.class).isThrownBy(parsed::build);
+        assertThatExceptionOfType(ScenarioException.class).isThrownBy(parsed::buildPrograms);
         assertThat(root.resolve("calls")).exists();
     }
 

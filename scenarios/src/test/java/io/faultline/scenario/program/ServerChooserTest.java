@@ -28,9 +28,9 @@ class ServerChooserTest {
     private static final Optional<String> PTRACE_DENIED = Optional.of("ptrace is denied");
 
     @TempDir Path place;
-    private final List<String> progress = new ArrayList<>();
+    private final List<String> progressMessages = new ArrayList<>();
 
-    private Path script(String name, String body) throws IOException {
+    private Path writeScript(String name, String body) throws IOException {
         var file = place.toRealPath().resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, "#!/bin/sh\nPATH=/usr/bin:/bin\n" + body + "\n");
@@ -38,9 +38,9 @@ class ServerChooserTest {
     }
 
     /// Creates an environment with a server of version 7.4.1, and counts its calls.
-    private void installMicromamba() throws IOException {
-        var server = script("package/redis-server", "echo Redis server v=7.4.1");
-        script(
+    private void installFakeMicromamba() throws IOException {
+        var server = writeScript("package/redis-server", "echo Redis server v=7.4.1");
+        writeScript(
                 "bin/micromamba",
                 "echo \"$@\" >> %s/calls; echo Linking; mkdir -p $4/bin; cp %s $4/bin"
                         .formatted(place, server));
@@ -50,7 +50,7 @@ class ServerChooserTest {
         return new ServerFinder(
                 new BuildEnvironment(Map.of("PATH", place.resolve("bin").toString())),
                 place.resolve("conda"),
-                progress::add);
+                progressMessages::add);
     }
 
     private static ServerSettings settings(Path path, String version) {
@@ -64,7 +64,7 @@ class ServerChooserTest {
 
     private ServerInstallation find(Path path, String version) {
         return finder().find(
-                        ServiceKind.REDIS.nativeServer().orElseThrow().origin(),
+                        ServiceKind.REDIS.nativeServer().orElseThrow().installationSource(),
                         settings(path, version));
     }
 
@@ -77,14 +77,14 @@ class ServerChooserTest {
                 new ServerRequest(service, settings, overrides, Optional.empty(), false),
                 finder(),
                 () -> obstacle,
-                progress::add);
+                progressMessages::add);
     }
 
     @Test
     void anExplicitPathIsPreferredToAnInstalledServerAndBothToConda() throws IOException {
-        installMicromamba();
-        script("bin/valkey-server", "echo Valkey server v=8.1.2");
-        var own = script("own/bin/redis-server", "echo Valkey server v=9.0.0");
+        installFakeMicromamba();
+        writeScript("bin/valkey-server", "echo Valkey server v=8.1.2");
+        var own = writeScript("own/bin/redis-server", "echo Valkey server v=9.0.0");
 
         assertThat(find(own, null)).hasToString("Valkey 9.0.0");
         assertThat(find(own.getParent().getParent(), null).executable()).isEqualTo(own);
@@ -94,8 +94,8 @@ class ServerChooserTest {
 
     @Test
     void anotherVersionIsInstalledOnceFromCondaForgeWithProgress() throws IOException {
-        installMicromamba();
-        script("bin/redis-server", "echo Redis server v=7.40.0");
+        installFakeMicromamba();
+        writeScript("bin/redis-server", "echo Redis server v=7.40.0");
 
         assertThat(List.of(find(null, "7.4"), find(null, "7.4")))
                 .allMatch(it -> it.version().equals("7.4.1"));
@@ -103,27 +103,27 @@ class ServerChooserTest {
                 .singleElement()
                 .asString()
                 .endsWith("--override-channels --channel conda-forge redis-server=7.4");
-        assertThat(progress)
+        assertThat(progressMessages)
                 .anyMatch(line -> line.startsWith("installing redis-server=7.4"))
                 .contains("  Linking");
     }
 
     @Test
     void aFailedInstallationIsQuotedAndNotUsedLater() throws IOException {
-        script("bin/conda", "mkdir -p $4/bin; echo nothing provides it; exit 1");
+        writeScript("bin/conda", "mkdir -p $4/bin; echo nothing provides it; exit 1");
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> find(null, "7.4"))
                 .withMessageContainingAll(
                         "conda cannot install redis-server=7.4", "nothing provides it");
-        installMicromamba();
+        installFakeMicromamba();
         assertThat(find(null, "7.4")).hasToString("Redis 7.4.1");
     }
 
     @Test
     void aPathWithAnotherVersionOrProgramIsAnError() throws IOException {
-        var own = script("own/redis-server", "echo Redis server v=6.2.0");
-        var broken = script("own/broken", "exit 127");
+        var own = writeScript("own/redis-server", "echo Redis server v=6.2.0");
+        var broken = writeScript("own/broken", "exit 127");
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> find(own, "7"))
@@ -143,7 +143,9 @@ class ServerChooserTest {
         assertThat(choose(ServiceKind.REDIS, ServerSettings.DEFAULT, Map.of(), Optional.empty()))
                 .asString()
                 .contains("Redis is not installed", "apt install redis-server", "micromamba");
-        assertThat(progress).hasSize(2).allMatch(line -> line.startsWith("using the substitute"));
+        assertThat(progressMessages)
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("using the substitute"));
     }
 
     @Test

@@ -24,14 +24,14 @@ import java.util.TreeSet;
 /// Groups failures whose log lines also occur in passing runs.
 class FailureGroupsTest {
 
-    private static final String RECORD =
+    private static final String RUN_RECORD_TEMPLATE =
             """
             {"schemaVersion": 1, "cell": 0, "seed": %s, "fingerprint": "%s", "eventHash": "0",
              "answer": "%s", "exitCode": %s, "signature": "%s", "findings": {},
              "ending": "end-time", "virtualTime": 1, "events": 1, "effective": [], "coverage": {},
              "measurements": {}, "vacuous": false, "twice": false}
             """;
-    private static final String LOSS = "violated (safety): at-least-once";
+    private static final String LOST_WRITE_SIGNATURE = "violated (safety): at-least-once";
 
     /// In how many of 100 passing runs each line occurs.
     private static final Map<String, Integer> PASSING_LINE_COUNTS =
@@ -51,47 +51,48 @@ class FailureGroupsTest {
             if (run < 30) {
                 templates.add(run); // a line that no other run has
             }
-            add(
-                    RECORD.formatted(1000 + run, RunRecord.NOTHING, "held", 0, ""),
+            addRun(
+                    RUN_RECORD_TEMPLATE.formatted(1000 + run, RunRecord.NOTHING, "held", 0, ""),
                     new LogProfile(templates, List.of()));
         }
         for (int seed = 1; seed <= 4; seed++) {
-            fail(seed, Map.of("mismatch", 100, "dead thread", 100));
+            addFailingRun(seed, Map.of("mismatch", 100, "dead thread", 100));
         }
     }
 
-    private void add(String record, LogProfile log) {
+    private void addRun(String record, LogProfile log) {
         groups.add(RecordCopier.in(RunRecord.ofJson(record), "log", Optional.of(log)));
     }
 
-    private void fail(int seed, Map<String, Integer> weights) {
+    private void addFailingRun(int seed, Map<String, Integer> weights) {
         var suspects = new ArrayList<SuspectLine>();
         new TreeMap<>(weights)
                 .forEach((text, weight) -> {
                     var line = new Line(suspects.size(), SimTime.ZERO, "server", text);
                     suspects.add(new SuspectLine(text.hashCode(), weight, true, line));
                 });
-        add(
-                RECORD.formatted(seed, RunRecord.NOTHING, "violated", 1, LOSS),
+        addRun(
+                RUN_RECORD_TEMPLATE.formatted(
+                        seed, RunRecord.NOTHING, "violated", 1, LOST_WRITE_SIGNATURE),
                 new LogProfile(new TreeSet<>(), suspects));
     }
 
     /// These runs nominate only a line that most passing runs have too.
-    private void failByTruncation(int... seeds) {
+    private void addTruncationFailures(int... seeds) {
         for (int seed : seeds) {
-            fail(seed, Map.of("timeout", 100, "truncating", 5));
+            addFailingRun(seed, Map.of("timeout", 100, "truncating", 5));
         }
     }
 
     private List<Tuple> linesAndSeeds() {
-        return groups.groups().get(LOSS).stream()
-                .map(it -> tuple(it.line().map(CommonLine::text).orElse(""), it.seeds()))
+        return groups.groupsBySignature().get(LOST_WRITE_SIGNATURE).stream()
+                .map(it -> tuple(it.commonLine().map(CommonLine::text).orElse(""), it.seeds()))
                 .toList();
     }
 
     @Test
-    void aRareLineThatAllLeftOverRunsShareNamesTheirGroup() {
-        failByTruncation(5, 6, 7);
+    void aRareLineThatAllUngroupedRunsShareNamesTheirGroup() {
+        addTruncationFailures(5, 6, 7);
 
         assertThat(linesAndSeeds())
                 .containsExactly(
@@ -100,18 +101,18 @@ class FailureGroupsTest {
     }
 
     @Test
-    void aLineThatOneLeftOverRunLacksNamesNoGroup() {
-        failByTruncation(5, 6);
-        fail(7, Map.of("timeout", 100));
+    void aLineThatOneUngroupedRunLacksNamesNoGroup() {
+        addTruncationFailures(5, 6);
+        addFailingRun(7, Map.of("timeout", 100));
 
         assertThat(linesAndSeeds()).endsWith(tuple("", List.of(5L, 6L, 7L)));
     }
 
     @Test
     void aRunWithTheLinesOfTwoGroupsJoinsTheMoreSimilarOne() {
-        failByTruncation(5, 6, 7);
-        fail(8, Map.of("mismatch", 100, "truncating", 5, "timeout", 100));
-        fail(9, Map.of("mismatch", 100, "truncating", 5, "dead thread", 100));
+        addTruncationFailures(5, 6, 7);
+        addFailingRun(8, Map.of("mismatch", 100, "truncating", 5, "timeout", 100));
+        addFailingRun(9, Map.of("mismatch", 100, "truncating", 5, "dead thread", 100));
 
         assertThat(linesAndSeeds())
                 .containsExactly(
@@ -121,17 +122,17 @@ class FailureGroupsTest {
 
     @Test
     void aNewLineInOneOfSeveralRunsIsACoincidence() {
-        failByTruncation(5, 6);
-        fail(7, Map.of("never seen", 100, "truncating", 5));
+        addTruncationFailures(5, 6);
+        addFailingRun(7, Map.of("never seen", 100, "truncating", 5));
 
         assertThat(linesAndSeeds()).hasSize(2).endsWith(tuple("truncating", List.of(5L, 6L, 7L)));
     }
 
     @Test
     void aNewLineInTwoRunsFormsAGroup() {
-        failByTruncation(5, 6);
-        fail(7, Map.of("never seen", 100, "truncating", 5));
-        fail(8, Map.of("never seen", 100, "truncating", 5));
+        addTruncationFailures(5, 6);
+        addFailingRun(7, Map.of("never seen", 100, "truncating", 5));
+        addFailingRun(8, Map.of("never seen", 100, "truncating", 5));
 
         assertThat(linesAndSeeds()).contains(tuple("never seen", List.of(7L, 8L)));
     }

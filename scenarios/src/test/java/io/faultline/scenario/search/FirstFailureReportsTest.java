@@ -24,7 +24,7 @@ class FirstFailureReportsTest {
     @TempDir private Path folder;
 
     /// All files that a search leaves there, with what is in them.
-    private SortedMap<String, String> pages(int threads) throws IOException {
+    private SortedMap<String, String> searchAndReadReports(int threads) throws IOException {
         var place = Files.createDirectory(folder.resolve("with-" + threads));
         var engine = new LocalEngine(threads);
         var timelines = new FirstFailureReports(place, "test");
@@ -34,7 +34,7 @@ class FirstFailureReportsTest {
             var ending = new Campaign(search, log, engine, Optional.empty()).run();
             var report = new SearchReport(search, ending, "test");
             timelines.retainReported(report);
-            for (var group : report.groups()) {
+            for (var group : report.failureGroups()) {
                 var link = FirstFailureReports.reportPath(group.getValue().seed());
                 assertThat(new SearchPage(report, Optional.of(place), Optional.empty()).html())
                         .contains("<a href=\"" + link + "\">");
@@ -46,16 +46,16 @@ class FirstFailureReportsTest {
                 pages.put(place.relativize(file).toString(), Files.readString(file));
             }
         }
-        FirstFailureReports.delete(place);
+        FirstFailureReports.deleteReports(place);
         assertThat(place).isEmptyDirectory();
         return pages;
     }
 
     @Test
     void theFirstFailureReportsDoNotDependOnTheNumberOfParallelRuns() throws IOException {
-        var alone = pages(1);
+        var alone = searchAndReadReports(1);
         assertThat(alone).isNotEmpty().allSatisfy((_, page) -> assertThat(page).contains("lossy"));
-        assertThat(pages(4)).isEqualTo(alone);
+        assertThat(searchAndReadReports(4)).isEqualTo(alone);
     }
 
     @Test
@@ -76,7 +76,7 @@ class FirstFailureReportsTest {
             var report = new SearchReport(search, campaign.run(), "test");
             timelines.retainReported(report);
 
-            assertThat(report.groups()).isEmpty();
+            assertThat(report.failureGroups()).isEmpty();
             assertThat(folder.resolve(FirstFailureReports.reportPath(failures.getFirst())))
                     .isRegularFile();
         }

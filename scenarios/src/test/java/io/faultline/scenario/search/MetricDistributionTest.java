@@ -14,8 +14,8 @@ import java.util.List;
 /// How metrics vary from run to run.
 class MetricDistributionTest {
 
-    private static final MetricDistribution THREE = distribution(5, new Tally(3));
-    private static final MetricDistribution SEVEN = distribution(9, new Tally(7));
+    private static final MetricDistribution THREE_AT_SEED_5 = distribution(5, new Tally(3));
+    private static final MetricDistribution SEVEN_AT_SEED_9 = distribution(9, new Tally(7));
 
     private static MetricDistribution distribution(long seed, Measurement found) {
         return MetricDistribution.of(seed, found).orElseThrow();
@@ -24,14 +24,18 @@ class MetricDistributionTest {
     @Test
     void theLowestSeedWithTheMaximumIsChosenRegardlessOfRunOrder() {
         var again = distribution(2, new Tally(7));
-        for (var runs : List.of(List.of(THREE, SEVEN, again), List.of(again, THREE, SEVEN))) {
+        for (var runs :
+                List.of(
+                        List.of(THREE_AT_SEED_5, SEVEN_AT_SEED_9, again),
+                        List.of(again, THREE_AT_SEED_5, SEVEN_AT_SEED_9))) {
             var all = MetricDistribution.merge(runs);
             assertThat(all.seed()).isEqualTo(2);
             assertThat(all.format(all.most())).isEqualTo("7");
             assertThat(all.format(all.values().percentile(0))).isEqualTo("3");
             assertThat(all.variesBySeed()).isTrue();
         }
-        assertThat(MetricDistribution.merge(List.of(SEVEN, again)).variesBySeed()).isFalse();
+        assertThat(MetricDistribution.merge(List.of(SEVEN_AT_SEED_9, again)).variesBySeed())
+                .isFalse();
     }
 
     @Test

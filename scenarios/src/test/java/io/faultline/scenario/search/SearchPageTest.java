@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /// What the page of a search says.
 class SearchPageTest {
 
-    private static final String REPLAY = "./faultline run '<b>&\"</script>.yaml'";
+    private static final String REPLAY_COMMAND = "./faultline run '<b>&\"</script>.yaml'";
 
     @TempDir private Path folder;
     private int fileCount;
@@ -33,7 +33,7 @@ class SearchPageTest {
     @Test
     void failuresAreShownWithTheirFirstSeedAndHowToRepeatThem() throws IOException {
         var report = search("1..60", 2);
-        var group = report.groups().getFirst();
+        var group = report.failureGroups().getFirst();
         assertThat(new SearchPage(report, Optional.empty(), Optional.empty()).html())
                 .contains("<span class=\"word\">Failures</span> lossy")
                 .contains(group.getValue().count() + " runs</span> <code>" + group.getKey())
@@ -51,7 +51,7 @@ class SearchPageTest {
     }
 
     @Test
-    void theNumberOfThreadsDoesNotMatter() throws IOException {
+    void theReportDoesNotDependOnTheNumberOfThreads() throws IOException {
         assertThat(new SearchPage(search("1..60", 3), Optional.empty(), Optional.empty()).html())
                 .isEqualTo(
                         new SearchPage(search("1..60", 1), Optional.empty(), Optional.empty())
@@ -152,7 +152,7 @@ class SearchPageTest {
                 new Search.Plan(
                         Lossy.scenario(),
                         List.of(),
-                        REPLAY,
+                        REPLAY_COMMAND,
                         seeds,
                         OptionalLong.empty(),
                         OptionalLong.empty(),

@@ -53,16 +53,19 @@ class SearchTest {
     void failuresAreGroupedByWhatWentWrong() throws IOException {
         var report = search(Lossy.plan(SEEDS), new LocalEngine(2));
         var summary = report.summary();
-        assertThat(summary.runs()).isEqualTo(60);
-        assertThat(summary.failures()).isBetween(5L, 55L);
+        assertThat(summary.runCount()).isEqualTo(60);
+        assertThat(summary.failureCount()).isBetween(5L, 55L);
         assertThat(summary.exitCode()).isEqualTo(1);
         var group =
                 summary.groups()
                         .get("violated (safety): never suspicion-withdrawn ←" + " status-changed");
-        assertThat(group.count()).isEqualTo(summary.failures());
+        assertThat(group.count()).isEqualTo(summary.failureCount());
         var listed = report.failingSeeds().firstEntry().getValue();
         assertThat(listed).hasSize((int) group.count()).startsWith(group.seed());
-        assertThat(search(Lossy.plan(listed.toString()), new LocalEngine(2)).summary().failures())
+        assertThat(
+                        search(Lossy.plan(listed.toString()), new LocalEngine(2))
+                                .summary()
+                                .failureCount())
                 .isEqualTo(group.count());
         assertThat(report.json()).contains("\"seeds\": \"" + listed + "\"");
         assertThat(report.text())
@@ -108,10 +111,10 @@ class SearchTest {
                         Optional.empty(),
                         false);
         var report = search(plan, new LocalEngine(2));
-        assertThat(report.summary().runs()).isEqualTo(40);
+        assertThat(report.summary().runCount()).isEqualTo(40);
         assertThat(report.summary().twice()).isEqualTo(40);
-        assertThat(report.summary().runs(RunRecord.BROKEN_DOWN)).isBetween(5L, 35L);
-        assertThat(report.summary().runs(RunRecord.NOT_REPEATABLE)).isZero();
+        assertThat(report.summary().runCount(RunRecord.BROKEN_DOWN)).isBetween(5L, 35L);
+        assertThat(report.summary().runCount(RunRecord.NOT_REPEATABLE)).isZero();
         assertThat(report.summary().exitCode()).isEqualTo(RunRecord.BROKEN_DOWN);
         var signature = "broken down: IllegalStateException in " + Undecided.class.getName();
         var group = report.summary().groups().get(signature + ".check");
@@ -147,7 +150,7 @@ class SearchTest {
                         .always(Hopeless.class.getCanonicalName());
         var report =
                 search(Lossy.plan(sketch.scenario(), Seeds.parse("1..40")), new LocalEngine(2));
-        assertThat(report.summary().runs()).isEqualTo(40);
+        assertThat(report.summary().runCount()).isEqualTo(40);
         assertThat(report.summary().groups())
                 .containsKeys(
                         "broken down: StackOverflowError",
@@ -165,8 +168,8 @@ class SearchTest {
                         .always(Undecided.class.getCanonicalName());
         var report =
                 search(Lossy.plan(sketch.scenario(), Seeds.parse("1..40")), new LocalEngine(2));
-        assertThat(report.summary().runs(RunRecord.BROKEN_DOWN)).isPositive();
-        assertThat(report.summary().runs(1)).isPositive();
+        assertThat(report.summary().runCount(RunRecord.BROKEN_DOWN)).isPositive();
+        assertThat(report.summary().runCount(1)).isPositive();
         var shrunk = new Shrinks(new LocalEngine(2), Duration.ofMinutes(1)).of(report);
         assertThat(shrunk.shrunk())
                 .containsOnlyKeys("violated (safety): never suspicion-withdrawn ← status-changed");
@@ -192,7 +195,7 @@ class SearchTest {
         var two = Lossy.plan("1..2");
         var report = search(Lossy.plan(two.scenario(), two.seeds().part(3, 4)), new LocalEngine(1));
         assertThat(report.ending()).isEqualTo(Campaign.Ending.ALL);
-        assertThat(report.summary().runs()).isZero();
+        assertThat(report.summary().runCount()).isZero();
         assertThat(report.summary().exitCode()).isEqualTo(2);
         assertThat(report.text()).contains("unknown, because no run was conclusive");
     }
@@ -243,7 +246,7 @@ class SearchTest {
         var plan = Lossy.plan("1..1000", OptionalLong.of(3), OptionalLong.empty());
         var one = search(plan, new LocalEngine(1));
         assertThat(one.ending()).isEqualTo(Campaign.Ending.FAILURES);
-        assertThat(one.summary().failures()).isEqualTo(3);
+        assertThat(one.summary().failureCount()).isEqualTo(3);
         assertThat(one.failureProbability()).isEmpty();
         assertThat(search(plan, new LocalEngine(4)).json()).isEqualTo(one.json());
         assertThat(search(plan, new Elsewhere()).json()).isEqualTo(one.json());
@@ -254,7 +257,7 @@ class SearchTest {
         var plan = Lossy.plan("1..100000", OptionalLong.empty(), OptionalLong.of(20));
         var one = search(plan, new LocalEngine(1));
         assertThat(one.ending()).isEqualTo(Campaign.Ending.STABLE);
-        assertThat(one.summary().runs()).isBetween(20L, 500L);
+        assertThat(one.summary().runCount()).isBetween(20L, 500L);
         assertThat(search(plan, new LocalEngine(3)).json()).isEqualTo(one.json());
     }
 
@@ -306,7 +309,7 @@ class SearchTest {
                 }
                 var made = new ArrayList<String>();
                 for (var task : batch) {
-                    made.add(worker.record(Task.ofJson(task)).orElseThrow().toJson());
+                    made.add(worker.produceRecord(Task.ofJson(task)).orElseThrow().toJson());
                 }
                 Collections.shuffle(made, random);
                 made.stream().map(RunRecord::ofJson).forEach(records);

@@ -18,7 +18,7 @@ class LoginInterceptorTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private static String command(String words) {
+    private static String encodeRedisCommand(String words) {
         return "*"
                 + words.split(" ").length
                 + "\r\n"
@@ -31,9 +31,9 @@ class LoginInterceptorTest {
     private static LoginInterceptor.Step stepForWholeMessage(
             LoginInterceptor login, String message) {
         for (int length = 1; length < message.length(); length++) {
-            assertThat(login.next(bytes(message.substring(0, length)))).isEmpty();
+            assertThat(login.processNextMessage(bytes(message.substring(0, length)))).isEmpty();
         }
-        return login.next(bytes(message)).orElseThrow();
+        return login.processNextMessage(bytes(message)).orElseThrow();
     }
 
     @ParameterizedTest
@@ -45,8 +45,8 @@ class LoginInterceptorTest {
         "SET AUTH ann, SET AUTH ann"
     })
     void redisGetsTheDefaultUsersCredentials(String sent, String forwarded) {
-        assertThat(stepForWholeMessage(new RedisLogin(), command(sent)).forwarded())
-                .isEqualTo(bytes(command(forwarded)));
+        assertThat(stepForWholeMessage(new RedisLogin(), encodeRedisCommand(sent)).forwardedBytes())
+                .isEqualTo(bytes(encodeRedisCommand(forwarded)));
     }
 
     @ParameterizedTest
@@ -55,13 +55,13 @@ class LoginInterceptorTest {
         var padded = bytes(input + "\0\0\0\0");
 
         for (var login : List.of(new RedisLogin(), new PostgresLogin(true))) {
-            var step = login.next(padded).orElseThrow();
-            assertThat(step.forwarded()).isEqualTo(padded);
-            assertThat(step.isLast()).isTrue();
+            var step = login.processNextMessage(padded).orElseThrow();
+            assertThat(step.forwardedBytes()).isEqualTo(padded);
+            assertThat(step.endsInterception()).isTrue();
         }
     }
 
-    private static LoginInterceptor.Provision account(String user) {
+    private static LoginInterceptor.Provision provisionForLogin(String user) {
         var body = "\0\3\0\0user\0" + user + "\0\0";
         return stepForWholeMessage(
                         new PostgresLogin(true), "\0\0\0" + (char) (body.length() + 4) + body)
@@ -71,7 +71,7 @@ class LoginInterceptorTest {
 
     @Test
     void postgresGetsTheRoleAndItsDatabaseUnderQuotedNames() {
-        assertThat(new String(account("a\"; x").request(), StandardCharsets.UTF_8))
+        assertThat(new String(provisionForLogin("a\"; x").requestBytes(), StandardCharsets.UTF_8))
                 .contains("CREATE ROLE \"a\"\"; x\" ", "CREATE DATABASE \"a\"\"; x\"\0");
     }
 
@@ -81,8 +81,10 @@ class LoginInterceptorTest {
         var exists = "E\0\0\0\14C42710\0\0";
         var answers = "Z\0\0\0\5I".repeat(6);
 
-        assertThat(account("ann").refusal(error)).contains(error);
-        assertThat(account("ann").refusal(bytes(exists + answers))).isEmpty();
-        assertThat(account("ann").refusal(bytes(exists))).as("a broken connection").isPresent();
+        assertThat(provisionForLogin("ann").errorForClient(error)).contains(error);
+        assertThat(provisionForLogin("ann").errorForClient(bytes(exists + answers))).isEmpty();
+        assertThat(provisionForLogin("ann").errorForClient(bytes(exists)))
+                .as("a broken connection")
+                .isPresent();
     }
 }

@@ -19,13 +19,14 @@ import java.util.List;
 
 /// The transactions that are read from the bytes of a connection, which arrive one at a time.
 class PostgresSessionTest {
-    private final List<SqlTransaction> log = new ArrayList<>();
-    private final PostgresSession session = new PostgresSession("db", "shop", 40_000, log::add);
-    private final PostgresFrames server =
+    private final List<SqlTransaction> transactions = new ArrayList<>();
+    private final PostgresSession session =
+            new PostgresSession("db", "shop", 40_000, transactions::add);
+    private final PostgresFrames serverFrames =
             PostgresFrames.ofServer(
                     (type, body) -> session.onServerMessage(type, body, SimTime.ZERO));
-    private final PostgresFrames client =
-            PostgresFrames.ofClient(session::onClientMessage, server::skipByte);
+    private final PostgresFrames clientFrames =
+            PostgresFrames.ofClient(session::onClientMessage, serverFrames::skipEncryptionResponse);
 
     /// @param messages each its type and its body, with one character for each byte
     private static void send(PostgresFrames frames, String... messages) {
@@ -43,30 +44,34 @@ class PostgresSessionTest {
 
     private static void feed(PostgresFrames frames, byte... bytes) {
         for (int i = 0; i < bytes.length; i++) {
-            frames.add(bytes, i, 1);
+            frames.feed(bytes, i, 1);
         }
     }
 
     @BeforeEach
     void logInAfterAskingForEncryption() {
-        feed(client, ByteBuffer.allocate(8).putInt(8).putInt(80_877_103).array());
-        feed(server, (byte) 'N');
-        feed(client, ByteBuffer.allocate(9).putInt(9).putInt(3 << 16).array());
-        send(server, "R\0\0\0\0", "ZI");
+        feed(clientFrames, ByteBuffer.allocate(8).putInt(8).putInt(80_877_103).array());
+        feed(serverFrames, (byte) 'N');
+        feed(clientFrames, ByteBuffer.allocate(9).putInt(9).putInt(3 << 16).array());
+        send(serverFrames, "R\0\0\0\0", "ZI");
     }
 
     @Test
-    void aPreparedStatementHasItsBinaryParametersEachTime() {
-        send(client, "Ps\0insert $1\0\0\1\0\0\0\27");
+    void eachExecutionOfAPreparedStatementRecordsItsBinaryParameters() {
+        send(clientFrames, "Ps\0insert $1\0\0\1\0\0\0\27");
         for (var low : List.of("\1", "\2")) {
-            send(client, "B\0s\0\0\1\0\1\0\1\0\0\0\4\0\0\1" + low + "\0\0", "E\0\0\0\0\0", "S");
-            send(server, "2", "CINSERT 0 1\0", "ZI");
+            send(
+                    clientFrames,
+                    "B\0s\0\0\1\0\1\0\1\0\0\0\4\0\0\1" + low + "\0\0",
+                    "E\0\0\0\0\0",
+                    "S");
+            send(serverFrames, "2", "CINSERT 0 1\0", "ZI");
         }
 
-        assertThat(log)
+        assertThat(transactions)
                 .extracting(SqlTransaction::ending)
                 .containsExactly(Ending.COMMITTED, Ending.COMMITTED);
-        assertThat(log)
+        assertThat(transactions)
                 .flatExtracting(SqlTransaction::statements)
                 .extracting(Statement::text, Statement::parameters)
                 .containsExactly(
@@ -75,22 +80,26 @@ class PostgresSessionTest {
 
     @Test
     void aCommitThatFailsIsARollback() {
-        send(client, "Qbegin; insert\0");
-        send(server, "CBEGIN\0", "CINSERT 0 1\0", "ZT");
-        send(client, "Qcommit\0");
-        send(server, "ESERROR\0Mconflict\0\0", "ZI");
+        send(clientFrames, "Qbegin; insert\0");
+        send(serverFrames, "CBEGIN\0", "CINSERT 0 1\0", "ZT");
+        send(clientFrames, "Qcommit\0");
+        send(serverFrames, "ESERROR\0Mconflict\0\0", "ZI");
 
-        assertThat(log).extracting(SqlTransaction::ending).containsExactly(Ending.ROLLED_BACK);
-        assertThat(log.getFirst().statements())
+        assertThat(transactions)
+                .extracting(SqlTransaction::ending)
+                .containsExactly(Ending.ROLLED_BACK);
+        assertThat(transactions.getFirst().statements())
                 .extracting(Statement::result)
                 .containsExactly("INSERT 0 1", "conflict");
     }
 
     @Test
     void aStatementWithoutAnAnswerIsNeitherCommittedNorRolledBack() {
-        send(client, "Qinsert\0");
+        send(clientFrames, "Qinsert\0");
         session.close(SimTime.ZERO);
 
-        assertThat(log).extracting(SqlTransaction::ending).containsExactly(Ending.DISCONNECTED);
+        assertThat(transactions)
+                .extracting(SqlTransaction::ending)
+                .containsExactly(Ending.DISCONNECTED);
     }
 }

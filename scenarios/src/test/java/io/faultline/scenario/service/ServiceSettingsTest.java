@@ -47,7 +47,7 @@ class ServiceSettingsTest {
             synchronous_commit=on
             """;
 
-    private static Map<String, String> parse(String text) throws IOException {
+    private static Map<String, String> parseProperties(String text) throws IOException {
         var properties = new Properties();
         properties.load(new StringReader(text));
         var settings = new TreeMap<String, String>();
@@ -55,14 +55,14 @@ class ServiceSettingsTest {
         return settings;
     }
 
-    private static Map<String, String> settings(ServiceKind service) throws IOException {
+    private static Map<String, String> launchSettings(ServiceKind service) throws IOException {
         var hosts = service.hasSubstitute() ? List.of("s") : List.of("s1", "s2", "s3");
-        var launch = service.launch(hosts.getFirst(), hosts, Map.of());
-        var settings = new TreeMap<>(launch.properties());
+        var launch = service.javaLaunch(hosts.getFirst(), hosts, Map.of());
+        var settings = new TreeMap<>(launch.systemProperties());
         settings.putAll(
                 switch (service) {
                     case KAFKA, ZOOKEEPER ->
-                            parse(launch.files().get(launch.arguments().getFirst()));
+                            parseProperties(launch.files().get(launch.arguments().getFirst()));
                     case MARIADB, MONGODB, ETCD -> Map.of();
                     case REDIS -> Map.of("dir", launch.arguments().getLast());
                     case POSTGRES -> Map.of("data_directory", launch.arguments().getLast());
@@ -109,7 +109,8 @@ class ServiceSettingsTest {
                 .isEqualTo(
                         service.nativeServer()
                                 .orElseThrow()
-                                .settings(installation, "s1", List.of("s1", "s2", "s3"), Map.of()));
+                                .effectiveSettings(
+                                        installation, "s1", List.of("s1", "s2", "s3"), Map.of()));
     }
 
     @ParameterizedTest
@@ -121,8 +122,8 @@ class ServiceSettingsTest {
     })
     void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String page, String heading)
             throws IOException {
-        var differences = settings(service);
-        differences.entrySet().removeAll(parse(STOCK_SETTINGS).entrySet());
+        var differences = launchSettings(service);
+        differences.entrySet().removeAll(parseProperties(STOCK_SETTINGS).entrySet());
         assertThat(documentedSettings(page, heading)).isEqualTo(differences);
     }
 }

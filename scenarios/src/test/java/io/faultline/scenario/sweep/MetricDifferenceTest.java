@@ -53,7 +53,7 @@ class MetricDifferenceTest {
         metrics.put("a.little", (cell, chance) -> new Tally(1000 + 100 * cell + chance.nextInt(9)));
         metrics.put("a.lot", (cell, chance) -> new Tally(10 + 200 * cell + chance.nextInt(9)));
 
-        var found = MetricDifference.of(cells(3, 10, metrics));
+        var found = MetricDifference.findSignificant(cells(3, 10, metrics));
 
         assertThat(found).extracting(MetricDifference::metric).startsWith("a.lot", "a.little");
         assertThat(found).hasSizeBetween(2, 3).noneMatch(it -> it.metric().equals("constant"));
@@ -65,13 +65,13 @@ class MetricDifferenceTest {
         metrics.put("latency", (cell, _) -> Samples.of(SECOND, (2 + cell) * SECOND));
         metrics.put("share", (cell, _) -> new Ratio(cell, 4));
 
-        var found = MetricDifference.of(cells(2, 3, metrics));
+        var found = MetricDifference.findSignificant(cells(2, 3, metrics));
 
         assertThat(found)
-                .extracting(MetricDifference::name)
+                .extracting(MetricDifference::statisticName)
                 .containsExactly("share", "latency mean");
-        assertThat(found.getLast().text(0)).isEqualTo("1.500s");
-        assertThat(found.getFirst().text(1)).isEqualTo("25 %");
+        assertThat(found.getLast().formatCellMean(0)).isEqualTo("1.500s");
+        assertThat(found.getFirst().formatCellMean(1)).isEqualTo("25 %");
     }
 
     @Test
@@ -80,17 +80,17 @@ class MetricDifferenceTest {
         metrics.put("same", (_, _) -> new Tally(3));
         metrics.put("other", (cell, _) -> new Tally(100 + cell));
 
-        var found = MetricDifference.of(cells(2, 1, metrics));
+        var found = MetricDifference.findSignificant(cells(2, 1, metrics));
 
-        assertThat(found).extracting(MetricDifference::name).containsExactly("other");
-        assertThat(found.getFirst().text(1)).isEqualTo("101");
+        assertThat(found).extracting(MetricDifference::statisticName).containsExactly("other");
+        assertThat(found.getFirst().formatCellMean(1)).isEqualTo("101");
     }
 
     @Test
     void aSweepWithOneCellHasNoDifferences() throws IOException {
         var metrics = new LinkedHashMap<String, Runs>();
         metrics.put("chance", (_, chance) -> new Tally(chance.nextInt(100)));
-        assertThat(MetricDifference.of(cells(1, 10, metrics))).isEmpty();
+        assertThat(MetricDifference.findSignificant(cells(1, 10, metrics))).isEmpty();
     }
 
     /// What was not run yet is not the same.
@@ -130,7 +130,7 @@ class MetricDifferenceTest {
                     var measured = new LinkedHashMap<String, Measurement>();
                     metrics.forEach((name, runs) ->
                             measured.put(name, runs.measure(cell.number(), chance)));
-                    log.append(record(cell.number(), seed, measured));
+                    log.append(runRecord(cell.number(), seed, measured));
                 }
             }
             return new SweepCells(plan, log);
@@ -143,7 +143,7 @@ class MetricDifferenceTest {
         return values;
     }
 
-    private static RunRecord record(
+    private static RunRecord runRecord(
             int cell, long seed, SequencedMap<String, Measurement> measured) {
         return new RunRecord(
                 cell,

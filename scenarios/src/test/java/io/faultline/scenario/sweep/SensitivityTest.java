@@ -19,11 +19,11 @@ class SensitivityTest {
             Sampler.GRID.points(
                     List.of(Axis.parse("a=0,1,2"), Axis.parse("b=0,1,2"), Axis.parse("c=0,1")), 1);
 
-    private static double value(SequencedMap<String, String> cell, String path) {
+    private static double settingValue(SequencedMap<String, String> cell, String path) {
         return Double.parseDouble(cell.get(path));
     }
 
-    private static Sensitivity of(
+    private static Sensitivity sensitivityOf(
             List<SequencedMap<String, String>> cells,
             ToDoubleFunction<SequencedMap<String, String>> function) {
         return Sensitivity.of(cells, cells.stream().mapToDouble(function).toArray()).orElseThrow();
@@ -32,29 +32,38 @@ class SensitivityTest {
     /// Var(2a) : Var(b) is 4 : 1.
     @Test
     void additiveEffectsSumToOneAndHaveNoInteraction() {
-        var influence = of(GRID, cell -> 2 * value(cell, "a") + value(cell, "b"));
-        assertThat(influence.settings().get("a")).isCloseTo(0.8, within(1e-9));
-        assertThat(influence.settings().get("b")).isCloseTo(0.2, within(1e-9));
-        assertThat(influence.settings()).containsEntry("c", 0.0);
+        var influence =
+                sensitivityOf(GRID, cell -> 2 * settingValue(cell, "a") + settingValue(cell, "b"));
+        assertThat(influence.varianceFractionBySetting().get("a")).isCloseTo(0.8, within(1e-9));
+        assertThat(influence.varianceFractionBySetting().get("b")).isCloseTo(0.2, within(1e-9));
+        assertThat(influence.varianceFractionBySetting()).containsEntry("c", 0.0);
         assertThat(influence.interactions()).isEmpty();
     }
 
     /// With (a − 1)(b − 1), neither does anything on its own.
     @Test
     void anInteractionCountsTowardsTheEffectOfBothSettings() {
-        var influence = of(GRID, cell -> (value(cell, "a") - 1) * (value(cell, "b") - 1));
-        assertThat(influence.settings().get("a")).isCloseTo(1, within(1e-9));
-        assertThat(influence.settings().get("b")).isCloseTo(1, within(1e-9));
+        var influence =
+                sensitivityOf(
+                        GRID,
+                        cell -> (settingValue(cell, "a") - 1) * (settingValue(cell, "b") - 1));
+        assertThat(influence.varianceFractionBySetting().get("a")).isCloseTo(1, within(1e-9));
+        assertThat(influence.varianceFractionBySetting().get("b")).isCloseTo(1, within(1e-9));
         assertThat(influence.interactions()).singleElement().isEqualTo(new Pair("a", "b", 1));
     }
 
     /// As where a time-out has to be longer than another one.
     @Test
     void anIncompleteGridStillIdentifiesTheInfluentialSetting() {
-        var cells = GRID.stream().filter(cell -> value(cell, "a") <= value(cell, "b")).toList();
-        var influence = of(cells, cell -> value(cell, "b"));
-        assertThat(influence.settings()).containsEntry("a", 0.0).containsEntry("c", 0.0);
-        assertThat(influence.settings().get("b")).isGreaterThan(0.5);
+        var cells =
+                GRID.stream()
+                        .filter(cell -> settingValue(cell, "a") <= settingValue(cell, "b"))
+                        .toList();
+        var influence = sensitivityOf(cells, cell -> settingValue(cell, "b"));
+        assertThat(influence.varianceFractionBySetting())
+                .containsEntry("a", 0.0)
+                .containsEntry("c", 0.0);
+        assertThat(influence.varianceFractionBySetting().get("b")).isGreaterThan(0.5);
     }
 
     @Test
@@ -69,10 +78,11 @@ class SensitivityTest {
                 "abcdefghijklmno".chars().mapToObj(c -> Axis.parse((char) c + "=0,1,2")).toList();
         var cells = Sampler.MORRIS.points(axes, 7);
         assertThat(cells).hasSizeBetween(150, 160);
-        var influence = of(cells, cell -> 3 * value(cell, "c") + value(cell, "k"));
-        assertThat(influence.settings()).hasSize(15);
+        var influence =
+                sensitivityOf(cells, cell -> 3 * settingValue(cell, "c") + settingValue(cell, "k"));
+        assertThat(influence.varianceFractionBySetting()).hasSize(15);
         influence
-                .settings()
+                .varianceFractionBySetting()
                 .forEach((path, share) -> {
                     switch (path) {
                         case "c" -> assertThat(share).isGreaterThan(0.6);

@@ -217,7 +217,9 @@ class SweepTest {
                         Seeds.from(1, repeat));
         var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SWEEP);
         try (var log =
-                resume ? folder.resume(plan.text("test")) : folder.begin(plan.text("test"))) {
+                resume
+                        ? folder.resume(plan.storedDescription("test"))
+                        : folder.begin(plan.storedDescription("test"))) {
             new Campaign(new ParameterSweep(plan), log, new LocalEngine(threads), Optional.empty())
                     .run();
             folder.write(new SweepReport(plan, log, "test"), true);

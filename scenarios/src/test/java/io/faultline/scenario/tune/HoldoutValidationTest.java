@@ -17,17 +17,18 @@ import java.util.stream.IntStream;
 
 class HoldoutValidationTest {
 
-    private static final int RUNS = 20;
+    private static final int RUN_COUNT = 20;
 
-    private static TuningCandidate trial(Map<String, Measurement> run) {
-        return trial(run, run);
+    private static TuningCandidate candidateWithRuns(Map<String, Measurement> run) {
+        return candidateWithRuns(run, run);
     }
 
     /// @param last the last of the runs, which all others are unlike
-    private static TuningCandidate trial(
+    private static TuningCandidate candidateWithRuns(
             Map<String, Measurement> run, Map<String, Measurement> last) {
-        var trial = Trials.of("");
-        IntStream.range(0, RUNS).forEach(seed -> trial.add(seed, 0, seed < RUNS - 1 ? run : last));
+        var trial = Trials.candidate("");
+        IntStream.range(0, RUN_COUNT)
+                .forEach(seed -> trial.recordRun(seed, 0, seed < RUN_COUNT - 1 ? run : last));
         return trial;
     }
 
@@ -36,10 +37,10 @@ class HoldoutValidationTest {
         var plan =
                 new Tuner.Plan(
                         new ParameterSweep.Plan(
-                                "made-up", List.of(), List.of(), 0, Seeds.from(1, RUNS)),
+                                "made-up", List.of(), List.of(), 0, Seeds.from(1, RUN_COUNT)),
                         List.of(TuningGoal.parse(goal)),
                         TuningObjective.parseAll(List.of("mistakes"), false),
-                        Seeds.from(100, RUNS),
+                        Seeds.from(100, RUN_COUNT),
                         false,
                         false,
                         List.of());
@@ -50,7 +51,9 @@ class HoldoutValidationTest {
     void aCandidateThatMeetsAGoalThatTheCurrentSettingsMissIsBetter() {
         var proof =
                 validation(
-                        "detection.latency p99<4s", trial(run(0, 0, 5000)), trial(run(0, 0, 3000)));
+                        "detection.latency p99<4s",
+                        candidateWithRuns(run(0, 0, 5000)),
+                        candidateWithRuns(run(0, 0, 3000)));
         assertThat(proof.verdict()).isEqualTo(Verdict.BETTER);
         assertThat(proof.firstImprovement()).contains("detection.latency p99 5.000s → 3.000s");
     }
@@ -60,8 +63,8 @@ class HoldoutValidationTest {
         var proof =
                 validation(
                         "detection.latency p99<4s",
-                        trial(runWithNeedlessFailovers(0, 0, 5000)),
-                        trial(runWithNeedlessFailovers(1, 0, 3000)));
+                        candidateWithRuns(runWithNeedlessFailovers(0, 0, 5000)),
+                        candidateWithRuns(runWithNeedlessFailovers(1, 0, 3000)));
         assertThat(proof.verdict()).isEqualTo(Verdict.MIXED);
         assertThat(proof.firstRegression()).contains("unnecessary.failures 0 → 1");
     }
@@ -69,8 +72,9 @@ class HoldoutValidationTest {
     /// The mean of the runs' percentiles is 3.95 s, but one of twenty detections takes 5 s.
     @Test
     void theComparisonUsesTheSameStatisticAsTheGoal() {
-        var best = trial(run(0, 0, 3895), run(0, 0, 5000));
-        var proof = validation("detection.latency p99<4s", trial(run(0, 0, 9000)), best);
+        var best = candidateWithRuns(run(0, 0, 3895), run(0, 0, 5000));
+        var proof =
+                validation("detection.latency p99<4s", candidateWithRuns(run(0, 0, 9000)), best);
         assertThat(proof.missedGoal()).contains(TuningGoal.parse("detection.latency p99<4s"));
         assertThat(proof.verdict()).isEqualTo(Verdict.UNSURE);
         assertThat(proof.differences().getFirst().newValue()).isEqualTo(5e9);
@@ -80,8 +84,9 @@ class HoldoutValidationTest {
     /// One run of twenty is slower today, which a swap of that pair takes back.
     @Test
     void oneSlowRunOfTheCurrentSettingsDoesNotProveAGain() {
-        var today = trial(run(0, 0, 3000), run(0, 0, 5000));
-        var proof = validation("detection.latency p99<4s", today, trial(run(0, 0, 3000)));
+        var today = candidateWithRuns(run(0, 0, 3000), run(0, 0, 5000));
+        var proof =
+                validation("detection.latency p99<4s", today, candidateWithRuns(run(0, 0, 3000)));
         assertThat(proof.firstImprovement()).isEmpty();
         assertThat(proof.verdict()).isEqualTo(Verdict.UNSURE);
     }

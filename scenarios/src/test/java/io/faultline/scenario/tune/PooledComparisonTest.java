@@ -18,7 +18,7 @@ class PooledComparisonTest {
     private static final ComparedMetric MEDIAN = new ComparedMetric("detection.latency p50");
 
     /// Runs with ten normal samples of 1 s ± 100 ms each.
-    private static List<Samples> runs(int count, double shift, Random random) {
+    private static List<Samples> generateRuns(int count, double shift, Random random) {
         return IntStream.range(0, count)
                 .mapToObj(_ ->
                         Samples.of(
@@ -34,8 +34,10 @@ class PooledComparisonTest {
     @Test
     void theIntervalMatchesTheAnalyticalOneForNormalSamples() {
         var random = new Random(1);
-        var found = PooledComparison.of(MEDIAN, runs(100, 0, random), runs(100, 5e7, random));
-        var interval = found.interval().orElseThrow();
+        var found =
+                PooledComparison.of(
+                        MEDIAN, generateRuns(100, 0, random), generateRuns(100, 5e7, random));
+        var interval = found.confidenceInterval().orElseThrow();
         assertThat(interval.low()).isLessThan(5e7);
         assertThat(interval.high()).isGreaterThan(5e7);
         double half = 1.96 * 1e8 * Math.sqrt(Math.PI / 2 * 2 / 1000);
@@ -53,7 +55,10 @@ class PooledComparisonTest {
         long wrong =
                 IntStream.range(0, 100)
                         .mapToDouble(_ ->
-                                PooledComparison.of(MEDIAN, runs(8, 0, random), runs(8, 0, random))
+                                PooledComparison.of(
+                                                MEDIAN,
+                                                generateRuns(8, 0, random),
+                                                generateRuns(8, 0, random))
                                         .pValue())
                         .filter(pValue -> pValue < 0.05)
                         .count();
@@ -65,7 +70,12 @@ class PooledComparisonTest {
     void aPercentileWithoutSamplesBeyondItHasNoInterval() {
         var random = new Random(3);
         var rare = new ComparedMetric("detection.latency p99");
-        assertThat(PooledComparison.of(rare, runs(2, 0, random), runs(2, 5e7, random)).interval())
+        assertThat(
+                        PooledComparison.of(
+                                        rare,
+                                        generateRuns(2, 0, random),
+                                        generateRuns(2, 5e7, random))
+                                .confidenceInterval())
                 .isEmpty();
     }
 }

@@ -20,7 +20,7 @@ final class Trials {
     /// @param setting the value of the one setting that is varied
     /// @param runs what was found in each run, from seed 1 on
     @SafeVarargs
-    static TuningCandidate of(String setting, Map<String, Measurement>... runs) {
+    static TuningCandidate candidate(String setting, Map<String, Measurement>... runs) {
         var values = new LinkedHashMap<>(Map.of("setting", setting));
         var trial =
                 new TuningCandidate(
@@ -32,7 +32,7 @@ final class Trials {
                                 "unnecessary.failures"),
                         runs.length);
         for (int i = 0; i < runs.length; i++) {
-            trial.add(i + 1, 0, runs[i]);
+            trial.recordRun(i + 1, 0, runs[i]);
         }
         return trial;
     }

@@ -34,17 +34,17 @@ import java.util.stream.IntStream;
 @Tag("statistics")
 class TunerTest {
 
-    private static final int SEEDS = 20;
+    private static final int SEED_COUNT = 20;
     private static final int REPETITIONS = Boolean.getBoolean("validation") ? 10 : 1;
     private static final List<TuningGoal> GOALS =
             List.of(TuningGoal.parse("detection.latency p99<7s"));
-    private static final List<TuningObjective> SUSPICIONS =
+    private static final List<TuningObjective> SUSPICION_OBJECTIVES =
             TuningObjective.parseAll(List.of("false.suspicions"), false);
     private static final List<TuningObjective> SUSPICIONS_AND_FAILURES =
             TuningObjective.parseAll(List.of("false.suspicions", "false.failures"), false);
 
-    /// @param runs how many were made until the choice
-    private record Found(String chosen, long runs) {}
+    /// @param runCount how many were made until the choice
+    private record Found(String chosenSettings, long runCount) {}
 
     /// @param stalls how many there are in a run, on average
     private static Found tune(
@@ -62,7 +62,7 @@ class TunerTest {
                 new Tuner(
                         new Tuner.Plan(
                                 new ParameterSweep.Plan(
-                                        "made-up", List.of(), cells, 0, Seeds.from(1, SEEDS)),
+                                        "made-up", List.of(), cells, 0, Seeds.from(1, SEED_COUNT)),
                                 GOALS,
                                 costs,
                                 Seeds.from(100, 2),
@@ -76,8 +76,11 @@ class TunerTest {
                 round = tuning.nextRound()) {
             boolean isEmpty = true;
             for (var task : round) {
-                tuning.onResult(
-                        () -> record(task, run(cells.get(task.cell()), task, stalls, chance)));
+                tuning.onResult(() ->
+                        runRecord(
+                                task,
+                                simulateMeasurements(
+                                        cells.get(task.cell()), task, stalls, chance)));
                 runs++;
                 isEmpty = false;
             }
@@ -97,7 +100,7 @@ class TunerTest {
         return new ParameterSweep.Cell(number, values, "", "", "");
     }
 
-    private static Map<String, Measurement> run(
+    private static Map<String, Measurement> simulateMeasurements(
             ParameterSweep.Cell cell, Task task, int stalls, int chance) {
         int heartbeat = Integer.parseInt(cell.values().get("heartbeat"));
         int suspect = Integer.parseInt(cell.values().get("suspect"));
@@ -123,7 +126,7 @@ class TunerTest {
                 new Tally(failures));
     }
 
-    private static RunRecord record(Task task, Map<String, Measurement> found) {
+    private static RunRecord runRecord(Task task, Map<String, Measurement> found) {
         return new RunRecord(
                 task.cell(),
                 task.seed(),
@@ -155,13 +158,15 @@ class TunerTest {
     @ParameterizedTest
     @MethodSource("stalls")
     void earlyStoppingMakesTheSameChoiceWithAQuarterOfTheRuns(int stalls) {
-        for (var costs : List.of(SUSPICIONS, SUSPICIONS_AND_FAILURES)) {
+        for (var costs : List.of(SUSPICION_OBJECTIVES, SUSPICIONS_AND_FAILURES)) {
             for (int chance = 0; chance < REPETITIONS; chance++) {
                 var early = tune(costs, false, stalls, chance);
                 var thorough = tune(costs, true, stalls, chance);
-                assertThat(early.chosen()).as("%s %s", costs, chance).isEqualTo(thorough.chosen());
-                assertThat(thorough.runs()).isEqualTo(20_020);
-                assertThat(early.runs()).as("%s %s", costs, chance).isLessThan(5_000);
+                assertThat(early.chosenSettings())
+                        .as("%s %s", costs, chance)
+                        .isEqualTo(thorough.chosenSettings());
+                assertThat(thorough.runCount()).isEqualTo(20_020);
+                assertThat(early.runCount()).as("%s %s", costs, chance).isLessThan(5_000);
             }
         }
     }

@@ -43,41 +43,50 @@ class TuningGoalTest {
     @Test
     void aPercentileGoalIsHopelessOnceSignificantlyManySamplesExceedIt() {
         var goal = TuningGoal.parse("detection.latency p99<400ms");
-        assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 350, 380, 500, 300, 300)), 20))
+        assertThat(
+                        goal.isUnlikelyToBeMet(
+                                Trials.candidate("", run(0, 0, 300, 350, 380, 500, 300, 300)), 20))
                 .isFalse();
-        assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 350, 500, 500)), 20)).isTrue();
-        assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 350, 380)), 20)).isFalse();
-        assertThat(goal.isHopeless(Trials.of("", run(0, 0)), 20)).isFalse();
+        assertThat(goal.isUnlikelyToBeMet(Trials.candidate("", run(0, 0, 300, 350, 500, 500)), 20))
+                .isTrue();
+        assertThat(goal.isUnlikelyToBeMet(Trials.candidate("", run(0, 0, 300, 350, 380)), 20))
+                .isFalse();
+        assertThat(goal.isUnlikelyToBeMet(Trials.candidate("", run(0, 0)), 20)).isFalse();
     }
 
     /// Nothing that follows takes back what has exceeded a maximum.
     @Test
     void aMaximumOrMinimumGoalIsHopelessAfterOneViolatingSample() {
         var goal = TuningGoal.parse("detection.latency max<400ms");
-        assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 500)), 20)).isTrue();
-        assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 350)), 20)).isFalse();
+        assertThat(goal.isUnlikelyToBeMet(Trials.candidate("", run(0, 0, 300, 500)), 20)).isTrue();
+        assertThat(goal.isUnlikelyToBeMet(Trials.candidate("", run(0, 0, 300, 350)), 20)).isFalse();
         var least = TuningGoal.parse("detection.latency min>400ms");
-        assertThat(least.isHopeless(Trials.of("", run(0, 0, 300, 500)), 20)).isTrue();
-        assertThat(least.isHopeless(Trials.of("", run(0, 0, 450, 500)), 20)).isFalse();
+        assertThat(least.isUnlikelyToBeMet(Trials.candidate("", run(0, 0, 300, 500)), 20)).isTrue();
+        assertThat(least.isUnlikelyToBeMet(Trials.candidate("", run(0, 0, 450, 500)), 20))
+                .isFalse();
     }
 
     /// Of twenty runs, at most ten may make one mistake each.
     @Test
     void aCountGoalIsHopelessOnceTheRemainingRunsCannotOffsetTheTotal() {
-        var twice = Trials.of("", run(0, 0), run(2, 0), run(0, 0));
-        assertThat(TuningGoal.parse("false.suspicions=0").isHopeless(twice, 20)).isTrue();
-        assertThat(TuningGoal.parse("false.suspicions<0.5").isHopeless(twice, 20)).isFalse();
-        var always = Trials.of("", run(3, 0), run(4, 0), run(4, 0));
-        assertThat(TuningGoal.parse("false.suspicions<0.5").isHopeless(always, 20)).isTrue();
-        assertThat(TuningGoal.parse("false.suspicions<0.5").isHopeless(always, 30)).isFalse();
-        assertThat(TuningGoal.parse("false.suspicions>0.5").isHopeless(always, 20)).isFalse();
+        var twice = Trials.candidate("", run(0, 0), run(2, 0), run(0, 0));
+        assertThat(TuningGoal.parse("false.suspicions=0").isUnlikelyToBeMet(twice, 20)).isTrue();
+        assertThat(TuningGoal.parse("false.suspicions<0.5").isUnlikelyToBeMet(twice, 20)).isFalse();
+        var always = Trials.candidate("", run(3, 0), run(4, 0), run(4, 0));
+        assertThat(TuningGoal.parse("false.suspicions<0.5").isUnlikelyToBeMet(always, 20)).isTrue();
+        assertThat(TuningGoal.parse("false.suspicions<0.5").isUnlikelyToBeMet(always, 30))
+                .isFalse();
+        assertThat(TuningGoal.parse("false.suspicions>0.5").isUnlikelyToBeMet(always, 20))
+                .isFalse();
     }
 
     @Test
     void aGoalIsCheckedOnPooledSamplesAndIsNotMetWithoutSamples() {
         var goal = TuningGoal.parse("detection.latency p50<400ms");
-        assertThat(goal.isMetBy(Trials.of("", run(0, 0, 500), run(0, 0, 300, 350)))).isTrue();
-        assertThat(goal.isMetBy(Trials.of("", run(0, 0, 300), run(0, 0, 500, 500)))).isFalse();
-        assertThat(goal.isMetBy(Trials.of("", run(0, 0)))).isFalse();
+        assertThat(goal.isMetBy(Trials.candidate("", run(0, 0, 500), run(0, 0, 300, 350))))
+                .isTrue();
+        assertThat(goal.isMetBy(Trials.candidate("", run(0, 0, 300), run(0, 0, 500, 500))))
+                .isFalse();
+        assertThat(goal.isMetBy(Trials.candidate("", run(0, 0)))).isFalse();
     }
 }

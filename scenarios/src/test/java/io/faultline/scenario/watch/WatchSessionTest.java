@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 class WatchSessionTest {
 
-    private static final String TEXT =
+    private static final String SCENARIO_TEXT =
             """
             apiVersion: faultline/v2
             name: small
@@ -41,8 +41,9 @@ class WatchSessionTest {
             expect: { never: [quorum-lost] }
             """;
 
-    private static final String ENDLESS =
-            TEXT.replace("chaos: 10s", "chaos: 400000h") + "limits: { events: 1000000000000 }\n";
+    private static final String ENDLESS_SCENARIO =
+            SCENARIO_TEXT.replace("chaos: 10s", "chaos: 400000h")
+                    + "limits: { events: 1000000000000 }\n";
 
     @TempDir private Path folder;
     private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
@@ -51,7 +52,7 @@ class WatchSessionTest {
 
     @BeforeEach
     void watch() throws Exception {
-        file = Files.writeString(folder.resolve("small.yaml"), TEXT);
+        file = Files.writeString(folder.resolve("small.yaml"), SCENARIO_TEXT);
         session = session(0);
         assertThat(nextMessage()).startsWith("HELD  small (");
     }
@@ -85,7 +86,7 @@ class WatchSessionTest {
     /// What the server answers to a request with some headers.
     private String request(String line, String... headers) throws IOException {
         try (var socket =
-                new Socket(InetAddress.getLoopbackAddress(), session.address().getPort())) {
+                new Socket(InetAddress.getLoopbackAddress(), session.pageUrl().getPort())) {
             var request = line + " HTTP/1.1\r\n" + String.join("\r\n", headers);
             socket.getOutputStream()
                     .write(
@@ -96,17 +97,17 @@ class WatchSessionTest {
     }
 
     private String request(String path) throws IOException {
-        return request("GET " + path, "Host: 127.0.0.1:" + session.address().getPort());
+        return request("GET " + path, "Host: 127.0.0.1:" + session.pageUrl().getPort());
     }
 
     @Test
     void errorsAreShownWithTheirLinesAndTheLastRunIsKeptUntilTheyAreFixed() throws Exception {
         assertThat(request("/run")).contains("200 OK", "--seed 1");
-        save(TEXT.replace("partitions: 3", "partitons: 3"));
+        save(SCENARIO_TEXT.replace("partitions: 3", "partitons: 3"));
         assertThat(nextMessage()).startsWith(file + ":3:13: ");
         assertThat(request("/")).contains(file + ":3:13: ", "partitons: 3 }", "class=\"violated\"");
         assertThat(request("/run")).contains("--seed 1");
-        save(TEXT + "seed: 7\n");
+        save(SCENARIO_TEXT + "seed: 7\n");
         assertThat(nextMessage()).startsWith("HELD  small (");
         assertThat(request("/run")).contains("--seed 7");
         assertThat(request("/now?after=0")).contains("\"runs\":2", "\"problems\":\"\"");
@@ -114,17 +115,17 @@ class WatchSessionTest {
 
     @Test
     void anEndlessRunIsCancelledWhenTheFileIsSavedAgain() throws Exception {
-        save(ENDLESS);
+        save(ENDLESS_SCENARIO);
         while (!request("/").contains("of virtual time")) {
             assertThat(messages).as("what has ended").isEmpty();
         }
-        save(TEXT);
+        save(SCENARIO_TEXT);
         assertThat(nextMessage()).startsWith("HELD  small (");
     }
 
     @Test
     void theServerAcceptsOnlyLocalSameOriginGetRequests() throws IOException {
-        var host = "127.0.0.1:" + session.address().getPort();
+        var host = "127.0.0.1:" + session.pageUrl().getPort();
         assertThat(request("GET /", "Host: " + host, "Origin: http://" + host)).contains("200 OK");
         assertThat(request("GET /", "Host: localhost:1", "Sec-Fetch-Site: none"))
                 .contains("200 OK");
@@ -146,7 +147,7 @@ class WatchSessionTest {
 
     @Test
     void aSecondSessionCannotBindTheSamePort() {
-        assertThatThrownBy(() -> session(session.address().getPort()))
+        assertThatThrownBy(() -> session(session.pageUrl().getPort()))
                 .isInstanceOf(BindException.class);
     }
 }

@@ -147,7 +147,7 @@ class WorkerJvmPoolTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aJobThatFindsItsJvmSpoiledIsRepeatedInAnother() {
+    void aJobThatRejectsAReusedJvmIsRetriedInAFreshJvm() {
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         runCountingJob(jvms, false);
         int done = jvms.run(new Demanding(), _ -> {}, _ -> true, _ -> false);
@@ -157,7 +157,7 @@ class WorkerJvmPoolTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void anInterruptAppliesToTheRepetitionOfASimulation() {
+    void anInterruptAlsoReachesARerunOfTheSimulation() {
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         boolean isInterrupted =
                 jvms.run(new Repeating(), SimulationHandle::interrupt, _ -> true, _ -> false);
@@ -171,7 +171,7 @@ class WorkerJvmPoolTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aSpentJvmIsReplaced() {
+    void aWornOutJvmIsReplacedWithAFreshOne() {
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         var counts = new ArrayList<Integer>();
         for (int i = 0; i < 3; i++) {

@@ -8,6 +8,6 @@ public final class InitialSettings {
     private InitialSettings() {}
 
     public static Map<String, String> all() {
-        return new SessionSettings().all();
+        return new SessionSettings().allValues();
     }
 }

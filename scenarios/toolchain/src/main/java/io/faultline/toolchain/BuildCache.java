@@ -61,14 +61,15 @@ final class BuildCache {
             if (isForced) {
                 entry.invalidate();
             }
-            var snapshot = get(entry, layout, inputs);
+            var snapshot = getOrBuild(entry, layout, inputs);
             boolean isNew = buildCount > before;
             if (!isNew && snapshot.reportedLayout().equals(reported)) {
                 return snapshot;
             }
             reported = snapshot.reportedLayout();
             var now = new BuildInputs(build.layout(reported), build.environment);
-            if (now.digest().equals(inputs.digest()) && (!isNew || wasClean(layout, reported))) {
+            if (now.digest().equals(inputs.digest())
+                    && (!isNew || wasCleanBuild(layout, reported))) {
                 return snapshot;
             }
             entry.invalidate();
@@ -79,7 +80,7 @@ final class BuildCache {
     }
 
     private BuildLayout lastReportedLayout() throws IOException {
-        for (var directory : CacheEntry.newestFirst(cacheKind)) {
+        for (var directory : CacheEntry.directoriesNewestFirst(cacheKind)) {
             try {
                 return BuildSnapshot.read(directory).reportedLayout();
             } catch (IOException | IllegalArgumentException _) {
@@ -89,13 +90,14 @@ final class BuildCache {
         return BuildLayout.EMPTY;
     }
 
-    private BuildSnapshot get(CacheEntry entry, BuildLayout layout, BuildInputs inputs)
+    private BuildSnapshot getOrBuild(CacheEntry entry, BuildLayout layout, BuildInputs inputs)
             throws IOException {
         CacheEntry.Builder builder =
                 to -> {
                     buildCount++;
-                    progress.accept("building %s with %s".formatted(build.directory, build.name()));
-                    CacheEntry.keepNewest(cacheKind, MAX_CACHED_BUILDS);
+                    progress.accept(
+                            "building %s with %s".formatted(build.directory, build.toolName()));
+                    CacheEntry.deleteAllButNewest(cacheKind, MAX_CACHED_BUILDS);
                     var top = to.resolveSibling(cacheKind + ".copy");
                     try (var copy = ProjectCopy.create(top, layout, inputs);
                             var _ = SharedOutputs.setAside(layout, build.environment)) {
@@ -103,7 +105,7 @@ final class BuildCache {
                     }
                 };
         var snapshot = BuildSnapshot.read(entry.get(builder));
-        if (snapshot.isCurrent(build.environment)) {
+        if (snapshot.isUpToDate(build.environment)) {
             return snapshot;
         }
         entry.invalidate();
@@ -111,13 +113,13 @@ final class BuildCache {
     }
 
     /// Whether all output directories were empty when the build began.
-    private static boolean wasClean(BuildLayout assumed, BuildLayout reported) {
+    private static boolean wasCleanBuild(BuildLayout assumed, BuildLayout reported) {
         return Stream.of(Role.OUTPUT, Role.SHARED_OUTPUT)
                 .allMatch(role ->
                         reported.dedicatedDirectories(role).stream()
                                 .filter(Files::exists)
                                 .allMatch(it ->
-                                        BuildLayout.isWithin(
+                                        BuildLayout.isWithinAny(
                                                 it, assumed.dedicatedDirectories(role))));
     }
 }

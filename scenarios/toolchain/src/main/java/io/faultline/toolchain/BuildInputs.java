@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class BuildInputs {
 
     /// Variables that the build tools and the JVM read even if no build file mentions them.
-    private static final Pattern TOOL_VARIABLE =
+    private static final Pattern BUILD_TOOL_VARIABLE_NAME =
             Pattern.compile(
                     "MAVEN_(ARGS|OPTS|CONFIG|BASEDIR|SKIP_RC)|GRADLE_(OPTS|USER_HOME)"
                             + "|ORG_GRADLE_PROJECT_.*|(_|JDK_)?JAVA_(OPTS|OPTIONS|TOOL_OPTIONS)");
@@ -38,10 +38,10 @@ final class BuildInputs {
 
     private final BuildLayout layout;
     private final UnwatchedFiles unwatched;
-    private final Set<Path> excluded = new HashSet<>();
+    private final Set<Path> excludedPaths = new HashSet<>();
     private final SortedSet<Path> directories = new TreeSet<>();
     private final SortedMap<Path, FileFingerprint> files = new TreeMap<>();
-    private final SortedSet<Path> emptyInputs = new TreeSet<>();
+    private final SortedSet<Path> emptyInputDirectories = new TreeSet<>();
     private final String digest;
 
     BuildInputs(BuildLayout layout, BuildEnvironment environment) {
@@ -49,15 +49,15 @@ final class BuildInputs {
         var scripts = concatenatedText(layout.get(Role.SCRIPT));
         unwatched = new UnwatchedFiles(scripts);
         Stream.of(Role.OUTPUT, Role.SHARED_OUTPUT, Role.REPOSITORY)
-                .forEach(role -> excluded.addAll(layout.dedicatedDirectories(role)));
-        excluded.add(UserCache.folder());
-        layout.get(Role.PROJECT).forEach(this::addProject);
+                .forEach(role -> excludedPaths.addAll(layout.dedicatedDirectories(role)));
+        excludedPaths.add(UserCache.cacheDirectory());
+        layout.get(Role.PROJECT).forEach(this::addProjectDirectory);
         layout.get(Role.INPUT).forEach(this::addInput);
         var all = new TreeMap<>(files);
         all.putAll(fingerprints(layout.get(Role.SCRIPT)));
         all.putAll(fingerprints(layout.get(Role.TOOL)));
         var words = WORD.matcher(scripts).results().map(MatchResult::group);
-        digest = digest(all, words.collect(Collectors.toSet()), environment, emptyInputs);
+        digest = digest(all, words.collect(Collectors.toSet()), environment, emptyInputDirectories);
     }
 
     /// A digest that changes whenever an input changes.
@@ -89,12 +89,13 @@ final class BuildInputs {
         var named = new HashSet<>(words);
         files.forEach((file, fingerprint) -> {
             state.append(file).append('\0').append(fingerprint.value()).append('\0');
-            named.addAll(fingerprint.variables());
+            named.addAll(fingerprint.referencedVariables());
         });
         var variables = new TreeMap<>(environment.variables());
         variables
                 .keySet()
-                .removeIf(it -> !named.contains(it) && !TOOL_VARIABLE.matcher(it).matches());
+                .removeIf(it ->
+                        !named.contains(it) && !BUILD_TOOL_VARIABLE_NAME.matcher(it).matches());
         state.append(variables);
         return UUID.nameUUIDFromBytes(state.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
@@ -121,16 +122,16 @@ final class BuildInputs {
         return text.toString();
     }
 
-    private void addProject(Path directory) {
+    private void addProjectDirectory(Path directory) {
         if (!directories.contains(directory)) {
-            walk(directory, false, new HashSet<>());
+            walkDirectory(directory, false, new HashSet<>());
         }
     }
 
     private void addInput(Path input) {
         if (!Files.exists(input)
-                || BuildLayout.isWithin(input, excluded)
-                || BuildLayout.isWithin(input, VIRTUAL_FILE_SYSTEMS)
+                || BuildLayout.isWithinAny(input, excludedPaths)
+                || BuildLayout.isWithinAny(input, VIRTUAL_FILE_SYSTEMS)
                 || input.endsWith(".git")
                 || layout.get(Role.PROJECT).stream().anyMatch(it -> it.startsWith(input))) {
             return;
@@ -138,32 +139,32 @@ final class BuildInputs {
         if (!Files.isDirectory(input)) {
             addFile(input, true);
         } else if (ProjectBuild.isProject(input)) {
-            addProject(input);
+            addProjectDirectory(input);
         } else {
-            walk(input, true, new HashSet<>());
+            walkDirectory(input, true, new HashSet<>());
             // A directory can activate a profile by its existence alone.
             if (files.tailMap(input).keySet().stream().noneMatch(it -> it.startsWith(input))) {
-                emptyInputs.add(input);
+                emptyInputDirectories.add(input);
             }
         }
     }
 
     /// @param above the real paths of the directories being walked, to which a link may lead back
-    private void walk(Path directory, boolean isSource, Set<Path> above) {
+    private void walkDirectory(Path directory, boolean isSource, Set<Path> above) {
         try {
             var real = directory.toRealPath();
             if (!above.add(real)) {
                 return;
             }
-            var entries = Directories.entries(directory);
+            var entries = Directories.listEntries(directory);
             directories.add(directory);
             for (var entry : entries) {
                 if (!Files.isDirectory(entry)) {
                     addFile(entry, isSource);
-                } else if (!excluded.contains(entry)
+                } else if (!excludedPaths.contains(entry)
                         && !UnwatchedFiles.ignoresDirectory(entry, isSource)
                         && !isTestDirectory(entry)) {
-                    walk(entry, isSource || entry.endsWith("src"), above);
+                    walkDirectory(entry, isSource || entry.endsWith("src"), above);
                 }
             }
             above.remove(real);

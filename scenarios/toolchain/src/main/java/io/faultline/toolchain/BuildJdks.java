@@ -13,22 +13,27 @@ import java.util.stream.Stream;
 /// from conda-forge.
 record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
 
-    private static final String REMEDY = "install it, and set JAVA_HOME_%s to its directory";
+    private static final String MISSING_JDK_REMEDY =
+            "install it, and set JAVA_HOME_%s to its directory";
 
     /// Where SDKMAN, IntelliJ IDEA and Gradle install JDKs.
     private static final List<String> USER_JDK_DIRECTORIES =
             List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
 
     /// @throws IllegalArgumentException if no such JDK is installed and none can be installed
-    Path require(int version) {
+    Path findOrInstall(int version) {
         return findInstalled(version)
                 .or(() ->
-                        conda().get(condaSpecification(version), REMEDY.formatted(version))
+                        condaEnvironments()
+                                .get(
+                                        condaSpecification(version),
+                                        MISSING_JDK_REMEDY.formatted(version))
                                 .map(BuildJdks::condaJavaHome))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "the build needs JDK %s, which was not found; %s, or install micromamba"
-                                        .formatted(version, REMEDY.formatted(version))));
+                                        .formatted(
+                                                version, MISSING_JDK_REMEDY.formatted(version))));
     }
 
     Optional<Path> findInstalled(int version) {
@@ -41,12 +46,12 @@ record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
                         Stream.of(
                                 environment.jdkReleaseFile().getParent(),
                                 BuildEnvironment.ownJavaHome()),
-                        entries(Path.of("/usr/lib/jvm")),
+                        directoryEntries(Path.of("/usr/lib/jvm")),
                         environment
                                 .homeDirectories()
                                 .flatMap(home -> USER_JDK_DIRECTORIES.stream().map(home::resolve))
-                                .flatMap(BuildJdks::entries),
-                        conda().findExisting(condaSpecification(version)).stream()
+                                .flatMap(BuildJdks::directoryEntries),
+                        condaEnvironments().findExisting(condaSpecification(version)).stream()
                                 .map(BuildJdks::condaJavaHome))
                 .flatMap(homes -> homes)
                 .filter(home -> Files.isExecutable(home.resolve("bin/javac")))
@@ -71,16 +76,17 @@ record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
         }
     }
 
-    private static Stream<Path> entries(Path directory) {
+    private static Stream<Path> directoryEntries(Path directory) {
         try {
-            return Directories.entries(directory).stream().sorted();
+            return Directories.listEntries(directory).stream().sorted();
         } catch (IOException _) {
             return Stream.empty();
         }
     }
 
-    private CondaEnvironments conda() {
-        return new CondaEnvironments(environment, UserCache.folder().resolve("jdks"), progress);
+    private CondaEnvironments condaEnvironments() {
+        return new CondaEnvironments(
+                environment, UserCache.cacheDirectory().resolve("jdks"), progress);
     }
 
     private static String condaSpecification(int version) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// The files and directories that a Maven or Gradle build reads and writes, grouped by [Role].
 /// Paths are absolute and need not exist.
-record BuildLayout(Map<Role, List<Path>> paths) {
+record BuildLayout(Map<Role, List<Path>> pathsByRole) {
 
     static final BuildLayout EMPTY = new BuildLayout(Map.of());
 
@@ -35,14 +35,14 @@ record BuildLayout(Map<Role, List<Path>> paths) {
     }
 
     List<Path> get(Role role) {
-        return paths.getOrDefault(role, List.of());
+        return pathsByRole.getOrDefault(role, List.of());
     }
 
-    BuildLayout with(Role role, Stream<Path> more) {
+    BuildLayout withPaths(Role role, Stream<Path> more) {
         var sorted = new TreeSet<>(get(role));
         more.map(path -> path.toAbsolutePath().normalize()).forEach(sorted::add);
         var all = new EnumMap<Role, List<Path>>(Role.class);
-        all.putAll(paths);
+        all.putAll(pathsByRole);
         if (!sorted.isEmpty()) {
             all.put(role, List.copyOf(sorted));
         }
@@ -58,19 +58,19 @@ record BuildLayout(Map<Role, List<Path>> paths) {
     }
 
     /// Whether a path is one of some directories, or below one.
-    static boolean isWithin(Path path, Collection<Path> directories) {
+    static boolean isWithinAny(Path path, Collection<Path> directories) {
         return directories.stream().anyMatch(path::startsWith);
     }
 
-    void store(Properties to) {
-        paths.forEach((role, all) -> to.put(role.name(), ProjectModule.joinClassPath(all)));
+    void writeTo(Properties to) {
+        pathsByRole.forEach((role, all) -> to.put(role.name(), ProjectModule.joinClassPath(all)));
     }
 
-    static BuildLayout read(Properties from) {
+    static BuildLayout readFrom(Properties from) {
         var layout = EMPTY;
         for (var role : Role.values()) {
             layout =
-                    layout.with(
+                    layout.withPaths(
                             role,
                             ProjectModule.splitClassPath(from.getProperty(role.name(), ""))
                                     .stream());

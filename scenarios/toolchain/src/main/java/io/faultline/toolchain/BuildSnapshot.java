@@ -35,7 +35,7 @@ record BuildSnapshot(
     static void buildAndStore(ProjectBuild build, ProjectCopy copy, Path to) throws IOException {
         var work = Files.createDirectory(to.resolve("work"));
         var compiled = build.compile(copy, work, to.resolve("build.log"));
-        CacheEntry.delete(work);
+        CacheEntry.deleteRecursively(work);
         var stored = new Properties();
         var copies = new LinkedHashMap<Path, Path>();
         var built = new ArrayList<>(compiled.reportedLayout().dedicatedDirectories(Role.OUTPUT));
@@ -43,16 +43,16 @@ record BuildSnapshot(
         var jars = new ArrayList<Path>();
         int count = 0;
         for (var module : compiled.modules()) {
-            var outputs = classPathWithCopies(module.outputs(), copy, built, to, copies);
+            var outputs = classPathWithCopies(module.outputDirectories(), copy, built, to, copies);
             if (!outputs.isEmpty()) {
                 var key = count++ + ".";
                 var dependencies =
                         classPathWithCopies(module.dependencies(), copy, built, to, copies);
                 dependencies.stream().filter(it -> !it.startsWith(to)).forEach(jars::add);
                 var mains = module.mainClasses();
-                if (module.launcher().isPresent()) {
-                    var jar = module.launcher().get();
-                    var application = copy(jar.getParent(), to.resolve(key + "application"));
+                if (module.launcherJar().isPresent()) {
+                    var jar = module.launcherJar().get();
+                    var application = copyTree(jar.getParent(), to.resolve(key + "application"));
                     stored.put(key + "launcher", application.resolve(jar.getFileName()).toString());
                     mains = MainClasses.manifestMainClass(jar).stream().toList();
                 }
@@ -62,19 +62,21 @@ record BuildSnapshot(
                 stored.put(
                         key + "main",
                         String.join(
-                                " ", mains.isEmpty() ? MainClasses.candidates(outputs) : mains));
+                                " ",
+                                mains.isEmpty() ? MainClasses.findCandidates(outputs) : mains));
             }
         }
         var reported =
                 compiled.reportedLayout()
-                        .with(Role.ARTIFACT, jars.stream().flatMap(BuildSnapshot::withPom))
-                        .with(
+                        .withPaths(
+                                Role.ARTIFACT, jars.stream().flatMap(BuildSnapshot::jarAndItsPom))
+                        .withPaths(
                                 Role.ARTIFACT,
                                 build
                                         .layout(compiled.reportedLayout())
                                         .get(Role.ARTIFACT)
                                         .stream());
-        reported.store(stored);
+        reported.writeTo(stored);
         stored.put("artifacts", BuildInputs.artifactDigest(reported, build.environment));
         stored.put("modules", Integer.toString(count));
         try (var out = Files.newOutputStream(to.resolve(FILE_NAME))) {
@@ -82,7 +84,7 @@ record BuildSnapshot(
         }
     }
 
-    private static Stream<Path> withPom(Path jar) {
+    private static Stream<Path> jarAndItsPom(Path jar) {
         var name = jar.getFileName().toString();
         return Stream.of(jar, jar.resolveSibling(name.replaceFirst("\\.jar$", ".pom")));
     }
@@ -108,16 +110,16 @@ record BuildSnapshot(
                     Files.isDirectory(place)
                             || !Files.isRegularFile(original)
                             || Files.mismatch(place, original) >= 0
-                            || BuildLayout.isWithin(original, outputs);
+                            || BuildLayout.isWithinAny(original, outputs);
             if (isProduct && !copies.containsKey(place)) {
-                copies.put(place, copy(place, to.resolve("" + copies.size()).resolve(name)));
+                copies.put(place, copyTree(place, to.resolve("" + copies.size()).resolve(name)));
             }
             result.add(copies.getOrDefault(place, original));
         }
         return result;
     }
 
-    private static Path copy(Path from, Path to) throws IOException {
+    private static Path copyTree(Path from, Path to) throws IOException {
         var real = from.toRealPath();
         Files.createDirectories(to.getParent());
         try (var files = Files.walk(real, FileVisitOption.FOLLOW_LINKS)) {
@@ -135,13 +137,13 @@ record BuildSnapshot(
         }
         return new BuildSnapshot(
                 IntStream.range(0, Integer.parseInt(stored.getProperty("modules")))
-                        .mapToObj(number -> module(stored, number + "."))
+                        .mapToObj(number -> readModule(stored, number + "."))
                         .toList(),
-                BuildLayout.read(stored),
+                BuildLayout.readFrom(stored),
                 stored.getProperty("artifacts"));
     }
 
-    private static ProjectModule module(Properties stored, String key) {
+    private static ProjectModule readModule(Properties stored, String key) {
         return new ProjectModule(
                 Path.of(stored.getProperty(key + "directory")),
                 ProjectModule.splitClassPath(stored.getProperty(key + "outputs")),
@@ -160,7 +162,7 @@ record BuildSnapshot(
     }
 
     /// Whether the class paths still exist and the artifacts used by the build are unchanged.
-    boolean isCurrent(BuildEnvironment environment) {
+    boolean isUpToDate(BuildEnvironment environment) {
         return classPathsExist()
                 && BuildInputs.artifactDigest(reportedLayout, environment).equals(artifactDigest);
     }

@@ -27,7 +27,7 @@ public enum BuildTool {
     /// The build command that would create a path, if the path is in a tool's output directory.
     ///
     /// @param missing an absolute path that does not exist
-    public static Optional<String> commandFor(Path missing) {
+    public static Optional<String> commandThatCreates(Path missing) {
         return Stream.iterate(missing, at -> at.getParent() != null, Path::getParent)
                 .flatMap(at -> Stream.of(values()).filter(tool -> tool.buildsInto(at)))
                 .findFirst()

@@ -25,7 +25,7 @@ public final class BundledClasses {
     private BundledClasses() {}
 
     /// The jar or directory that contains a class; empty if that is not a file.
-    public static Optional<Path> location(Class<?> type) {
+    public static Optional<Path> jarOrDirectoryOf(Class<?> type) {
         try {
             var source = type.getProtectionDomain().getCodeSource().getLocation();
             return Optional.of((source == null ? jarOf(type) : source).toURI())
@@ -44,20 +44,21 @@ public final class BundledClasses {
 
     /// A class path entry with only the classes of [io.faultline.client].
     public static Path clientClassPath() {
-        return extract(Entries.class, Entries.class.getPackageName());
+        return extractPackage(Entries.class, Entries.class.getPackageName());
     }
 
     /// A class path entry with only one package and its subpackages.
     ///
     /// @param neighbour any class in the jar or directory that has the package
-    public static synchronized Path extract(Class<?> neighbour, String packageName) {
+    public static synchronized Path extractPackage(Class<?> neighbour, String packageName) {
         if (!EXTRACTED_PACKAGES.containsKey(packageName)
                 || !Files.isDirectory(EXTRACTED_PACKAGES.get(packageName))) {
-            var source = location(neighbour).orElseThrow();
+            var source = jarOrDirectoryOf(neighbour).orElseThrow();
             // Opened by path: a jar that is opened by URI can be open only once in a JVM.
             try (var jar = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source)) {
                 var root = jar == null ? source : jar.getPath("/");
-                EXTRACTED_PACKAGES.put(packageName, copy(root, packageName.replace('.', '/')));
+                EXTRACTED_PACKAGES.put(
+                        packageName, copyToCache(root, packageName.replace('.', '/')));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -65,8 +66,11 @@ public final class BundledClasses {
         return EXTRACTED_PACKAGES.get(packageName);
     }
 
-    private static Path copy(Path root, String directory) throws IOException {
-        var files = Directories.files(root.resolve(directory)).stream().sorted().toList();
+    private static Path copyToCache(Path root, String directory) throws IOException {
+        var files =
+                Directories.listFilesRecursively(root.resolve(directory)).stream()
+                        .sorted()
+                        .toList();
         var key = new StringBuilder();
         for (var file : files) {
             key.append(root.relativize(file))

@@ -35,7 +35,7 @@ public record CacheEntry(Path directory) {
     /// @param key everything that the entry's content depends on
     public static CacheEntry of(String kind, String key) {
         var name = kind + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
-        return new CacheEntry(UserCache.folder().resolve(name));
+        return new CacheEntry(UserCache.cacheDirectory().resolve(name));
     }
 
     /// Returns the directory, building it first unless it is intact. Other threads and processes
@@ -57,9 +57,9 @@ public record CacheEntry(Path directory) {
                                 StandardOpenOption.WRITE)) {
                     lock.lock();
                     if (!isIntact() || !isCurrent.test(directory)) {
-                        delete(directory);
+                        deleteRecursively(directory);
                         builder.build(Files.createDirectory(directory));
-                        Files.write(directory.resolve(CHECKSUM_FILE), checksums());
+                        Files.write(directory.resolve(CHECKSUM_FILE), computeChecksums());
                     }
                 }
             }
@@ -69,15 +69,15 @@ public record CacheEntry(Path directory) {
 
     /// Deletes the entries of a kind, except for the newest ones. Only a [Builder] may call this,
     /// because it holds the lock.
-    public static void keepNewest(String kind, int count) throws IOException {
-        for (var entry : newestFirst(kind).stream().skip(count).toList()) {
-            delete(entry);
+    public static void deleteAllButNewest(String kind, int count) throws IOException {
+        for (var entry : directoriesNewestFirst(kind).stream().skip(count).toList()) {
+            deleteRecursively(entry);
         }
     }
 
     /// The directories of the entries of a kind, whether they are intact or not.
-    static List<Path> newestFirst(String kind) throws IOException {
-        try (var all = Files.list(UserCache.folder())) {
+    static List<Path> directoriesNewestFirst(String kind) throws IOException {
+        try (var all = Files.list(UserCache.cacheDirectory())) {
             return all.filter(entry -> entry.getFileName().toString().startsWith(kind + "-"))
                     .map(entry -> Map.entry(entry, -entry.toFile().lastModified()))
                     .sorted(Map.Entry.comparingByValue())
@@ -93,15 +93,16 @@ public record CacheEntry(Path directory) {
 
     boolean isIntact() {
         try {
-            return Arrays.equals(Files.readAllBytes(directory.resolve(CHECKSUM_FILE)), checksums());
+            return Arrays.equals(
+                    Files.readAllBytes(directory.resolve(CHECKSUM_FILE)), computeChecksums());
         } catch (IOException _) {
             return false;
         }
     }
 
-    private byte[] checksums() throws IOException {
+    private byte[] computeChecksums() throws IOException {
         var text = new StringBuilder("crc32c\n");
-        for (var file : Directories.files(directory).stream().sorted().toList()) {
+        for (var file : Directories.listFilesRecursively(directory).stream().sorted().toList()) {
             if (Files.isSymbolicLink(file)) {
                 text.append(Files.readSymbolicLink(file))
                         .append(' ')
@@ -119,7 +120,7 @@ public record CacheEntry(Path directory) {
     }
 
     /// Deletes a directory, without following symbolic links.
-    public static void delete(Path directory) throws IOException {
+    public static void deleteRecursively(Path directory) throws IOException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             try (var all = Files.walk(directory)) {
                 for (var file : all.sorted(Comparator.reverseOrder()).toList()) {

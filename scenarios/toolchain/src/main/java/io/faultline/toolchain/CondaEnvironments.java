@@ -18,23 +18,23 @@ import java.util.stream.Stream;
 /// a database server. Runs the user's own `micromamba`, `mamba` or `conda`, so the user's mirrors
 /// and proxies apply.
 public record CondaEnvironments(
-        BuildEnvironment environment, Path cache, Consumer<String> progress) {
+        BuildEnvironment environment, Path cacheDirectory, Consumer<String> progress) {
     private static final String COMPLETION_MARKER = ".faultline-complete";
-    private static final int QUOTED_LINES = 3;
+    private static final int QUOTED_OUTPUT_LINES = 3;
 
-    public Optional<Path> tool() {
+    public Optional<Path> findCondaTool() {
         return Stream.of("micromamba", "mamba", "conda")
                 .flatMap(name -> environment.findCommand(name).stream())
                 .findFirst();
     }
 
-    private Path directory(String specification) {
-        return cache.resolve(specification.replace('=', '-'));
+    private Path environmentDirectory(String specification) {
+        return cacheDirectory.resolve(specification.replace('=', '-'));
     }
 
     /// @param specification such as `postgresql=17`
     public Optional<Path> findExisting(String specification) {
-        return Optional.of(directory(specification))
+        return Optional.of(environmentDirectory(specification))
                 .filter(it -> Files.exists(it.resolve(COMPLETION_MARKER)));
     }
 
@@ -45,11 +45,12 @@ public record CondaEnvironments(
     /// @throws IllegalArgumentException if the tool fails
     public Optional<Path> get(String specification, String remedy) {
         return findExisting(specification)
-                .or(() -> tool().map(tool -> create(tool, specification, remedy)));
+                .or(() ->
+                        findCondaTool().map(tool -> createUnderLock(tool, specification, remedy)));
     }
 
-    private Path create(Path tool, String specification, String remedy) {
-        var directory = directory(specification);
+    private Path createUnderLock(Path tool, String specification, String remedy) {
+        var directory = environmentDirectory(specification);
         try (var lock =
                 FileChannel.open(
                         Files.createDirectories(directory.getParent()).resolve("lock"),
@@ -57,7 +58,7 @@ public record CondaEnvironments(
                         StandardOpenOption.WRITE)) {
             lock.lock();
             if (findExisting(specification).isEmpty()) {
-                CacheEntry.delete(directory);
+                CacheEntry.deleteRecursively(directory);
                 install(tool, specification, directory, remedy);
                 Files.createFile(directory.resolve(COMPLETION_MARKER));
             }
@@ -99,7 +100,7 @@ public record CondaEnvironments(
                     .forEach(line -> {
                         progress.accept("  " + Printable.sanitize(line));
                         last.add(line);
-                        if (last.size() > QUOTED_LINES) {
+                        if (last.size() > QUOTED_OUTPUT_LINES) {
                             last.remove();
                         }
                     });

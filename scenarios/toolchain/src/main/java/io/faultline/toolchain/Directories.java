@@ -19,7 +19,7 @@ public final class Directories {
 
     /// Lists the readable files under a directory. Stops at a limit, in case the directory holds
     /// far more than classes, as a home directory does.
-    public static List<Path> files(Path folder) {
+    public static List<Path> listFilesRecursively(Path folder) {
         var found = new ArrayList<Path>();
         try {
             Files.walkFileTree(
@@ -46,7 +46,7 @@ public final class Directories {
     }
 
     /// The files and directories directly in a directory, in no particular order.
-    public static List<Path> entries(Path directory) throws IOException {
+    public static List<Path> listEntries(Path directory) throws IOException {
         try (var entries = Files.list(directory)) {
             return entries.toList();
         } catch (UncheckedIOException e) {

@@ -14,21 +14,21 @@ import java.util.zip.CRC32C;
 /// the project must be rebuilt.
 ///
 /// @param value changes when the file changes
-/// @param variables the environment variables that the file refers to as `env.NAME`
-record FileFingerprint(String value, Set<String> variables) {
+/// @param referencedVariables the environment variables that the file refers to as `env.NAME`
+record FileFingerprint(String value, Set<String> referencedVariables) {
 
     /// A larger file is not read or copied. Its size and modification time stand for its content.
     static final long MAX_READ_BYTES = 16 << 20;
 
     private static final FileFingerprint UNREADABLE = new FileFingerprint("unreadable", Set.of());
-    private static final Pattern VARIABLE = Pattern.compile("env\\.(\\w+)");
+    private static final Pattern ENV_REFERENCE = Pattern.compile("env\\.(\\w+)");
     private static final FileMemo<Path, FileFingerprint> CACHE = new FileMemo<>();
 
     static FileFingerprint of(Path file) {
-        return CACHE.get(file, List.of(file), () -> read(file));
+        return CACHE.get(file, List.of(file), () -> compute(file));
     }
 
-    private static FileFingerprint read(Path file) {
+    private static FileFingerprint compute(Path file) {
         try {
             long size = Files.size(file);
             if (size > MAX_READ_BYTES) {
@@ -39,16 +39,17 @@ record FileFingerprint(String value, Set<String> variables) {
             checksum.update(bytes);
             return new FileFingerprint(
                     size + " " + checksum.getValue(),
-                    file.toString().endsWith(".jar") ? Set.of() : variables(bytes));
+                    file.toString().endsWith(".jar") ? Set.of() : referencedVariables(bytes));
         } catch (IOException _) {
             return UNREADABLE;
         }
     }
 
-    private static Set<String> variables(byte[] bytes) {
+    private static Set<String> referencedVariables(byte[] bytes) {
         var text = new String(bytes, StandardCharsets.ISO_8859_1);
         return text.contains("env.")
-                ? VARIABLE.matcher(text)
+                ? ENV_REFERENCE
+                        .matcher(text)
                         .results()
                         .map(it -> it.group(1))
                         .collect(Collectors.toSet())

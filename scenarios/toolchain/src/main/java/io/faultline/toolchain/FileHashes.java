@@ -57,21 +57,23 @@ public final class FileHashes {
 
     /// The hash in hexadecimal digits.
     public static String sha256(Path file) throws IOException {
-        return shared().hash(file);
+        return shared().cachedOrComputedHash(file);
     }
 
     public static String sha256(String text) {
-        return HexFormat.of().formatHex(digest().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of()
+                .formatHex(newSha256Digest().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static synchronized FileHashes shared() {
         if (shared == null) {
-            shared = new FileHashes(UserCache.folder().resolve("hashes"), Clock.systemUTC());
+            shared =
+                    new FileHashes(UserCache.cacheDirectory().resolve("hashes"), Clock.systemUTC());
         }
         return shared;
     }
 
-    String hash(Path file) throws IOException {
+    String cachedOrComputedHash(Path file) throws IOException {
         var stamp = FileStamp.of(file);
         var known = stamp.flatMap(this::cachedHash);
         if (known.isPresent()) {
@@ -83,9 +85,9 @@ public final class FileHashes {
                                 .toInstant()
                                 .plus(TIMESTAMP_GRANULARITY)
                                 .isBefore(clock.instant());
-        var hash = compute(file);
+        var hash = computeHash(file);
         if (isSettled && stamp.equals(FileStamp.of(file))) {
-            store(stamp.get(), hash);
+            cacheHash(stamp.get(), hash);
         }
         return hash;
     }
@@ -106,7 +108,7 @@ public final class FileHashes {
         return text + HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 
-    private void store(String stamp, String hash) {
+    private void cacheHash(String stamp, String hash) {
         var line = cacheLine(stamp, hash);
         linesByStamp.put(stamp, line);
         try {
@@ -117,8 +119,8 @@ public final class FileHashes {
         }
     }
 
-    private static String compute(Path file) throws IOException {
-        var digest = digest();
+    private static String computeHash(Path file) throws IOException {
+        var digest = newSha256Digest();
         var buffer = new byte[BUFFER_SIZE];
         try (var in = Files.newInputStream(file)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
@@ -128,7 +130,7 @@ public final class FileHashes {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    private static MessageDigest digest() {
+    private static MessageDigest newSha256Digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -17,10 +17,10 @@ public final class FileMemo<K, V> {
 
     private final Map<K, Entry<V>> entries = new ConcurrentHashMap<>();
 
-    private record Entry<V>(List<Version> versions, V value) {}
+    private record Entry<V>(List<Version> fileVersions, V value) {}
 
     /// @param inode distinguishes the outputs of builds that give their files a fixed timestamp
-    private record Version(long size, FileTime modified, Object inode) {
+    private record Version(long size, FileTime modifiedTime, Object inode) {
 
         static final Version MISSING = new Version(-1, null, null);
 
@@ -38,7 +38,7 @@ public final class FileMemo<K, V> {
     public V get(K key, List<Path> files, Supplier<V> computation) {
         var versions = files.stream().map(Version::of).toList();
         var entry = entries.get(key);
-        if (entry == null || !entry.versions.equals(versions)) {
+        if (entry == null || !entry.fileVersions.equals(versions)) {
             entry = new Entry<>(versions, computation.get());
             entries.put(key, entry);
         }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// @param modules the modules that the build produced
 public record FirstBuild(Project project, List<ProjectModule> modules) {
 
-    private static final List<Integer> LONG_TERM_RELEASES = List.of(17, 21, 25);
+    private static final List<Integer> LTS_JAVA_VERSIONS = List.of(17, 21, 25);
     private static final List<String> DATABASE_DRIVERS =
             List.of("postgresql", "mariadb-java-client", "mysql-connector-j");
 
@@ -21,16 +21,16 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
     /// written for.
     ///
     /// @throws IllegalArgumentException with the error of the last attempt, if all fail
-    public static FirstBuild of(Path directory, Consumer<String> progress) {
+    public static FirstBuild run(Path directory, Consumer<String> progress) {
         var jdks = new BuildJdks(BuildEnvironment.current(), progress);
         var poms = Pom.in(directory).allModules().stream().map(Pom::in).toList();
-        var arguments = Optional.of(arguments(poms)).filter(it -> !it.isEmpty());
+        var arguments = Optional.of(chooseMavenArguments(poms)).filter(it -> !it.isEmpty());
         var declared =
                 ProjectBuild.selfAndAncestors(directory)
                         .flatMap(at -> Pom.in(at).javaVersion().stream())
                         .findFirst()
                         .map(version ->
-                                LONG_TERM_RELEASES.stream()
+                                LTS_JAVA_VERSIONS.stream()
                                         .filter(it -> it >= version)
                                         .findFirst()
                                         .orElse(version));
@@ -40,38 +40,41 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
         var usual = new Project(directory.toString(), arguments, Optional.empty());
         var second = new Project(directory.toString(), arguments, other);
         if (other.isEmpty()) {
-            return of(usual, progress);
+            return run(usual, progress);
         }
         if (declared.isPresent()
                 && jdks.defaultVersion().filter(it -> it < declared.get()).isPresent()
                 && jdks.findInstalled(other.get()).isPresent()) {
-            return of(second, progress);
+            return run(second, progress);
         }
         try {
-            return of(usual, progress);
+            return run(usual, progress);
         } catch (IllegalArgumentException e) {
             progress.accept(e.getMessage());
             progress.accept("trying again with JDK " + other.get());
-            return of(second, progress);
+            return run(second, progress);
         }
     }
 
-    private static FirstBuild of(Project project, Consumer<String> progress) {
+    private static FirstBuild run(Project project, Consumer<String> progress) {
         var environment =
                 new BuildEnvironment(System.getenv(), List.of(Path.of(project.directory())));
-        return new FirstBuild(project, new ProjectModules(project).modules(environment, progress));
+        return new FirstBuild(
+                project, new ProjectModules(project).buildModules(environment, progress));
     }
 
     /// Selects the Maven profile that has the database driver, and skips a front end's build.
-    private static List<String> arguments(List<Pom> poms) {
+    private static List<String> chooseMavenArguments(List<Pom> poms) {
         var arguments = new ArrayList<String>();
         DATABASE_DRIVERS.stream()
-                .filter(driver -> poms.stream().anyMatch(pom -> pom.hasArtifact(driver)))
+                .filter(driver -> poms.stream().anyMatch(pom -> pom.hasDependencyOrPlugin(driver)))
                 .findFirst()
                 .flatMap(driver ->
-                        poms.stream().flatMap(pom -> pom.profileWith(driver).stream()).findFirst())
+                        poms.stream()
+                                .flatMap(pom -> pom.profileAddingDependency(driver).stream())
+                                .findFirst())
                 .ifPresent(profile -> arguments.add("-P" + profile));
-        if (poms.stream().anyMatch(pom -> pom.hasArtifact("frontend-maven-plugin"))) {
+        if (poms.stream().anyMatch(pom -> pom.hasDependencyOrPlugin("frontend-maven-plugin"))) {
             arguments.addAll(List.of("-Dskip.installnodenpm", "-Dskip.npm"));
             if (poms.stream().anyMatch(Pom::runsYarn)) {
                 arguments.addAll(List.of("-Dskip.installyarn", "-Dskip.yarn"));

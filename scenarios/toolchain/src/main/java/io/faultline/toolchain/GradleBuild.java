@@ -22,7 +22,7 @@ final class GradleBuild extends ProjectBuild {
         super(directory, arguments, environment, "Gradle", "gradle");
     }
 
-    static boolean hasScript(Path directory) {
+    static boolean hasGradleScript(Path directory) {
         return hasScriptNamed(directory, "build") || hasScriptNamed(directory, "settings");
     }
 
@@ -32,7 +32,7 @@ final class GradleBuild extends ProjectBuild {
     }
 
     @Override
-    Path root() {
+    Path rootDirectory() {
         return selfAndAncestors(directory)
                 .filter(at -> hasScriptNamed(at, "settings"))
                 .findFirst()
@@ -41,7 +41,7 @@ final class GradleBuild extends ProjectBuild {
 
     @Override
     BuildLayout withDeclaredPaths(BuildLayout reported) {
-        return GradleLayout.of(root(), environment, reported);
+        return GradleLayout.of(rootDirectory(), environment, reported);
     }
 
     @Override
@@ -68,8 +68,8 @@ final class GradleBuild extends ProjectBuild {
                         "-Dorg.gradle.configuration-cache=false",
                         "-Dorg.gradle.vfs.watch=false",
                         "-Dfaultline.work=" + work,
-                        QUARKUS_LAYOUT,
-                        QUARKUS_NO_IMAGE,
+                        QUARKUS_JAR_LAYOUT_PROPERTY,
+                        QUARKUS_NO_IMAGE_PROPERTY,
                         "faultlineClassPath"),
                 log);
         var modules = new ArrayList<ProjectModule>();
@@ -77,25 +77,33 @@ final class GradleBuild extends ProjectBuild {
             modules.add(
                     new ProjectModule(
                             copy.originalPath(Path.of(report.getProperty("directory"))),
-                            paths(report, "outputs").toList(),
-                            paths(report, "dependencies").toList(),
+                            reportedPaths(report, "outputs").toList(),
+                            reportedPaths(report, "dependencies").toList(),
                             Stream.ofNullable(report.getProperty("main")).toList(),
-                            paths(report, "launcher").filter(Files::isRegularFile).findFirst()));
+                            reportedPaths(report, "launcher")
+                                    .filter(Files::isRegularFile)
+                                    .findFirst()));
         }
         var layout = BuildLayout.EMPTY;
         for (var report : readReports(layouts)) {
             layout =
-                    copy.withOutputs(layout, paths(report, "outputs"))
-                            .with(Role.PROJECT, paths(report, "projects").map(copy::originalPath))
-                            .with(Role.INPUT, paths(report, "inputs").map(copy::originalPath))
-                            .with(Role.REPOSITORY, paths(report, "home").map(copy::originalPath));
+                    copy.withOutputs(layout, reportedPaths(report, "outputs"))
+                            .withPaths(
+                                    Role.PROJECT,
+                                    reportedPaths(report, "projects").map(copy::originalPath))
+                            .withPaths(
+                                    Role.INPUT,
+                                    reportedPaths(report, "inputs").map(copy::originalPath))
+                            .withPaths(
+                                    Role.REPOSITORY,
+                                    reportedPaths(report, "home").map(copy::originalPath));
         }
         return new Compiled(modules, layout);
     }
 
     private static List<Properties> readReports(Path directory) throws IOException {
         var reports = new ArrayList<Properties>();
-        for (var file : Directories.files(directory).stream().sorted().toList()) {
+        for (var file : Directories.listFilesRecursively(directory).stream().sorted().toList()) {
             var report = new Properties();
             try (var in = Files.newInputStream(file)) {
                 report.load(in);
@@ -105,7 +113,7 @@ final class GradleBuild extends ProjectBuild {
         return reports;
     }
 
-    private static Stream<Path> paths(Properties report, String key) {
+    private static Stream<Path> reportedPaths(Properties report, String key) {
         return ProjectModule.splitClassPath(report.getProperty(key, "")).stream();
     }
 

@@ -40,7 +40,8 @@ final class GradleLayout {
                                 environment.homeDirectories().map(home -> home.resolve(".gradle")))
                         .toList();
         var layout =
-                reported.with(Role.PROJECT, Stream.of(root)).with(Role.REPOSITORY, homes.stream());
+                reported.withPaths(Role.PROJECT, Stream.of(root))
+                        .withPaths(Role.REPOSITORY, homes.stream());
         var scripts = new TreeSet<Path>();
         for (var project : layout.get(Role.PROJECT)) {
             addScripts(project, layout.dedicatedDirectories(Role.REPOSITORY), scripts);
@@ -49,7 +50,7 @@ final class GradleLayout {
                 Stream.concat(
                                 layout.get(Role.PROJECT).stream(),
                                 scripts.stream().map(Path::getParent))
-                        .filter(GradleBuild::hasScript)
+                        .filter(GradleBuild::hasGradleScript)
                         .toList();
         var installation = environment.installationDirectory("gradle").stream().toList();
         Stream.concat(layout.get(Role.REPOSITORY).stream(), installation.stream())
@@ -59,29 +60,29 @@ final class GradleLayout {
         for (var script : List.copyOf(scripts)) {
             addReferencedPaths(script, root, scripts, inputs);
         }
-        return layout.with(Role.SCRIPT, scripts.stream())
-                .with(Role.INPUT, inputs.stream())
-                .with(
+        return layout.withPaths(Role.SCRIPT, scripts.stream())
+                .withPaths(Role.INPUT, inputs.stream())
+                .withPaths(
                         Role.OUTPUT,
                         modules.stream()
                                 .flatMap(it -> OUTPUT_DIRECTORIES.stream().map(it::resolve)))
-                .with(Role.TOOL, installation.stream().map(it -> it.resolve("bin/gradle")));
+                .withPaths(Role.TOOL, installation.stream().map(it -> it.resolve("bin/gradle")));
     }
 
     private static Stream<Path> initScripts(Path home) {
         return Stream.concat(
                         Stream.of(PROPERTIES_FILE, "init.gradle", "init.gradle.kts")
                                 .map(home::resolve),
-                        Directories.files(home.resolve("init.d")).stream())
+                        Directories.listFilesRecursively(home.resolve("init.d")).stream())
                 .filter(Files::isRegularFile);
     }
 
     /// Adds the scripts in and below a directory, and the sources of plugins that are built there.
     private static void addScripts(Path directory, List<Path> excluded, SortedSet<Path> scripts) {
         try {
-            for (var entry : Directories.entries(directory)) {
+            for (var entry : Directories.listEntries(directory)) {
                 if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                    if (endsWith(entry, SCRIPT_SUFFIXES)) {
+                    if (endsWithAny(entry, SCRIPT_SUFFIXES)) {
                         scripts.add(entry);
                     }
                 } else if (entry.endsWith("src")) {
@@ -102,14 +103,14 @@ final class GradleLayout {
         return sources.getParent().endsWith("buildSrc")
                         || script.contains("-gradle-plugin")
                         || script.contains("kotlin-dsl")
-                ? Directories.files(sources).stream()
+                ? Directories.listFilesRecursively(sources).stream()
                         .filter(file ->
-                                endsWith(file, SCRIPT_SUFFIXES)
-                                        || endsWith(file, PLUGIN_SOURCE_SUFFIXES))
+                                endsWithAny(file, SCRIPT_SUFFIXES)
+                                        || endsWithAny(file, PLUGIN_SOURCE_SUFFIXES))
                 : Stream.empty();
     }
 
-    private static boolean endsWith(Path file, List<String> suffixes) {
+    private static boolean endsWithAny(Path file, List<String> suffixes) {
         return suffixes.stream().anyMatch(file.toString()::endsWith);
     }
 
@@ -124,7 +125,9 @@ final class GradleLayout {
                                         .flatMap(from -> NamedPaths.in(text, from, false)));
         for (var path : named.toList()) {
             inputs.add(path);
-            if (endsWith(path, SCRIPT_SUFFIXES) && Files.isRegularFile(path) && scripts.add(path)) {
+            if (endsWithAny(path, SCRIPT_SUFFIXES)
+                    && Files.isRegularFile(path)
+                    && scripts.add(path)) {
                 addReferencedPaths(path, root, scripts, inputs);
             }
         }

@@ -90,21 +90,25 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
     public String classPath(BuildEnvironment environment) {
         var entry = CacheEntry.of("classpath", toString());
         try {
-            if (!allJarsExist(read(entry, environment))) {
+            if (!allJarsExist(cachedClassPath(entry, environment))) {
                 entry.invalidate();
             }
-            return read(entry, environment);
+            return cachedClassPath(entry, environment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private String read(CacheEntry entry, BuildEnvironment environment) throws IOException {
+    private String cachedClassPath(CacheEntry entry, BuildEnvironment environment)
+            throws IOException {
         if (!entry.isIntact()) {
-            maven(environment); // A download takes the cache's lock, which the builder would hold.
+            findOrDownloadMaven(
+                    environment); // A download takes the cache's lock, which the builder would
+            // hold.
         }
         var kept =
-                entry.get(to -> Files.writeString(to.resolve("classpath"), resolve(environment)));
+                entry.get(to ->
+                        Files.writeString(to.resolve("classpath"), resolveWithMaven(environment)));
         return Files.readString(kept.resolve("classpath"));
     }
 
@@ -113,7 +117,7 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
                 .allMatch(jar -> Files.exists(Path.of(jar)));
     }
 
-    private String pom() {
+    private String generatePom() {
         var excluded = "<exclusions>" + xmlElements("exclusion", exclusions, "") + "</exclusions>";
         return POM_TEMPLATE.formatted(
                 xmlElements("dependency", boms, "<type>pom</type><scope>import</scope>"),
@@ -135,13 +139,16 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
         return xml.toString();
     }
 
-    private static MavenCommand maven(BuildEnvironment environment) throws IOException {
+    private static MavenCommand findOrDownloadMaven(BuildEnvironment environment)
+            throws IOException {
         var installed = MavenCommand.find(environment);
-        return installed.isPresent() ? installed.get() : MavenDownload.PINNED.command(environment);
+        return installed.isPresent()
+                ? installed.get()
+                : MavenDownload.PINNED.installAndCreateCommand(environment);
     }
 
-    private String resolve(BuildEnvironment environment) throws IOException {
-        var installed = maven(environment);
+    private String resolveWithMaven(BuildEnvironment environment) throws IOException {
+        var installed = findOrDownloadMaven(environment);
         var command = new ArrayList<>(installed.words());
         var folder = Files.createTempDirectory("faultline-libraries-");
         var found = folder.resolve("classpath");
@@ -151,24 +158,24 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
                             "-B",
                             "-q",
                             "-f",
-                            Files.writeString(folder.resolve(Pom.NAME), pom()).toString(),
+                            Files.writeString(folder.resolve(Pom.NAME), generatePom()).toString(),
                             "dependency:build-classpath",
                             "-DincludeScope=runtime",
                             "-Dmdep.outputFile=" + found));
-            var maven = start(environment.processBuilder(command, installed.directory()));
+            var maven = startMaven(environment.processBuilder(command, installed.directory()));
             maven.getOutputStream().close();
             var output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (maven.onExit().join().exitValue() != 0) {
-                throw failure(output);
+                throw resolutionError(output);
             }
             return Files.readString(found).strip();
         } finally {
-            CacheEntry.delete(folder);
+            CacheEntry.deleteRecursively(folder);
         }
     }
 
     /// Positions in the generated POM mean nothing to the user.
-    private IllegalArgumentException failure(String output) {
+    private IllegalArgumentException resolutionError(String output) {
         var error =
                 MavenCommand.firstError(output.lines().toList())
                         .orElse(output.strip())
@@ -182,7 +189,7 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
                 "Maven cannot resolve the libraries: " + error + remedy.orElse(""));
     }
 
-    private static Process start(ProcessBuilder maven) {
+    private static Process startMaven(ProcessBuilder maven) {
         try {
             return maven.start();
         } catch (IOException e) {

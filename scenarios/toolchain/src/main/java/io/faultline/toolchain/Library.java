@@ -33,23 +33,23 @@ public record Library(
                         + " BOM or an exclusion is an entry of its own, and applies to the whole"
                         + " list");
         }
-        require(
+        requireMatch(
                 artifact,
                 COORDINATE_PART + "(:" + COORDINATE_PART + "){1,2}",
                 "a library must be group:artifact:version, as in"
                         + " org.apache.zookeeper:zookeeper:3.9.6");
-        require(
+        requireMatch(
                 bom,
                 COORDINATE_PART + "(:" + COORDINATE_PART + "){2}",
                 "bom must be group:artifact:version, as in org.eclipse.jetty:jetty-bom:12.0.16");
-        require(
+        requireMatch(
                 exclude,
                 PART_OR_WILDCARD + ":" + PART_OR_WILDCARD,
                 "exclude must be group:artifact without a version, as in"
                         + " ch.qos.logback:logback-classic or ch.qos.logback:*");
     }
 
-    private static void require(Optional<String> value, String pattern, String requirement) {
+    private static void requireMatch(Optional<String> value, String pattern, String requirement) {
         if (value.isPresent() && !value.get().matches(pattern)) {
             throw new IllegalArgumentException("%s; got '%s'".formatted(requirement, value.get()));
         }

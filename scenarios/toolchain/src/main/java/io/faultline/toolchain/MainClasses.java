@@ -30,10 +30,12 @@ public final class MainClasses {
 
     /// The names of the classes with a `main` method in some directories, sorted. If there are
     /// Spring Boot applications among them, the other classes are assumed to be tools and omitted.
-    static List<String> candidates(List<Path> directories) throws IOException {
+    static List<String> findCandidates(List<Path> directories) throws IOException {
         var found = new TreeMap<String, ClassModel>();
         for (var file :
-                directories.stream().flatMap(it -> Directories.files(it).stream()).toList()) {
+                directories.stream()
+                        .flatMap(it -> Directories.listFilesRecursively(it).stream())
+                        .toList()) {
             if (file.toString().endsWith(".class")) {
                 var type = ClassFile.of().parse(file);
                 if (hasMain(type)) {
@@ -43,13 +45,14 @@ public final class MainClasses {
         }
         var applications =
                 found.keySet().stream()
-                        .filter(it -> refersTo(found.get(it), "org/springframework/boot/"))
+                        .filter(it ->
+                                refersToClassWithPrefix(found.get(it), "org/springframework/boot/"))
                         .toList();
         return applications.isEmpty() ? List.copyOf(found.keySet()) : applications;
     }
 
     /// Whether a class uses one whose internal name starts with a prefix.
-    public static boolean refersTo(ClassModel type, String prefix) {
+    public static boolean refersToClassWithPrefix(ClassModel type, String prefix) {
         return StreamSupport.stream(type.constantPool().spliterator(), false)
                 .anyMatch(it ->
                         it instanceof ClassEntry named

@@ -32,14 +32,14 @@ final class MavenBuild extends ProjectBuild {
                     "${settings.localRepository}",
                     "/${mainClass}");
 
-    private final Path root;
+    private final Path rootDirectory;
 
     /// What Maven reported for one module.
     private record Report(
-            Path module,
-            Path classes,
-            Path output,
-            Path repository,
+            Path moduleDirectory,
+            Path classesDirectory,
+            Path outputDirectory,
+            Path localRepository,
             String main,
             List<Path> classPath) {
 
@@ -61,38 +61,38 @@ final class MavenBuild extends ProjectBuild {
             boolean isInherited =
                     declared.isEmpty()
                             && SourceVersion.isName(main)
-                            && Files.isDirectory(classes)
-                            && MainClasses.candidates(List.of(classes)).isEmpty();
+                            && Files.isDirectory(classesDirectory)
+                            && MainClasses.findCandidates(List.of(classesDirectory)).isEmpty();
             return isInherited ? List.of(main) : declared.stream().toList();
         }
 
-        Optional<Path> launcher() {
-            return Optional.of(output.resolve("quarkus-app/quarkus-run.jar"))
+        Optional<Path> launcherJar() {
+            return Optional.of(outputDirectory.resolve("quarkus-app/quarkus-run.jar"))
                     .filter(Files::isRegularFile);
         }
     }
 
     MavenBuild(Path directory, List<String> arguments, BuildEnvironment environment) {
         super(directory, arguments, environment, "Maven", "mvn");
-        this.root =
+        this.rootDirectory =
                 selfAndAncestors(directory)
-                        .filter(at -> at.equals(directory) || aggregates(at, directory))
+                        .filter(at -> at.equals(directory) || includesModule(at, directory))
                         .toList()
                         .getLast();
     }
 
-    private static boolean aggregates(Path aggregator, Path module) {
+    private static boolean includesModule(Path aggregator, Path module) {
         return Pom.in(aggregator).allModules().contains(module);
     }
 
     @Override
-    Path root() {
-        return root;
+    Path rootDirectory() {
+        return rootDirectory;
     }
 
     @Override
     BuildLayout withDeclaredPaths(BuildLayout reported) {
-        return MavenLayout.of(root, arguments, environment, reported);
+        return MavenLayout.of(rootDirectory, arguments, environment, reported);
     }
 
     @Override
@@ -106,8 +106,8 @@ final class MavenBuild extends ProjectBuild {
     Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException {
         var pom = Pom.in(directory);
         boolean isQuarkus =
-                Stream.concat(Stream.of(root), pom.allModules().stream())
-                        .anyMatch(it -> Pom.in(it).hasArtifact("quarkus-maven-plugin"));
+                Stream.concat(Stream.of(rootDirectory), pom.allModules().stream())
+                        .anyMatch(it -> Pom.in(it).hasDependencyOrPlugin("quarkus-maven-plugin"));
         var tasks =
                 new ArrayList<>(
                         List.of(
@@ -119,34 +119,35 @@ final class MavenBuild extends ProjectBuild {
                                 "-Dmdep.outputFile=" + work + MODULE_PATH_TEMPLATE + "/classpath"));
         tasks.addAll(
                 isQuarkus
-                        ? List.of(QUARKUS_LAYOUT, QUARKUS_NO_IMAGE, "package")
+                        ? List.of(QUARKUS_JAR_LAYOUT_PROPERTY, QUARKUS_NO_IMAGE_PROPERTY, "package")
                         : List.of("test-compile"));
         tasks.add("dependency:build-classpath");
-        if (!root.equals(directory)) {
-            var selected = pom.activeModules().stream().map(it -> root.relativize(it).toString());
+        if (!rootDirectory.equals(directory)) {
+            var selected =
+                    pom.activeModules().stream().map(it -> rootDirectory.relativize(it).toString());
             tasks.addAll(List.of("-am", "-pl", selected.collect(Collectors.joining(","))));
         }
-        run(copy, root, tasks, log);
+        run(copy, rootDirectory, tasks, log);
         var reports = new ArrayList<Report>();
-        for (var file : Directories.files(work)) {
+        for (var file : Directories.listFilesRecursively(work)) {
             reports.add(Report.read(work, file));
         }
         var modules = new ArrayList<ProjectModule>();
         for (var module : pom.allModules()) {
             for (var report : reports) {
-                if (copy.originalPath(report.module).equals(module)) {
+                if (copy.originalPath(report.moduleDirectory).equals(module)) {
                     modules.add(
                             new ProjectModule(
                                     module,
-                                    List.of(report.classes),
+                                    List.of(report.classesDirectory),
                                     report.classPath,
                                     report.mainClasses(Pom.in(module)),
-                                    report.launcher()));
+                                    report.launcherJar()));
                 }
             }
         }
         if (modules.isEmpty()) {
-            throw failure(
+            throw buildError(
                     "dependency:build-classpath wrote no class path; move the configuration of"
                             + " maven-dependency-plugin into its executions",
                     log);
@@ -157,14 +158,15 @@ final class MavenBuild extends ProjectBuild {
     private static BuildLayout layout(ProjectCopy copy, List<Report> reports) {
         var layout =
                 BuildLayout.EMPTY
-                        .with(
+                        .withPaths(
                                 Role.PROJECT,
-                                reports.stream().map(it -> copy.originalPath(it.module)))
-                        .with(
+                                reports.stream().map(it -> copy.originalPath(it.moduleDirectory)))
+                        .withPaths(
                                 Role.REPOSITORY,
-                                reports.stream().map(it -> copy.originalPath(it.repository)));
+                                reports.stream().map(it -> copy.originalPath(it.localRepository)));
         return copy.withOutputs(
-                layout, reports.stream().flatMap(it -> Stream.of(it.classes, it.output)));
+                layout,
+                reports.stream().flatMap(it -> Stream.of(it.classesDirectory, it.outputDirectory)));
     }
 
     @Override

@@ -25,17 +25,17 @@ record MavenCommand(List<String> words, Path directory) {
                 Stream.of(
                                 environment.wrapperDirectories().stream(),
                                 Stream.of(Path.of("")),
-                                BundledClasses.location(MavenCommand.class).stream())
+                                BundledClasses.jarOrDirectoryOf(MavenCommand.class).stream())
                         .flatMap(it -> it)
                         .map(it -> it.toAbsolutePath().normalize());
         return environment
                 .findCommand("mvn" + SCRIPT_SUFFIX)
                 .map(it -> new MavenCommand(List.of("" + it), Path.of("").toAbsolutePath()))
-                .or(() -> directories.flatMap(MavenCommand::wrappers).findFirst());
+                .or(() -> directories.flatMap(MavenCommand::findWrappers).findFirst());
     }
 
     /// Ignores a wrapper owned by another user, because anyone can put one in `/tmp`.
-    private static Stream<MavenCommand> wrappers(Path start) {
+    private static Stream<MavenCommand> findWrappers(Path start) {
         return ProjectBuild.selfAndAncestors(start)
                 .map(directory -> directory.resolve("mvnw" + SCRIPT_SUFFIX))
                 .filter(wrapper -> Files.isRegularFile(wrapper) && haveSameOwner(wrapper, start))

@@ -40,10 +40,10 @@ record MavenDownload(String version, String sha256) {
     /// Starts it as its script would, which needs a shell and tools on the `PATH`.
     ///
     /// @throws IllegalArgumentException if it cannot be fetched
-    MavenCommand command(BuildEnvironment environment) throws IOException {
+    MavenCommand installAndCreateCommand(BuildEnvironment environment) throws IOException {
         var home =
                 cacheEntry()
-                        .get(directory -> unpack(fetch(environment), directory))
+                        .get(directory -> unpack(downloadZip(environment), directory))
                         .resolve("apache-maven-" + version);
         var words =
                 new ArrayList<>(
@@ -64,7 +64,7 @@ record MavenDownload(String version, String sha256) {
         return new MavenCommand(words, home);
     }
 
-    private byte[] fetch(BuildEnvironment environment) {
+    private byte[] downloadZip(BuildEnvironment environment) {
         var repository =
                 environment.get(MIRROR_VARIABLE).orElse(CENTRAL_URL).replaceFirst("/+$", "");
         var path =
@@ -93,19 +93,20 @@ record MavenDownload(String version, String sha256) {
                 zip = in.readNBytes(MAX_BYTES);
             }
         } catch (IOException | IllegalArgumentException e) {
-            throw failure(
+            throw downloadError(
                     repository,
                     e instanceof UnknownHostException ? "unknown host" : e.getMessage());
         }
         var actual = sha256(zip);
         if (!actual.equals(sha256)) {
-            throw failure(repository, "its SHA-256 is %s instead of %s".formatted(actual, sha256));
+            throw downloadError(
+                    repository, "its SHA-256 is %s instead of %s".formatted(actual, sha256));
         }
         return zip;
     }
 
     /// The URL of a mirror may contain a password.
-    private IllegalArgumentException failure(String repository, String cause) {
+    private IllegalArgumentException downloadError(String repository, String cause) {
         return new IllegalArgumentException(
                 "libraries are resolved by Maven, which is not installed, and Maven %s cannot be fetched from %s: %s; put mvn on the PATH, or set %s to a mirror of Maven Central"
                         .formatted(version, repository, cause, MIRROR_VARIABLE)

@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 /// a POM is treated as a possible path.
 final class MavenLayout {
 
-    private static final List<String> ARGUMENT_VARIABLES =
+    private static final List<String> ENV_VARIABLES_WITH_ARGUMENTS =
             List.of("MAVEN_ARGS", "MAVEN_OPTS", "MAVEN_CONFIG", "JAVA_TOOL_OPTIONS");
 
     private final Path root;
     private final BuildEnvironment environment;
-    private final Map<Path, Pom> documents = new HashMap<>(); // never iterated
+    private final Map<Path, Pom> pomsByFile = new HashMap<>(); // never iterated
     private final List<Path> configurationFiles;
     private final List<String> arguments = new ArrayList<>();
     private final List<Map.Entry<String, String>> propertyDefinitions = new ArrayList<>();
@@ -38,7 +38,8 @@ final class MavenLayout {
                         .flatMap(at ->
                                 Stream.of(".mvn/maven.config", ".mvn/jvm.config").map(at::resolve))
                         .toList();
-        var variables = ARGUMENT_VARIABLES.stream().flatMap(it -> environment.get(it).stream());
+        var variables =
+                ENV_VARIABLES_WITH_ARGUMENTS.stream().flatMap(it -> environment.get(it).stream());
         Stream.concat(variables, BuildInputs.concatenatedText(configurationFiles).lines())
                 .flatMap(line -> Stream.concat(Stream.of(line), Stream.of(line.split("\\s+"))))
                 .map(word -> word.replace("\"", "").replace("'", "").strip())
@@ -55,19 +56,19 @@ final class MavenLayout {
     /// @param reported the layout that an earlier build reported
     static BuildLayout of(
             Path root, List<String> arguments, BuildEnvironment environment, BuildLayout reported) {
-        return new MavenLayout(root, arguments, environment, reported).read();
+        return new MavenLayout(root, arguments, environment, reported).computeLayout();
     }
 
-    private BuildLayout read() {
+    private BuildLayout computeLayout() {
         var settings = settingsFiles().filter(Files::isRegularFile).distinct().toList();
-        add(Role.PROJECT, Pom.in(root).allModules().stream());
-        add(Role.OUTPUT, layout.get(Role.PROJECT).stream().map(it -> it.resolve("target")));
-        add(Role.REPOSITORY, pathsOfProperty("maven.repo.local"));
-        add(Role.SCRIPT, Stream.concat(settings.stream(), configurationFiles.stream()));
-        add(Role.SCRIPT, homeDirectories().map(home -> home.resolve(".mavenrc")));
-        add(Role.SCRIPT, Stream.of(Path.of("/etc/mavenrc")));
-        add(Role.INPUT, ProjectBuild.selfAndAncestors(root).map(at -> at.resolve(".mvn")));
-        add(
+        addPaths(Role.PROJECT, Pom.in(root).allModules().stream());
+        addPaths(Role.OUTPUT, layout.get(Role.PROJECT).stream().map(it -> it.resolve("target")));
+        addPaths(Role.REPOSITORY, pathsOfProperty("maven.repo.local"));
+        addPaths(Role.SCRIPT, Stream.concat(settings.stream(), configurationFiles.stream()));
+        addPaths(Role.SCRIPT, homeDirectories().map(home -> home.resolve(".mavenrc")));
+        addPaths(Role.SCRIPT, Stream.of(Path.of("/etc/mavenrc")));
+        addPaths(Role.INPUT, ProjectBuild.selfAndAncestors(root).map(at -> at.resolve(".mvn")));
+        addPaths(
                 Role.TOOL,
                 environment.installationDirectory("mvn").stream().map(it -> it.resolve("bin/mvn")));
         for (var module : layout.get(Role.PROJECT)) {
@@ -76,8 +77,8 @@ final class MavenLayout {
         return layout;
     }
 
-    private void add(Role role, Stream<Path> paths) {
-        layout = layout.with(role, paths);
+    private void addPaths(Role role, Stream<Path> paths) {
+        layout = layout.withPaths(role, paths);
     }
 
     private Stream<Path> homeDirectories() {
@@ -119,38 +120,38 @@ final class MavenLayout {
         var files = new LinkedHashSet<Path>();
         var next = Optional.of(module.resolve(Pom.NAME));
         while (next.isPresent() && files.add(next.get())) {
-            next = parent(document(next.get()));
+            next = findParentPom(cachedPom(next.get()));
         }
         var repositories = layout.get(Role.REPOSITORY);
         for (var file : files) {
-            boolean isDownloaded = BuildLayout.isWithin(file, repositories);
-            add(isDownloaded ? Role.ARTIFACT : Role.SCRIPT, Stream.of(file));
+            boolean isDownloaded = BuildLayout.isWithinAny(file, repositories);
+            addPaths(isDownloaded ? Role.ARTIFACT : Role.SCRIPT, Stream.of(file));
         }
         files.addAll(settings);
-        var all = files.stream().map(this::document).toList();
+        var all = files.stream().map(this::cachedPom).toList();
         var known = new ArrayList<>(propertyDefinitions);
         all.forEach(document -> known.addAll(document.properties()));
         var properties = new MavenProperties(module, root, environment, known);
-        add(
+        addPaths(
                 Role.ARTIFACT,
                 all.stream()
                         .flatMap(Pom::importedBoms)
                         .flatMap(properties::expand)
                         .flatMap(this::repositoryPaths));
         // An absolute output is set aside only after Maven has reported that it uses it.
-        add(
+        addPaths(
                 Role.OUTPUT,
                 all.stream()
                         .flatMap(document -> document.outputDirectories().stream())
-                        .flatMap(properties::expandExactly)
+                        .flatMap(properties::expandWithoutGuessing)
                         .filter(output -> !output.startsWith("/"))
                         .flatMap(output -> NamedPaths.resolve(module, output).stream()));
         var values =
                 Stream.concat(
-                        all.stream().flatMap(Pom::values),
+                        all.stream().flatMap(Pom::possibleInputValues),
                         propertyDefinitions.stream()
                                 .map(it -> new Pom.Value(it.getValue(), false)));
-        add(
+        addPaths(
                 Role.INPUT,
                 values.distinct()
                         .flatMap(value ->
@@ -160,17 +161,20 @@ final class MavenLayout {
                                                 NamedPaths.in(it, module, value.isSource()))));
     }
 
-    private Pom document(Path file) {
-        return documents.computeIfAbsent(file, Pom::new);
+    private Pom cachedPom(Path file) {
+        return pomsByFile.computeIfAbsent(file, Pom::new);
     }
 
     /// Locates the parent POM. As in Maven, the POM at the relative path wins if it matches;
     /// otherwise the repository is searched.
-    private Optional<Path> parent(Pom pom) {
+    private Optional<Path> findParentPom(Pom pom) {
         var local = pom.parentFile();
-        add(Role.SCRIPT, local.stream());
-        return local.filter(file -> document(file).isParentOf(pom))
-                .or(() -> pom.parent().stream().flatMap(this::repositoryPaths).findFirst());
+        addPaths(Role.SCRIPT, local.stream());
+        return local.filter(file -> cachedPom(file).isParentOf(pom))
+                .or(() ->
+                        pom.parentCoordinates().stream()
+                                .flatMap(this::repositoryPaths)
+                                .findFirst());
     }
 
     /// @param coordinates `group:artifact:version`

@@ -12,27 +12,27 @@ import java.util.stream.Stream;
 ///
 /// @param definitions the properties of the arguments, POMs and settings
 record MavenProperties(
-        Path module,
-        Path root,
+        Path moduleDirectory,
+        Path rootDirectory,
         BuildEnvironment environment,
         List<Map.Entry<String, String>> definitions) {
 
     private static final Pattern PROPERTY_REFERENCE = Pattern.compile("\\$\\{([^${}]*)}");
 
     /// Ends the expansion of a property that refers to itself.
-    private static final int MAX_STEPS = 12;
+    private static final int MAX_SUBSTITUTION_STEPS = 12;
 
     private static final int MAX_EXPANSIONS = 64;
 
     /// All expansions of a text. An unknown property before a `/` is assumed to be the build's root
     /// directory, because that is what plugins most often put into a property.
     Stream<String> expand(String text) {
-        return expand(text, MAX_STEPS, true).limit(MAX_EXPANSIONS);
+        return expand(text, MAX_SUBSTITUTION_STEPS, true).limit(MAX_EXPANSIONS);
     }
 
     /// The expansions in which every property is known.
-    Stream<String> expandExactly(String text) {
-        return expand(text, MAX_STEPS, false).limit(MAX_EXPANSIONS);
+    Stream<String> expandWithoutGuessing(String text) {
+        return expand(text, MAX_SUBSTITUTION_STEPS, false).limit(MAX_EXPANSIONS);
     }
 
     private Stream<String> expand(String text, int steps, boolean mayGuess) {
@@ -44,12 +44,12 @@ record MavenProperties(
         var after = text.substring(reference.end());
         return steps == 0
                 ? Stream.empty()
-                : values(reference.group(1), mayGuess && after.startsWith("/")).stream()
+                : propertyValues(reference.group(1), mayGuess && after.startsWith("/")).stream()
                         .flatMap(value -> expand(before + value + after, steps - 1, mayGuess));
     }
 
-    private List<String> values(String name, boolean mayBeRoot) {
-        var top = List.of("./" + module.relativize(root));
+    private List<String> propertyValues(String name, boolean mayBeRoot) {
+        var top = List.of("./" + moduleDirectory.relativize(rootDirectory));
         var defined =
                 definitions.stream()
                         .filter(it -> it.getKey().equals(name))

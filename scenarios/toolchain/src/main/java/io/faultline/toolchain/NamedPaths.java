@@ -19,7 +19,7 @@ final class NamedPaths {
     static Stream<Path> in(String text, Path directory, boolean isSource) {
         var plain = text.replace("file://", "");
         return Stream.concat(Stream.of(plain), Stream.of(plain.split("[\\s,;:=]+")))
-                .map(NamedPaths::beforeWildcards)
+                .map(NamedPaths::prefixBeforeWildcards)
                 .filter(word -> !word.isEmpty())
                 .distinct()
                 .flatMap(word ->
@@ -32,7 +32,7 @@ final class NamedPaths {
     }
 
     /// A pattern such as `src/**/*.java` belongs to a formatter, and would make the tests count.
-    private static String beforeWildcards(String pattern) {
+    private static String prefixBeforeWildcards(String pattern) {
         int wildcard = pattern.indexOf('*');
         if (wildcard < 0) {
             return pattern;

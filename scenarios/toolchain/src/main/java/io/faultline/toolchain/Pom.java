@@ -52,7 +52,7 @@ final class Pom {
             Set.of("maven-clean-plugin", "maven-surefire-plugin", "maven-failsafe-plugin");
 
     /// Parts of the names of elements that hold the location of sources.
-    private static final List<String> SOURCE_WORDS =
+    private static final List<String> SOURCE_ELEMENT_NAME_PARTS =
             List.of(
                     "source",
                     "input",
@@ -76,7 +76,7 @@ final class Pom {
 
     Pom(Path file) {
         this.directory = file.getParent();
-        this.document = read(file);
+        this.document = parseXml(file);
     }
 
     /// The POM of a project.
@@ -84,7 +84,7 @@ final class Pom {
         return new Pom(directory.resolve(NAME));
     }
 
-    private static Optional<Document> read(Path file) {
+    private static Optional<Document> parseXml(Path file) {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
@@ -103,15 +103,15 @@ final class Pom {
 
     /// The directories of this project and its modules at any depth, except modules in profiles.
     Set<Path> activeModules() {
-        return modules("/project/modules/module | /project/subprojects/subproject");
+        return collectModules("/project/modules/module | /project/subprojects/subproject");
     }
 
     /// The directories of this project and its modules at any depth, in any profile.
     Set<Path> allModules() {
-        return modules("//modules/module | //subprojects/subproject");
+        return collectModules("//modules/module | //subprojects/subproject");
     }
 
-    private Set<Path> modules(String expression) {
+    private Set<Path> collectModules(String expression) {
         var found = new LinkedHashSet<Path>();
         addModules(expression, found);
         return found;
@@ -119,7 +119,7 @@ final class Pom {
 
     private void addModules(String expression, Set<Path> found) {
         if (found.add(directory)) {
-            paths(expression)
+            selectPaths(expression)
                     .map(module -> Files.isRegularFile(module) ? module.getParent() : module)
                     .forEach(module -> in(module).addModules(expression, found));
         }
@@ -128,25 +128,27 @@ final class Pom {
     /// Where Maven looks for the parent before it asks the repository.
     Optional<Path> parentFile() {
         return Stream.concat(
-                        paths("/project/parent/relativePath"),
-                        nodes("/project/parent[not(relativePath)]").stream()
+                        selectPaths("/project/parent/relativePath"),
+                        selectNodes("/project/parent[not(relativePath)]").stream()
                                 .map(_ -> directory.resolve("..").normalize()))
                 .map(parent -> Files.isDirectory(parent) ? parent.resolve(NAME) : parent)
                 .findFirst();
     }
 
     /// The parent, as `group:artifact:version`.
-    Optional<String> parent() {
-        return nodes("/project/parent").stream().map(Pom::coordinates).findFirst();
+    Optional<String> parentCoordinates() {
+        return selectNodes("/project/parent").stream().map(Pom::coordinates).findFirst();
     }
 
     boolean isParentOf(Pom other) {
-        return texts("/project/artifactId").equals(other.texts("/project/parent/artifactId"));
+        return selectTexts("/project/artifactId")
+                .equals(other.selectTexts("/project/parent/artifactId"));
     }
 
     /// The imported BOMs, each as `group:artifact:version`.
     Stream<String> importedBoms() {
-        return nodes("//dependencyManagement/dependencies/dependency[scope='import']").stream()
+        return selectNodes("//dependencyManagement/dependencies/dependency[scope='import']")
+                .stream()
                 .map(Pom::coordinates);
     }
 
@@ -158,9 +160,9 @@ final class Pom {
 
     /// The properties of all profiles, and the project's coordinates.
     List<Map.Entry<String, String>> properties() {
-        var own = nodes("/project/groupId | /project/artifactId | /project/version").stream();
+        var own = selectNodes("/project/groupId | /project/artifactId | /project/version").stream();
         return Stream.concat(
-                        nodes("/project/properties/* | //profile/properties/*").stream()
+                        selectNodes("/project/properties/* | //profile/properties/*").stream()
                                 .map(it -> Map.entry(it.getNodeName(), text(it))),
                         own.map(it -> Map.entry("project." + it.getNodeName(), text(it))))
                 .toList();
@@ -168,15 +170,16 @@ final class Pom {
 
     /// The build directories and class directories of all profiles.
     List<String> outputDirectories() {
-        return texts("(/project | //profile)/build/*[self::directory or self::outputDirectory]");
+        return selectTexts(
+                "(/project | //profile)/build/*[self::directory or self::outputDirectory]");
     }
 
     /// The values that may name an input of the build, in any profile.
-    Stream<Value> values() {
-        return document.stream().flatMap(it -> values(it.getDocumentElement()));
+    Stream<Value> possibleInputValues() {
+        return document.stream().flatMap(it -> possibleInputValues(it.getDocumentElement()));
     }
 
-    private static Stream<Value> values(Node element) {
+    private static Stream<Value> possibleInputValues(Node element) {
         if (ELEMENTS_WITHOUT_INPUTS.contains(element.getNodeName())
                 || PLUGINS_WITHOUT_INPUTS.contains(childText(element, "artifactId"))) {
             return Stream.empty();
@@ -190,13 +193,16 @@ final class Pom {
             var parent = element.getParentNode();
             var names =
                     (parent.getNodeName() + " " + element.getNodeName()).toLowerCase(Locale.ROOT);
-            found.add(new Value(text(element), SOURCE_WORDS.stream().anyMatch(names::contains)));
+            found.add(
+                    new Value(
+                            text(element),
+                            SOURCE_ELEMENT_NAME_PARTS.stream().anyMatch(names::contains)));
             if (parent.getNodeName().equals("includes")) {
                 var base = childText(parent.getParentNode(), "directory");
                 found.add(new Value((base.isEmpty() ? "." : base) + "/" + text(element), false));
             }
         }
-        return Stream.concat(found.stream(), children(element).flatMap(Pom::values));
+        return Stream.concat(found.stream(), children(element).flatMap(Pom::possibleInputValues));
     }
 
     private static Stream<Node> children(Node element) {
@@ -218,26 +224,27 @@ final class Pom {
     }
 
     /// Whether the POM declares a dependency or plugin, in any profile.
-    boolean hasArtifact(String artifact) {
-        return texts("//dependency/artifactId | //plugin/artifactId").contains(artifact);
+    boolean hasDependencyOrPlugin(String artifact) {
+        return selectTexts("//dependency/artifactId | //plugin/artifactId").contains(artifact);
     }
 
     boolean runsYarn() {
-        return texts("//plugin//goal").contains("yarn");
+        return selectTexts("//plugin//goal").contains("yarn");
     }
 
     /// The first profile with a dependency, if the project lacks it without that profile.
-    Optional<String> profileWith(String artifact) {
+    Optional<String> profileAddingDependency(String artifact) {
         var dependency =
                 "dependencies/dependency[artifactId='%s' and not(scope='test')]"
                         .formatted(artifact);
-        return texts("/project[not(%1$s)]/profiles/profile[%1$s]/id".formatted(dependency)).stream()
+        return selectTexts("/project[not(%1$s)]/profiles/profile[%1$s]/id".formatted(dependency))
+                .stream()
                 .findFirst();
     }
 
     /// The Java version that the POM's properties specify.
     Optional<Integer> javaVersion() {
-        return texts(
+        return selectTexts(
                         "/project/properties/*[name()='maven.compiler.release' or"
                                 + " name()='java.version' or name()='jdk.version' or"
                                 + " name()='maven.compiler.target']")
@@ -251,7 +258,7 @@ final class Pom {
     /// The main class that a property or a plugin names. The exec plugin's executions run tools of
     /// the build.
     Optional<String> mainClass() {
-        return texts(
+        return selectTexts(
                         "/project/properties/*[name()='start-class' or name()='exec.mainClass'] |"
                                 + " /project/build/plugins/plugin/configuration//mainClass |"
                                 + " /project/build/plugins/plugin[artifactId!='exec-maven-plugin']"
@@ -261,24 +268,27 @@ final class Pom {
                 .findFirst();
     }
 
-    private Stream<Path> paths(String expression) {
-        return texts(expression).stream()
+    private Stream<Path> selectPaths(String expression) {
+        return selectTexts(expression).stream()
                 .map(path -> path.replace("${project.basedir}", ".").replace("${basedir}", "."))
                 .filter(path -> !path.contains("${"))
                 .map(path -> directory.resolve(path).normalize());
     }
 
-    private List<String> texts(String expression) {
-        return nodes(expression).stream().map(Pom::text).filter(text -> !text.isEmpty()).toList();
+    private List<String> selectTexts(String expression) {
+        return selectNodes(expression).stream()
+                .map(Pom::text)
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
-    private List<Node> nodes(String expression) {
+    private List<Node> selectNodes(String expression) {
         return document.isEmpty()
                 ? List.of()
-                : xpathCache.computeIfAbsent(expression, this::evaluate);
+                : xpathCache.computeIfAbsent(expression, this::evaluateXPath);
     }
 
-    private List<Node> evaluate(String expression) {
+    private List<Node> evaluateXPath(String expression) {
         try {
             var nodes =
                     (NodeList)

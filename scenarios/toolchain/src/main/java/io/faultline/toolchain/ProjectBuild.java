@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
 
     /// With these properties, Quarkus builds a directory of jars, and no container image.
-    static final String QUARKUS_LAYOUT = "-Dquarkus.package.jar.type=fast-jar";
+    static final String QUARKUS_JAR_LAYOUT_PROPERTY = "-Dquarkus.package.jar.type=fast-jar";
 
-    static final String QUARKUS_NO_IMAGE = "-Dquarkus.container-image.build=false";
+    static final String QUARKUS_NO_IMAGE_PROPERTY = "-Dquarkus.container-image.build=false";
 
     /// The result of a build.
     ///
@@ -33,24 +33,24 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     final List<String> arguments;
 
     final BuildEnvironment environment;
-    private final String name;
-    private final String command;
+    private final String toolName;
+    private final String toolCommand;
 
     ProjectBuild(
             Path directory,
             List<String> arguments,
             BuildEnvironment environment,
-            String name,
-            String command) {
+            String toolName,
+            String toolCommand) {
         this.directory = directory;
         this.arguments = arguments;
         this.environment = environment;
-        this.name = name;
-        this.command = command;
+        this.toolName = toolName;
+        this.toolCommand = toolCommand;
     }
 
     static boolean isProject(Path directory) {
-        return isMaven(directory) || GradleBuild.hasScript(directory);
+        return isMaven(directory) || GradleBuild.hasGradleScript(directory);
     }
 
     private static boolean isMaven(Path directory) {
@@ -64,20 +64,22 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
                 : new GradleBuild(directory, arguments, environment);
     }
 
-    String name() {
-        return name;
+    String toolName() {
+        return toolName;
     }
 
     /// The top directory of the multi-module build that the project is part of.
-    abstract Path root();
+    abstract Path rootDirectory();
 
     /// The files that the build reads and writes.
     ///
     /// @param reported the layout that an earlier build reported; empty before the first build
     final BuildLayout layout(BuildLayout reported) {
         return withDeclaredPaths(reported)
-                .with(Role.TOOL, Stream.of(environment.jdkReleaseFile()))
-                .with(Role.INPUT, selfAndAncestors(root()).map(at -> at.resolve("lombok.config")));
+                .withPaths(Role.TOOL, Stream.of(environment.jdkReleaseFile()))
+                .withPaths(
+                        Role.INPUT,
+                        selfAndAncestors(rootDirectory()).map(at -> at.resolve("lombok.config")));
     }
 
     /// Adds what the build files and the tool's settings declare.
@@ -103,7 +105,7 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
         line.addAll(tasks);
         line.addAll(arguments);
         var process =
-                start(
+                startProcess(
                         environment
                                 .processBuilder(line, copy.copiedPath(in))
                                 .redirectOutput(log.toFile()));
@@ -118,17 +120,21 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
                             .filter(it -> !it.isEmpty())
                             .toList();
             var error = firstError(output).or(() -> output.reversed().stream().findFirst());
-            throw failure(error.orElse("exit code " + code), log);
+            throw buildError(error.orElse("exit code " + code), log);
         }
     }
 
-    IllegalArgumentException failure(String error, Path log) {
+    IllegalArgumentException buildError(String error, Path log) {
         return new IllegalArgumentException(
                 "%s cannot build %s: %s; the full output is in %s"
-                        .formatted(name, directory, error.replace(root() + "/", ""), log));
+                        .formatted(
+                                toolName,
+                                directory,
+                                error.replace(rootDirectory() + "/", ""),
+                                log));
     }
 
-    private Process start(ProcessBuilder builder) {
+    private Process startProcess(ProcessBuilder builder) {
         try {
             return builder.start();
         } catch (IOException e) {
@@ -139,14 +145,14 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     private IllegalArgumentException startFailure(IOException cause) {
         return new IllegalArgumentException(
                 "%s cannot be started to build %s; put %s on the PATH, add the wrapper %sw to the project, or use classPath"
-                        .formatted(name, directory, command, command),
+                        .formatted(toolName, directory, toolCommand, toolCommand),
                 cause);
     }
 
     private List<String> launchCommand(ProjectCopy copy) {
         return selfAndAncestors(directory)
-                .takeWhile(at -> at.startsWith(root()))
-                .map(at -> copy.copiedPath(at.resolve(command + "w")))
+                .takeWhile(at -> at.startsWith(rootDirectory()))
+                .map(at -> copy.copiedPath(at.resolve(toolCommand + "w")))
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .map(BuildEnvironment::wrapperCommand)

@@ -24,10 +24,10 @@ record ProjectCopy(Path rootDirectory) implements AutoCloseable {
 
     /// @param top is replaced, if an interrupted build left it behind
     static ProjectCopy create(Path top, BuildLayout layout, BuildInputs inputs) throws IOException {
-        CacheEntry.delete(top);
+        CacheEntry.deleteRecursively(top);
         var copy = new ProjectCopy(Files.createDirectory(top).toRealPath());
         try {
-            copy.fill(layout, inputs);
+            copy.copyInputs(layout, inputs);
             return copy;
         } catch (IOException e) {
             copy.close();
@@ -35,17 +35,17 @@ record ProjectCopy(Path rootDirectory) implements AutoCloseable {
         }
     }
 
-    private void fill(BuildLayout layout, BuildInputs inputs) throws IOException {
+    private void copyInputs(BuildLayout layout, BuildInputs inputs) throws IOException {
         var outputs = Set.copyOf(layout.dedicatedDirectories(Role.OUTPUT));
         var directories = new TreeSet<Path>();
         Stream.of(inputs.directories().stream(), layout.get(Role.PROJECT).stream())
                 .flatMap(all -> all)
-                .filter(path -> !isInstalledPackage(path))
+                .filter(path -> !isInstalledNodePackage(path))
                 .flatMap(ProjectBuild::selfAndAncestors)
                 .forEach(directories::add);
         Stream.concat(inputs.files().stream(), outputs.stream())
-                .filter(path -> !isInstalledPackage(path))
-                .filter(path -> !BuildLayout.isWithin(path.getParent(), outputs))
+                .filter(path -> !isInstalledNodePackage(path))
+                .filter(path -> !BuildLayout.isWithinAny(path.getParent(), outputs))
                 .flatMap(path -> ProjectBuild.selfAndAncestors(path.getParent()))
                 .forEach(directories::add);
         var omitted = new HashSet<>(outputs);
@@ -53,9 +53,9 @@ record ProjectCopy(Path rootDirectory) implements AutoCloseable {
         for (var directory : directories) {
             Files.createDirectories(copiedPath(directory));
             try {
-                for (var entry : Directories.entries(directory)) {
+                for (var entry : Directories.listEntries(directory)) {
                     if (!omitted.contains(entry)) {
-                        add(entry, inputs.files().contains(entry));
+                        copyOrLink(entry, inputs.files().contains(entry));
                     }
                 }
             } catch (AccessDeniedException | NoSuchFileException _) {
@@ -65,11 +65,11 @@ record ProjectCopy(Path rootDirectory) implements AutoCloseable {
     }
 
     /// Node's packages are too many to copy, and find each other by their real paths.
-    private static boolean isInstalledPackage(Path path) {
+    private static boolean isInstalledNodePackage(Path path) {
         return ProjectBuild.selfAndAncestors(path).anyMatch(it -> it.endsWith("node_modules"));
     }
 
-    private void add(Path entry, boolean isInput) throws IOException {
+    private void copyOrLink(Path entry, boolean isInput) throws IOException {
         try {
             if (isInput
                     && !Files.isSymbolicLink(entry)
@@ -102,14 +102,14 @@ record ProjectCopy(Path rootDirectory) implements AutoCloseable {
     /// A layout with more output directories, as the build of this copy reported them.
     BuildLayout withOutputs(BuildLayout layout, Stream<Path> reported) {
         var outputs = reported.toList();
-        return layout.with(
+        return layout.withPaths(
                         Role.OUTPUT,
                         outputs.stream().filter(this::contains).map(this::originalPath))
-                .with(Role.SHARED_OUTPUT, outputs.stream().filter(it -> !contains(it)));
+                .withPaths(Role.SHARED_OUTPUT, outputs.stream().filter(it -> !contains(it)));
     }
 
     @Override
     public void close() throws IOException {
-        CacheEntry.delete(rootDirectory);
+        CacheEntry.deleteRecursively(rootDirectory);
     }
 }

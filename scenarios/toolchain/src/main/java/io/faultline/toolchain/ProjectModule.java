@@ -10,29 +10,32 @@ import java.util.stream.Stream;
 /// A compiled module of a user's Maven or Gradle [Project], with its runtime class path.
 ///
 /// @param directory the directory of the module's build file
-/// @param outputs the directories with the module's own classes and resources
+/// @param outputDirectories the directories with the module's own classes and resources
 /// @param dependencies the rest of the runtime class path, in the build's order
 /// @param mainClasses the candidates for the main class
-/// @param launcher the executable jar, if the module runs only after its framework has packaged it
+/// @param launcherJar the executable jar, if the module runs only after its framework has packaged
+///   it
 public record ProjectModule(
         Path directory,
-        List<Path> outputs,
+        List<Path> outputDirectories,
         List<Path> dependencies,
         List<String> mainClasses,
-        Optional<Path> launcher) {
+        Optional<Path> launcherJar) {
 
     public ProjectModule {
-        outputs = List.copyOf(outputs);
+        outputDirectories = List.copyOf(outputDirectories);
         dependencies = List.copyOf(dependencies);
         mainClasses = List.copyOf(mainClasses);
     }
 
     /// Its runtime class path, in java's syntax.
     public String classPath() {
-        return launcher.map(Path::toString)
+        return launcherJar
+                .map(Path::toString)
                 .orElseGet(() ->
                         joinClassPath(
-                                Stream.concat(outputs.stream(), dependencies.stream()).toList()));
+                                Stream.concat(outputDirectories.stream(), dependencies.stream())
+                                        .toList()));
     }
 
     static String joinClassPath(List<Path> places) {

@@ -24,12 +24,12 @@ public final class ProjectModules {
     /// again for each of its runs.
     ///
     /// @throws IllegalArgumentException if the build fails, or there is no such module
-    public ProjectModule module() {
+    public ProjectModule moduleToRun() {
         var real = realDirectory();
         var known = CHECKED_BUILDS.get(project.in(real));
         return known != null && known.classPathsExist()
-                ? choose(real, known.modules())
-                : module(BuildEnvironment.current(), _ -> {});
+                ? chooseModuleToRun(real, known.modules())
+                : moduleToRun(BuildEnvironment.current(), _ -> {});
     }
 
     /// The module to run: the project itself, or its only submodule with a main class. The project
@@ -37,19 +37,20 @@ public final class ProjectModules {
     ///
     /// @param progress receives a message before the build tool starts
     /// @throws IllegalArgumentException if the build fails, or there is no such module
-    public ProjectModule module(BuildEnvironment environment, Consumer<String> progress) {
-        return choose(realDirectory(), modules(environment, progress));
+    public ProjectModule moduleToRun(BuildEnvironment environment, Consumer<String> progress) {
+        return chooseModuleToRun(realDirectory(), buildModules(environment, progress));
     }
 
     /// All modules in and below the directory. The project is built if its inputs have changed.
     ///
     /// @throws IllegalArgumentException if the build fails
-    List<ProjectModule> modules(BuildEnvironment given, Consumer<String> progress) {
+    List<ProjectModule> buildModules(BuildEnvironment given, Consumer<String> progress) {
         var real = realDirectory();
         var environment =
                 project.jdk()
                         .map(version ->
-                                given.withJdk(new BuildJdks(given, progress).require(version)))
+                                given.withJdk(
+                                        new BuildJdks(given, progress).findOrInstall(version)))
                         .orElse(given);
         boolean isForced =
                 BuildCache.isRebuildForced(environment)
@@ -78,7 +79,7 @@ public final class ProjectModules {
         }
     }
 
-    private static ProjectModule choose(Path root, List<ProjectModule> modules) {
+    private static ProjectModule chooseModuleToRun(Path root, List<ProjectModule> modules) {
         var runnable = modules.stream().filter(it -> !it.mainClasses().isEmpty()).toList();
         var candidates = runnable.isEmpty() ? modules : runnable;
         if (candidates.isEmpty()) {

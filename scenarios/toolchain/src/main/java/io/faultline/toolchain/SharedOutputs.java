@@ -28,19 +28,19 @@ final class SharedOutputs implements AutoCloseable {
                 Stream.concat(
                                 environment.homeDirectories(),
                                 Stream.of(
-                                        UserCache.folder(),
+                                        UserCache.cacheDirectory(),
                                         Path.of(System.getProperty("java.io.tmpdir"))))
                         .toList();
         var outputs = new SharedOutputs();
         for (var output : layout.dedicatedDirectories(Role.SHARED_OUTPUT)) {
             if (needed.stream().noneMatch(it -> it.startsWith(output))) {
-                outputs.move(output);
+                outputs.moveAside(output);
             }
         }
         return outputs;
     }
 
-    private void move(Path output) throws IOException {
+    private void moveAside(Path output) throws IOException {
         if (Files.exists(backupPath(output), LinkOption.NOFOLLOW_LINKS)) {
             close();
             throw new IllegalArgumentException(
@@ -70,7 +70,7 @@ final class SharedOutputs implements AutoCloseable {
     public void close() throws IOException {
         while (!movedDirectories.isEmpty()) {
             var output = movedDirectories.removeLast();
-            CacheEntry.delete(output);
+            CacheEntry.deleteRecursively(output);
             Files.move(backupPath(output), output);
         }
     }

@@ -27,10 +27,10 @@ import javax.tools.ToolProvider;
 /// @param dependencies further jars and directories
 public record SourceFile(Path file, List<Path> dependencies) {
 
-    public static final String SUFFIX = ".java";
+    public static final String JAVA_SUFFIX = ".java";
 
     /// Matches a package declaration.
-    private static final Pattern PACKAGE =
+    private static final Pattern PACKAGE_DECLARATION =
             Pattern.compile("^\\s*package\\s+([\\w.]+)\\s*;", Pattern.MULTILINE);
 
     private static final String CLASS_SUFFIX = ".class";
@@ -39,8 +39,8 @@ public record SourceFile(Path file, List<Path> dependencies) {
     /// The result of compilation.
     ///
     /// @param main the fully qualified name of the main class
-    /// @param classes the directory of the compiled classes
-    public record Compiled(String main, Path classes) {}
+    /// @param classesDirectory the directory of the compiled classes
+    public record Compiled(String main, Path classesDirectory) {}
 
     /// Compiles the file, unless the result is cached.
     ///
@@ -48,7 +48,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
     public Compiled compile() {
         try {
             var root = sourceRoot();
-            var sources = sources(root);
+            var sources = findSourceFiles(root);
             var places =
                     Stream.concat(
                                     Stream.of(BundledClasses.clientClassPath()),
@@ -77,16 +77,16 @@ public record SourceFile(Path file, List<Path> dependencies) {
 
     /// The source files that the compiler used.
     public List<Path> usedSources() {
-        var classes = compile().classes();
+        var classes = compile().classesDirectory();
         try {
             var names = new HashSet<String>(); // looked up, never iterated
-            for (var compiled : Directories.files(classes)) {
+            for (var compiled : Directories.listFilesRecursively(classes)) {
                 ClassFile.of()
                         .parse(compiled)
                         .findAttribute(Attributes.sourceFile())
                         .ifPresent(source -> names.add(source.sourceFile().stringValue()));
             }
-            return sources(sourceRoot()).stream()
+            return findSourceFiles(sourceRoot()).stream()
                     .filter(source -> names.contains(source.getFileName().toString()))
                     .toList();
         } catch (IOException e) {
@@ -100,7 +100,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
             throw new IllegalArgumentException("there is no file '" + file + "'");
         }
         var folder = file.toAbsolutePath().getParent();
-        var said = PACKAGE.matcher(Files.readString(file));
+        var said = PACKAGE_DECLARATION.matcher(Files.readString(file));
         var below = said.find() ? said.group(1).split("\\.") : new String[0];
         var root = folder;
         for (int i = below.length; --i >= 0; root = root.getParent()) {
@@ -111,10 +111,16 @@ public record SourceFile(Path file, List<Path> dependencies) {
         return root;
     }
 
-    private List<Path> sources(Path root) throws IOException {
+    private List<Path> findSourceFiles(Path root) throws IOException {
         try (var beside = Files.list(file.getParent())) {
-            var files = root.equals(file.getParent()) ? beside.toList() : Directories.files(root);
-            return files.stream().filter(it -> it.toString().endsWith(SUFFIX)).sorted().toList();
+            var files =
+                    root.equals(file.getParent())
+                            ? beside.toList()
+                            : Directories.listFilesRecursively(root);
+            return files.stream()
+                    .filter(it -> it.toString().endsWith(JAVA_SUFFIX))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -122,7 +128,9 @@ public record SourceFile(Path file, List<Path> dependencies) {
     private static List<Path> dependencyFiles(List<Path> places) {
         return places.stream()
                 .flatMap(it ->
-                        Files.isDirectory(it) ? Directories.files(it).stream() : Stream.of(it))
+                        Files.isDirectory(it)
+                                ? Directories.listFilesRecursively(it).stream()
+                                : Stream.of(it))
                 .toList();
     }
 
@@ -173,7 +181,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
 
     /// The fully qualified name of the class that is named after the file.
     private String main(Path classes) throws IOException {
-        var name = file.getFileName().toString().replace(SUFFIX, CLASS_SUFFIX);
+        var name = file.getFileName().toString().replace(JAVA_SUFFIX, CLASS_SUFFIX);
         try (var all = Files.walk(classes)) {
             return all.filter(it -> it.endsWith(name))
                     .findFirst()

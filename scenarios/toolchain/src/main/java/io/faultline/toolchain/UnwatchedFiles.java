@@ -50,14 +50,14 @@ public record UnwatchedFiles(String buildFileText) {
         if (ProjectBuild.isProject(directory) && !name.startsWith(".")) {
             return false;
         }
-        return hasResults(directory) && !directory.getParent().endsWith("src/main")
+        return isResultsDirectory(directory) && !directory.getParent().endsWith("src/main")
                 || !isSource
                         && (name.startsWith(".") && !name.equals(".mvn")
                                 || name.equals("out")
                                 || BuildTool.isOutputDirectory(directory));
     }
 
-    public static boolean hasResults(Path directory) {
+    public static boolean isResultsDirectory(Path directory) {
         return RESULT_FILE_SETS.stream()
                 .anyMatch(files -> files.stream().map(directory::resolve).allMatch(Files::exists));
     }
@@ -81,10 +81,10 @@ public record UnwatchedFiles(String buildFileText) {
 
     public static boolean isScenario(Path file) {
         return Stream.of(".yaml", ".yml", ".json").anyMatch(file.toString()::endsWith)
-                && IS_SCENARIO_CACHE.get(file, List.of(file), () -> declaresScenario(file));
+                && IS_SCENARIO_CACHE.get(file, List.of(file), () -> hasScenarioContent(file));
     }
 
-    private static boolean declaresScenario(Path file) {
+    private static boolean hasScenarioContent(Path file) {
         try {
             var text =
                     Files.size(file) > FileFingerprint.MAX_READ_BYTES ? "" : Files.readString(file);

@@ -22,24 +22,25 @@ public final class UserCache {
     private static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS =
             PosixFilePermissions.fromString("rwx------");
 
-    private static Path folder;
+    private static Path cacheDirectory;
 
     private UserCache() {}
 
-    public static synchronized Path folder() {
-        if (folder == null || !Files.isDirectory(folder)) {
-            folder =
-                    choose(
+    public static synchronized Path cacheDirectory() {
+        if (cacheDirectory == null || !Files.isDirectory(cacheDirectory)) {
+            cacheDirectory =
+                    chooseDirectory(
                             System.getenv(),
                             System.getProperty("user.home"),
                             Path.of(System.getProperty("java.io.tmpdir")));
         }
-        return folder;
+        return cacheDirectory;
     }
 
     /// The first writable directory among: the XDG cache, the cache in `$HOME`, the cache in the
     /// account's home, and a private temporary directory.
-    static Path choose(Map<String, String> environment, String accountHome, Path temporary) {
+    static Path chooseDirectory(
+            Map<String, String> environment, String accountHome, Path temporary) {
         return writableDirectory(environment.getOrDefault("XDG_CACHE_HOME", ""), "faultline")
                 .or(() ->
                         writableDirectory(environment.getOrDefault("HOME", ""), ".cache/faultline"))
@@ -65,9 +66,9 @@ public final class UserCache {
     private static Path privateDirectoryIn(Path temporary) {
         try {
             if (FileSystems.getDefault().supportedFileAttributeViews().contains("unix")) {
-                var uid = uid(temporary);
+                var uid = currentUid(temporary);
                 var named = temporary.resolve("faultline-cache-" + uid);
-                if (isPrivate(named, uid)) {
+                if (isPrivateToUser(named, uid)) {
                     return named;
                 }
             }
@@ -82,7 +83,7 @@ public final class UserCache {
     }
 
     /// Reads the user ID from a new file, which works even without an account, as in a container.
-    private static Object uid(Path temporary) throws IOException {
+    private static Object currentUid(Path temporary) throws IOException {
         var file = Files.createTempFile(temporary, "faultline-", "");
         try {
             return Files.getAttribute(file, "unix:uid");
@@ -91,7 +92,7 @@ public final class UserCache {
         }
     }
 
-    private static boolean isPrivate(Path directory, Object uid) throws IOException {
+    private static boolean isPrivateToUser(Path directory, Object uid) throws IOException {
         try {
             Files.createDirectory(
                     directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY_PERMISSIONS));

@@ -17,7 +17,7 @@ import java.util.List;
 /// it copies resources to the output directory, and removes nothing from there.
 class BuildCacheTest {
 
-    private static final String WRAPPER =
+    private static final String FAKE_MAVEN_WRAPPER =
             """
             output=%s
             for word; do case $word in -Dmdep.outputFile=*) report=${word#*=} ;; esac; done
@@ -36,37 +36,39 @@ class BuildCacheTest {
     @BeforeEach
     void create(@TempDir Path temporary) throws IOException {
         project = new ProjectFiles(temporary);
-        project.write("pom.xml", ProjectFiles.pom(""));
+        project.write("pom.xml", ProjectFiles.pomXml(""));
         project.write(RESOURCE, "safe");
         runAfterCopying("");
     }
 
     private void runAfterCopying(String command) throws IOException {
-        project.write("mvnw", WRAPPER.formatted("$PWD/target", command));
+        project.write("mvnw", FAKE_MAVEN_WRAPPER.formatted("$PWD/target", command));
     }
 
     private void assertBuildIgnoresLeftover(String output) throws IOException {
-        project.write("mvnw", WRAPPER.formatted("$(realpath -ms %s)".formatted(output), ""));
+        project.write(
+                "mvnw", FAKE_MAVEN_WRAPPER.formatted("$(realpath -ms %s)".formatted(output), ""));
         project.write(output + "/classes/leftover", "mine");
-        assertThat(project.resource("leftover")).isNull();
-        assertThat(project.resource("mode")).isEqualTo("safe");
+        assertThat(project.buildAndReadResource("leftover")).isNull();
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("safe");
         assertThat(project.path(output + "/classes/leftover")).hasContent("mine");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"target", "out/maven"})
-    void leftoversAreNeitherCachedNorTouched(String output) throws IOException {
+    void staleBuildOutputsAreNeitherCachedNorModified(String output) throws IOException {
         project.write(
                 "pom.xml",
-                ProjectFiles.pom("<build><directory>" + output + "</directory></build>"));
+                ProjectFiles.pomXml("<build><directory>" + output + "</directory></build>"));
         assertBuildIgnoresLeftover(output);
         assertThat(project.buildMessages).hasSize(1);
-        assertThat(Directories.files(project.path(output))).hasSize(1);
+        assertThat(Directories.listFilesRecursively(project.path(output))).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"../built", "/absolute"})
-    void anOutputThatOnlyTheToolKnowsCausesASecondBuild(String name) throws IOException {
+    void anOutputDirectoryDiscoveredDuringTheBuildCausesASecondBuild(String name)
+            throws IOException {
         assertBuildIgnoresLeftover(
                 name.startsWith("/") ? project.path(".." + name).toString() : name);
         assertThat(project.buildMessages).hasSize(2);
@@ -74,38 +76,38 @@ class BuildCacheTest {
 
     @Test
     void aRenamedResourceHasOnlyItsNewName() throws IOException {
-        project.module();
+        project.buildModule();
         project.delete(RESOURCE);
         project.write(RESOURCE + "2", "safe");
-        assertThat(project.resource("mode")).isNull();
-        assertThat(project.resource("mode2")).isEqualTo("safe");
+        assertThat(project.buildAndReadResource("mode")).isNull();
+        assertThat(project.buildAndReadResource("mode2")).isEqualTo("safe");
         assertThat(project.buildMessages).hasSize(2);
     }
 
     @Test
     void aBuildThatWritesAmongItsSourcesChangesNothingAndRunsOnce() throws IOException {
         runAfterCopying("echo $$ >src/main/resources/stamp");
-        project.module();
-        project.module();
+        project.buildModule();
+        project.buildModule();
         assertThat(project.buildMessages).hasSize(1);
         assertThat(project.path("src/main/resources/stamp")).doesNotExist();
     }
 
     @Test
-    void anEditDuringTheBuildCausesAnotherOne() throws IOException {
+    void anEditDuringTheBuildCausesARebuild() throws IOException {
         runAfterCopying("printf faster >" + project.path(RESOURCE));
-        assertThat(project.resource("mode")).isEqualTo("faster");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("faster");
         assertThat(project.buildMessages).hasSize(2);
     }
 
     @Test
     void aReinstalledDependencyCausesABuild() throws IOException {
-        project.variables.put("SHOP_JAR", project.path("../lib.jar").toString());
+        project.environmentVariables.put("SHOP_JAR", project.path("../lib.jar").toString());
         project.write("../lib.jar", "1");
-        project.module();
-        project.module();
+        project.buildModule();
+        project.buildModule();
         project.write("../lib.jar", "22");
-        project.module();
+        project.buildModule();
         assertThat(project.buildMessages).hasSize(2);
     }
 
@@ -116,15 +118,15 @@ class BuildCacheTest {
                         ProjectBuild.of(project.directory, List.of(), project.environment()),
                         _ -> {});
         cache.currentSnapshot(false);
-        project.variables.put("FAULTLINE_REBUILD", "true");
-        project.module();
+        project.environmentVariables.put("FAULTLINE_REBUILD", "true");
+        project.buildModule();
         assertThat(project.buildMessages).hasSize(1);
-        project.module();
+        project.buildModule();
         assertThat(project.buildMessages).as("once per command").hasSize(1);
 
-        project.variables.put("FAULTLINE_REBUILD", "always");
+        project.environmentVariables.put("FAULTLINE_REBUILD", "always");
         assertThatIllegalArgumentException()
-                .isThrownBy(project::module)
+                .isThrownBy(project::buildModule)
                 .withMessage("FAULTLINE_REBUILD must be true or false; got 'always'");
     }
 }

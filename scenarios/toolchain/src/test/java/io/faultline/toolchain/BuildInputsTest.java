@@ -39,12 +39,12 @@ class BuildInputsTest {
     @BeforeEach
     void create(@TempDir Path temporary) throws IOException {
         project = new ProjectFiles(temporary);
-        project.variables.put("HOME", project.path("../../home").toString());
-        project.variables.remove("GRADLE_USER_HOME");
+        project.environmentVariables.put("HOME", project.path("../../home").toString());
+        project.environmentVariables.remove("GRADLE_USER_HOME");
     }
 
     private void writeMavenProject() throws IOException {
-        project.write("pom.xml", ProjectFiles.pom(POM));
+        project.write("pom.xml", ProjectFiles.pomXml(POM));
         project.write(
                 "../parent/pom.xml",
                 "<project><artifactId>parent</artifactId>"
@@ -59,32 +59,32 @@ class BuildInputsTest {
 
     /// Each file is created, changed and deleted.
     private void assertWatches(String... files) throws IOException {
-        var initial = project.digest();
+        var initial = project.inputDigest();
         for (var file : files) {
             project.write(file, "1");
-            var created = project.digest();
+            var created = project.inputDigest();
             project.write(file, "22");
-            assertThat(List.of(initial, created, project.digest()))
+            assertThat(List.of(initial, created, project.inputDigest()))
                     .as(file)
                     .doesNotHaveDuplicates();
             project.delete(file);
-            initial = project.digest();
+            initial = project.inputDigest();
             assertThat(initial).as(file).isNotEqualTo(created);
         }
     }
 
     private void assertIgnores(String... files) throws IOException {
-        var initial = project.digest();
+        var initial = project.inputDigest();
         for (var file : files) {
             project.write(file, "apiVersion: faultline/v2\nname: shop\n");
-            assertThat(project.digest()).as(file).isEqualTo(initial);
+            assertThat(project.inputDigest()).as(file).isEqualTo(initial);
         }
     }
 
     private boolean watchesVariable(String name) {
-        var initial = project.digest();
-        project.variables.put(name, project.path("../other").toString());
-        return !project.digest().equals(initial);
+        var initial = project.inputDigest();
+        project.environmentVariables.put(name, project.path("../other").toString());
+        return !project.inputDigest().equals(initial);
     }
 
     @Test
@@ -109,15 +109,15 @@ class BuildInputsTest {
                 "../extra/b.sql",
                 "../NOTICE",
                 "../switch");
-        var initial = project.digest();
+        var initial = project.inputDigest();
         project.write("../parent/pom.xml", "<project/>");
-        assertThat(project.digest()).isNotEqualTo(initial);
+        assertThat(project.inputDigest()).isNotEqualTo(initial);
     }
 
     @Test
     void mavenSettingsAreBuildInputs() throws IOException {
         writeMavenProject();
-        project.variables.put("MAVEN_ARGS", "-s ../team.xml -Dextra=../given");
+        project.environmentVariables.put("MAVEN_ARGS", "-s ../team.xml -Dextra=../given");
         assertWatches(
                 "../../home/.m2/settings.xml",
                 "../team.xml",
@@ -156,7 +156,7 @@ class BuildInputsTest {
     @Test
     void theJdkIsABuildInput() throws IOException {
         writeMavenProject();
-        project.variables.put("JAVA_HOME", project.path("../jdk").toString());
+        project.environmentVariables.put("JAVA_HOME", project.path("../jdk").toString());
         assertWatches("../jdk/release");
     }
 

@@ -18,7 +18,7 @@ class BuildSettingsTest {
 
     @TempDir private Path temporary;
 
-    private Path jdk(String name, String version) throws IOException {
+    private Path createFakeJdk(String name, String version) throws IOException {
         var home = temporary.resolve(name);
         var compiler =
                 Files.createFile(Files.createDirectories(home.resolve("bin")).resolve("javac"));
@@ -30,7 +30,7 @@ class BuildSettingsTest {
     /// A project whose wrapper fails with its JDK and its last argument as the error.
     private ProjectFiles echoingProject() throws IOException {
         var project = new ProjectFiles(temporary);
-        project.write("pom.xml", ProjectFiles.pom(""));
+        project.write("pom.xml", ProjectFiles.pomXml(""));
         project.write("mvnw", "for last; do :; done; echo \"[ERROR] $JAVA_HOME $last\"; exit 1");
         return project;
     }
@@ -38,14 +38,15 @@ class BuildSettingsTest {
     @Test
     void theBuildGetsItsArgumentsAndTheJdkOfItsVersion() throws IOException {
         var files = echoingProject();
-        jdk(".sdkman/candidates/java/12", "12.0.2");
-        var wanted = jdk(".sdkman/candidates/java/13", "13.0.1");
-        files.variables.put("HOME", "" + temporary);
+        createFakeJdk(".sdkman/candidates/java/12", "12.0.2");
+        var wanted = createFakeJdk(".sdkman/candidates/java/13", "13.0.1");
+        files.environmentVariables.put("HOME", "" + temporary);
         var project =
                 new Project("" + files.directory, Optional.of(List.of("-Pprod")), Optional.of(13));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ProjectModules(project).module(files.environment(), _ -> {}))
+                .isThrownBy(
+                        () -> new ProjectModules(project).moduleToRun(files.environment(), _ -> {}))
                 .withMessageContaining(wanted + " -Pprod;");
     }
 
@@ -54,13 +55,13 @@ class BuildSettingsTest {
         var jdks = new BuildJdks(new BuildEnvironment(Map.of()), _ -> {});
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> jdks.require(99))
+                .isThrownBy(() -> jdks.findOrInstall(99))
                 .withMessageContainingAll("JDK 99", "JAVA_HOME_99");
     }
 
     @Test
     void aVersionedJavaHomeVariableLocatesAJdkInAnyDirectory() throws IOException {
-        var home = jdk("old", "1.8.0_452");
+        var home = createFakeJdk("old", "1.8.0_452");
 
         assertThat(
                         new BuildJdks(
@@ -76,7 +77,7 @@ class BuildSettingsTest {
         files.write("mvnw", "echo \"[ERROR] $*\"; exit 1");
         files.write(
                 "pom.xml",
-                ProjectFiles.pom(
+                ProjectFiles.pomXml(
                         """
                         <profiles><profile><id>prod</id>
                           <dependencies><dependency><artifactId>postgresql</artifactId></dependency></dependencies>
@@ -85,7 +86,7 @@ class BuildSettingsTest {
                         """));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> FirstBuild.of(files.directory, _ -> {}))
+                .isThrownBy(() -> FirstBuild.run(files.directory, _ -> {}))
                 .withMessageContaining("-Pprod -Dskip.installnodenpm -Dskip.npm");
     }
 

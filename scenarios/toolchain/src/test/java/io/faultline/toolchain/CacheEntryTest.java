@@ -18,13 +18,13 @@ class CacheEntryTest {
 
     @TempDir private Path cache;
 
-    private final AtomicInteger builds = new AtomicInteger();
+    private final AtomicInteger buildCount = new AtomicInteger();
 
-    private Path jar() {
+    private Path getOrBuildJar() {
         try {
             return new CacheEntry(cache.resolve("entry"))
                     .get(to -> {
-                        builds.incrementAndGet();
+                        buildCount.incrementAndGet();
                         Files.writeString(to.resolve("classes.jar"), "intact");
                     })
                     .resolve("classes.jar");
@@ -35,28 +35,28 @@ class CacheEntryTest {
 
     @Test
     void anEntryIsBuiltOnceHoweverManyThreadsAskForIt() {
-        assertThat(IntStream.range(0, 16).parallel().mapToObj(_ -> jar()))
+        assertThat(IntStream.range(0, 16).parallel().mapToObj(_ -> getOrBuildJar()))
                 .allSatisfy(jar -> assertThat(jar).hasContent("intact"));
-        assertThat(builds).hasValue(1);
+        assertThat(buildCount).hasValue(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "int", "intacT"})
     void aDamagedFileIsRebuilt(String left) throws IOException {
-        Files.writeString(jar(), left);
-        assertThat(jar()).hasContent("intact");
+        Files.writeString(getOrBuildJar(), left);
+        assertThat(getOrBuildJar()).hasContent("intact");
     }
 
     @Test
     void aDeletedFileIsRebuilt() throws IOException {
-        Files.delete(jar());
-        assertThat(jar()).hasContent("intact");
+        Files.delete(getOrBuildJar());
+        assertThat(getOrBuildJar()).hasContent("intact");
     }
 
     @Test
     void aBuildThatWasInterruptedIsRepeated() throws IOException {
         Files.writeString(
                 Files.createDirectory(cache.resolve("entry")).resolve("classes.jar"), "in");
-        assertThat(jar()).hasContent("intact");
+        assertThat(getOrBuildJar()).hasContent("intact");
     }
 }

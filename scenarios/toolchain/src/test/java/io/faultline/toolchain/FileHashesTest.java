@@ -28,50 +28,54 @@ class FileHashesTest {
 
     @TempDir private Path directory;
 
-    private Path cache() {
+    private Path cacheFile() {
         return directory.resolve("hashes");
     }
 
-    private Path file(String text) throws IOException {
+    private Path writeFile(String text) throws IOException {
         return Files.writeString(directory.resolve("file"), text);
     }
 
     @Test
     void anotherProcessFindsTheHashInTheCache() throws IOException {
-        var file = file("abc");
+        var file = writeFile("abc");
 
-        assertThat(new FileHashes(cache(), FUTURE_CLOCK).hash(file)).isEqualTo(SHA256_OF_ABC);
-        assertThat(new FileHashes(cache(), FUTURE_CLOCK).hash(file)).isEqualTo(SHA256_OF_ABC);
-        assertThat(Files.readAllLines(cache())).hasSize(1);
+        assertThat(new FileHashes(cacheFile(), FUTURE_CLOCK).cachedOrComputedHash(file))
+                .isEqualTo(SHA256_OF_ABC);
+        assertThat(new FileHashes(cacheFile(), FUTURE_CLOCK).cachedOrComputedHash(file))
+                .isEqualTo(SHA256_OF_ABC);
+        assertThat(Files.readAllLines(cacheFile())).hasSize(1);
     }
 
     @Test
     void aFileThatHasJustChangedIsNotCached() throws IOException {
-        var file = file("abc");
+        var file = writeFile("abc");
         var justNow = Clock.fixed(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
 
-        assertThat(new FileHashes(cache(), justNow).hash(file)).isEqualTo(SHA256_OF_ABC);
-        assertThat(cache()).doesNotExist();
+        assertThat(new FileHashes(cacheFile(), justNow).cachedOrComputedHash(file))
+                .isEqualTo(SHA256_OF_ABC);
+        assertThat(cacheFile()).doesNotExist();
     }
 
     @Test
     void aReplacementWithTheSameSizeAndTimeIsHashedAgain() throws IOException {
-        var hashes = new FileHashes(cache(), FUTURE_CLOCK);
-        var file = file("xyz");
-        hashes.hash(file);
+        var hashes = new FileHashes(cacheFile(), FUTURE_CLOCK);
+        var file = writeFile("xyz");
+        hashes.cachedOrComputedHash(file);
         var other = Files.writeString(directory.resolve("other"), "abc");
         Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
         Files.move(other, file, StandardCopyOption.REPLACE_EXISTING);
 
-        assertThat(hashes.hash(file)).isEqualTo(SHA256_OF_ABC);
+        assertThat(hashes.cachedOrComputedHash(file)).isEqualTo(SHA256_OF_ABC);
     }
 
     @Test
-    void aDamagedLineIsIgnored() throws IOException {
-        var file = file("abc");
-        new FileHashes(cache(), FUTURE_CLOCK).hash(file);
-        Files.writeString(cache(), Files.readString(cache()).replace(" ba78", " 0000"));
+    void aDamagedCacheLineIsIgnored() throws IOException {
+        var file = writeFile("abc");
+        new FileHashes(cacheFile(), FUTURE_CLOCK).cachedOrComputedHash(file);
+        Files.writeString(cacheFile(), Files.readString(cacheFile()).replace(" ba78", " 0000"));
 
-        assertThat(new FileHashes(cache(), FUTURE_CLOCK).hash(file)).isEqualTo(SHA256_OF_ABC);
+        assertThat(new FileHashes(cacheFile(), FUTURE_CLOCK).cachedOrComputedHash(file))
+                .isEqualTo(SHA256_OF_ABC);
     }
 }

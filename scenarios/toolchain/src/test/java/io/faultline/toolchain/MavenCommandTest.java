@@ -17,7 +17,7 @@ class MavenCommandTest {
     @TempDir private Path directory;
 
     @Test
-    void theInstalledMavenComesBeforeAWrapperAboveAGivenDirectory() throws IOException {
+    void theInstalledMavenIsPreferredToAWrapperInAParentDirectory() throws IOException {
         var below = Files.createDirectory(directory.resolve("sim"));
         var environment =
                 new BuildEnvironment(Map.of("PATH", directory.toString()), List.of(below));

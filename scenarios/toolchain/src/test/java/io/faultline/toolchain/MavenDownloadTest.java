@@ -57,7 +57,7 @@ class MavenDownloadTest {
     @AfterEach
     void stopMirror() throws IOException {
         mirror.stop(0);
-        CacheEntry.delete(download.cacheEntry().directory());
+        CacheEntry.deleteRecursively(download.cacheEntry().directory());
     }
 
     private BuildEnvironment environment(String userInfo, String path) {
@@ -74,9 +74,10 @@ class MavenDownloadTest {
 
     @Test
     void mavenIsDownloadedOnceWithTheCredentialsOfTheMirror() throws IOException {
-        var command = download.command(environment("", "/maven2/"));
+        var command = download.installAndCreateCommand(environment("", "/maven2/"));
 
-        assertThat(download.command(environment("", "/maven2/"))).isEqualTo(command);
+        assertThat(download.installAndCreateCommand(environment("", "/maven2/")))
+                .isEqualTo(command);
         assertThat(command.directory().resolve("bin/m2.conf")).isRegularFile();
         assertThat(requests).containsExactly("Basic YW5uOnNlY3JldA==");
     }
@@ -85,14 +86,15 @@ class MavenDownloadTest {
     void anArchiveWithTheWrongChecksumIsNotUnpacked() {
         zip[zip.length / 2]++;
 
-        assertThatThrownBy(() -> download.command(environment("", "/maven2")))
+        assertThatThrownBy(() -> download.installAndCreateCommand(environment("", "/maven2")))
                 .hasMessageContaining("instead of " + download.sha256());
         assertThat(download.cacheEntry().directory()).isEmptyDirectory();
     }
 
     @Test
     void aFailureNamesTheMirrorWithoutItsPassword() {
-        assertThatThrownBy(() -> download.command(environment("ann:secret@", "/other")))
+        assertThatThrownBy(() ->
+                        download.installAndCreateCommand(environment("ann:secret@", "/other")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("http://localhost:", "status 404", "put mvn on the PATH")
                 .hasMessageNotContaining("secret");
@@ -109,8 +111,8 @@ class MavenDownloadTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void thePinnedReleaseRunsWithoutAPath() throws IOException {
-        var maven = MavenDownload.PINNED.command(BuildEnvironment.current());
+    void thePinnedReleaseRunsWithoutAPathVariable() throws IOException {
+        var maven = MavenDownload.PINNED.installAndCreateCommand(BuildEnvironment.current());
         var words = Stream.concat(maven.words().stream(), Stream.of("--version")).toList();
 
         var process =

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class ProjectFiles {
 
     final Path directory;
-    final Map<String, String> variables = new HashMap<>(System.getenv());
+    final Map<String, String> environmentVariables = new HashMap<>(System.getenv());
 
     /// One sentence for each build.
     final List<String> buildMessages = new ArrayList<>();
@@ -22,7 +22,7 @@ final class ProjectFiles {
     /// @param temporary gets the project as `work/shop`
     ProjectFiles(Path temporary) throws IOException {
         directory = Files.createDirectories(temporary.toRealPath().resolve("work/shop"));
-        variables.remove("FAULTLINE_REBUILD");
+        environmentVariables.remove("FAULTLINE_REBUILD");
     }
 
     Path path(String file) {
@@ -35,10 +35,10 @@ final class ProjectFiles {
     }
 
     void delete(String file) throws IOException {
-        CacheEntry.delete(path(file));
+        CacheEntry.deleteRecursively(path(file));
     }
 
-    static String pom(String content) {
+    static String pomXml(String content) {
         return """
         <project><modelVersion>4.0.0</modelVersion>
           <groupId>example</groupId><artifactId>shop</artifactId><version>1</version>%s
@@ -48,24 +48,24 @@ final class ProjectFiles {
     }
 
     BuildEnvironment environment() {
-        return new BuildEnvironment(Map.copyOf(variables));
+        return new BuildEnvironment(Map.copyOf(environmentVariables));
     }
 
     /// The digest of the inputs, without running a build.
-    String digest() {
+    String inputDigest() {
         var layout = ProjectBuild.of(directory, List.of(), environment()).layout(BuildLayout.EMPTY);
         return new BuildInputs(layout, environment()).digest();
     }
 
-    ProjectModule module() {
+    ProjectModule buildModule() {
         return new ProjectModules(
                         new Project(directory.toString(), Optional.empty(), Optional.empty()))
-                .module(environment(), buildMessages::add);
+                .moduleToRun(environment(), buildMessages::add);
     }
 
     /// The text of a file on the class path after a build; null if there is none.
-    String resource(String name) {
-        for (var place : ProjectModule.splitClassPath(module().classPath())) {
+    String buildAndReadResource(String name) {
+        for (var place : ProjectModule.splitClassPath(buildModule().classPath())) {
             try {
                 if (Files.exists(place.resolve(name))) {
                     return Files.readString(place.resolve(name));

@@ -40,7 +40,8 @@ class SourceFileTest {
                 """);
         var compiled = source("Client.java").compile();
         assertThat(compiled.main()).isEqualTo("Client");
-        assertThat(MainClasses.candidates(List.of(compiled.classes()))).containsExactly("Client");
+        assertThat(MainClasses.findCandidates(List.of(compiled.classesDirectory())))
+                .containsExactly("Client");
         assertThat(source("Client.java").compile()).isEqualTo(compiled);
 
         write("Client.java", "class Client { int x = y; }");
@@ -74,7 +75,7 @@ class SourceFileTest {
     @Test
     void aSourceFileIsRecompiledWhenItsClassPathChanges() throws IOException {
         write("Other.java", "public class Other {}");
-        var needed = source("Other.java").compile().classes();
+        var needed = source("Other.java").compile().classesDirectory();
         var one = Files.createDirectories(folder.resolve("client")).resolve("Client.java");
         Files.writeString(one, "class Client { static void main() { new Other(); } }");
         var classes = Files.createDirectories(folder.resolve("classes"));

@@ -26,14 +26,14 @@ class StaleBuildTest {
         project.write("../common/old.sql", "old");
     }
 
-    private void renameEverything() throws IOException {
+    private void renameSourcesAndResources() throws IOException {
         project.delete("src/main/java/Old.java");
         project.write("src/main/java/New.java", "class New {}");
         project.delete("../common/old.sql");
         project.write("../common/new.sql", "new");
         assertThat(
-                        project.module().outputs().stream()
-                                .flatMap(it -> Directories.files(it).stream()))
+                        project.buildModule().outputDirectories().stream()
+                                .flatMap(it -> Directories.listFilesRecursively(it).stream()))
                 .map(file -> file.getFileName().toString())
                 .containsExactlyInAnyOrder("New.class", "new.sql", "mode");
     }
@@ -41,16 +41,16 @@ class StaleBuildTest {
     private void assertNotRebuilt() throws IOException {
         project.buildMessages.clear();
         project.write("faultline.yaml", "apiVersion: faultline/v2");
-        project.variables.put("SHOP_JOB_ID", "7");
-        project.module();
+        project.environmentVariables.put("SHOP_JOB_ID", "7");
+        project.buildModule();
         assertThat(project.buildMessages).isEmpty();
     }
 
     @Test
-    void mavenFollowsFiltersResourcesAndProfiles() throws IOException {
+    void aMavenBuildReflectsChangedFiltersResourcesAndProfiles() throws IOException {
         project.write(
                 "pom.xml",
-                ProjectFiles.pom(
+                ProjectFiles.pomXml(
                         """
                         <properties>
                           <maven.compiler.source>17</maven.compiler.source>
@@ -74,20 +74,20 @@ class StaleBuildTest {
                         """));
         project.write("config/values.properties", "mode=safe");
         project.write("bin/classes/leftover", "mine");
-        assertThat(project.resource("mode")).isEqualTo("safe");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("safe");
         project.write("config/values.properties", "mode=faster");
-        assertThat(project.resource("mode")).isEqualTo("faster");
-        renameEverything();
-        project.variables.put("SHOP_STAGE", "live");
-        assertThat(project.resource("mode")).isEqualTo("variable");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("faster");
+        renameSourcesAndResources();
+        project.environmentVariables.put("SHOP_STAGE", "live");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("variable");
         project.write("../switch", "");
-        assertThat(project.resource("mode")).isEqualTo("file");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("file");
         assertNotRebuilt();
         assertThat(project.path("bin/classes/leftover")).hasContent("mine");
     }
 
     @Test
-    void gradleFollowsTaskInputsPropertiesAndIncludedBuilds() throws IOException {
+    void aGradleBuildReflectsChangedTaskInputsPropertiesAndIncludedBuilds() throws IOException {
         assumeTrue(
                 project.environment().findCommand("gradle").isPresent(), "Gradle is not installed");
         project.write("gradle.properties", "org.gradle.daemon=false");
@@ -109,14 +109,14 @@ class StaleBuildTest {
                     filesMatching('mode') { expand mode: System.getenv('SHOP_STAGE') ?: spec.text }
                 }
                 """);
-        assertThat(project.resource("mode")).isEqualTo("safe");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("safe");
         project.write("../specs/mode", "faster");
-        assertThat(project.resource("mode")).isEqualTo("faster");
-        renameEverything();
-        project.variables.put("SHOP_STAGE", "live");
-        assertThat(project.resource("mode")).isEqualTo("live");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("faster");
+        renameSourcesAndResources();
+        project.environmentVariables.put("SHOP_STAGE", "live");
+        assertThat(project.buildAndReadResource("mode")).isEqualTo("live");
         project.write("../lib/src/main/resources/second", "");
-        assertThat(project.module().dependencies().getFirst())
+        assertThat(project.buildModule().dependencies().getFirst())
                 .binaryContent()
                 .asString()
                 .contains("second");

@@ -24,22 +24,26 @@ class UserCacheTest {
         unwritablePath = Files.createFile(folder.resolve("file")).toString();
     }
 
-    private Path fallback() {
-        return UserCache.choose(
+    private Path chooseWithoutWritableHome() {
+        return UserCache.chooseDirectory(
                 Map.of("HOME", unwritablePath, "XDG_CACHE_HOME", "relative"), "?", folder);
     }
 
     @Test
     void theHomeVariableIsUsedWhenTheHomeOfTheAccountCannotBeWritten() {
-        assertThat(UserCache.choose(Map.of("HOME", folder.toString()), unwritablePath, folder))
+        assertThat(
+                        UserCache.chooseDirectory(
+                                Map.of("HOME", folder.toString()), unwritablePath, folder))
                 .isEqualTo(folder.resolve(".cache/faultline"))
                 .isDirectory();
     }
 
     @Test
     void withoutAHomeTheCacheIsTheSamePrivateDirectoryEachTime() throws IOException {
-        assertThat(fallback()).hasParent(folder).isEqualTo(fallback());
-        assertThat(Files.getPosixFilePermissions(fallback()))
+        assertThat(chooseWithoutWritableHome())
+                .hasParent(folder)
+                .isEqualTo(chooseWithoutWritableHome());
+        assertThat(Files.getPosixFilePermissions(chooseWithoutWritableHome()))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -47,14 +51,14 @@ class UserCacheTest {
     void aFallbackThatOthersCanWriteIsNotUsed() throws IOException {
         var shared =
                 Files.setPosixFilePermissions(
-                        fallback(), PosixFilePermissions.fromString("rwxrwxrwx"));
-        assertThat(fallback()).isDirectory().isNotEqualTo(shared);
+                        chooseWithoutWritableHome(), PosixFilePermissions.fromString("rwxrwxrwx"));
+        assertThat(chooseWithoutWritableHome()).isDirectory().isNotEqualTo(shared);
     }
 
     @Test
     void aFallbackThatIsASymbolicLinkIsNotUsed() throws IOException {
-        var name = fallback();
+        var name = chooseWithoutWritableHome();
         Files.createSymbolicLink(name, Files.move(name, folder.resolve("elsewhere")));
-        assertThat(fallback()).isDirectory().isNotEqualTo(name);
+        assertThat(chooseWithoutWritableHome()).isDirectory().isNotEqualTo(name);
     }
 }

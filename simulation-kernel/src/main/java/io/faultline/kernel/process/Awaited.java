@@ -34,7 +34,7 @@ public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
     ///
     /// @return the alternative that completed
     public static Awaited<?> any(Awaited<?>... some) {
-        await(some, 1, Place.FOREVER, " or ");
+        awaitAtLeast(some, 1, Place.FOREVER, " or ");
         return Arrays.stream(some).filter(Awaited::isHere).findFirst().orElseThrow();
     }
 
@@ -54,7 +54,7 @@ public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
             throw new IllegalArgumentException(
                     "Awaited.all: the timeout must not be negative; got " + SimTime.format(nanos));
         }
-        return await(some, some.length, nanos, " and ");
+        return awaitAtLeast(some, some.length, nanos, " and ");
     }
 
     /// An alternative that completes after a delay, for use as a timeout.
@@ -64,7 +64,7 @@ public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
         return new Delay(nanos);
     }
 
-    private static boolean await(Awaited<?>[] some, int needed, long nanos, String word) {
+    private static boolean awaitAtLeast(Awaited<?>[] some, int needed, long nanos, String word) {
         if (some.length == 0) {
             throw new IllegalArgumentException("the list of things to wait for must not be empty");
         }

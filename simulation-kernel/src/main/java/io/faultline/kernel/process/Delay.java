@@ -9,24 +9,25 @@ import io.faultline.kernel.Timer;
 /// virtual time.
 final class Delay extends Awaited<Void> {
 
-    private final long nanos;
+    private final long durationNanos;
     private Timer timer;
     private boolean hasElapsed;
 
-    Delay(long nanos) {
-        if (nanos < 0) {
+    Delay(long durationNanos) {
+        if (durationNanos < 0) {
             throw new IllegalArgumentException(
-                    "Awaited.delay: the delay must not be negative; got " + SimTime.format(nanos));
+                    "Awaited.delay: the delay must not be negative; got "
+                            + SimTime.format(durationNanos));
         }
-        this.nanos = nanos;
+        this.durationNanos = durationNanos;
     }
 
     @Override
     boolean comesAtOnce() {
-        if (nanos == 0) {
+        if (durationNanos == 0) {
             complete(null);
         }
-        return nanos == 0;
+        return durationNanos == 0;
     }
 
     @Override
@@ -40,7 +41,7 @@ final class Delay extends Awaited<Void> {
                         turn.resume(null);
                     }
                 };
-        timer = simulation.timer(nanos, simulation.priority(), () -> simulation.post(end));
+        timer = simulation.timer(durationNanos, simulation.priority(), () -> simulation.post(end));
     }
 
     @Override
@@ -55,6 +56,6 @@ final class Delay extends Awaited<Void> {
 
     @Override
     public String toString() {
-        return "the end of " + SimTime.format(nanos);
+        return "the end of " + SimTime.format(durationNanos);
     }
 }

@@ -291,7 +291,7 @@ public final class Resource {
     }
 
     private void releaseNow(int places, RunningEvent by) {
-        int back = holders == null ? places : holders.release(by, places);
+        int back = holders == null ? places : holders.releaseUnits(by, places);
         if (back > taken()) {
             throw new IllegalStateException(
                     "cannot release %s of %s: only %s of %s taken"
@@ -315,7 +315,7 @@ public final class Resource {
     private void give(ResourceRequest claim) {
         occupy(claim.units());
         if (holders != null) {
-            holders.add(claim, new SimTime(place.now()));
+            holders.addHolder(claim, new SimTime(place.now()));
         }
     }
 

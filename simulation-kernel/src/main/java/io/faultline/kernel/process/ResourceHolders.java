@@ -37,7 +37,7 @@ final class ResourceHolders {
         this.resource = resource;
     }
 
-    void add(ResourceRequest claim, SimTime now) {
+    void addHolder(ResourceRequest claim, SimTime now) {
         holdings.add(new Holding(claim, now));
     }
 
@@ -80,7 +80,7 @@ final class ResourceHolders {
     /// then those of other holders, since any event may release a resource.
     ///
     /// @return the number of units that become free
-    int release(RunningEvent by, int places) {
+    int releaseUnits(RunningEvent by, int places) {
         int left = releaseFrom(holdings, by, places);
         int gone = left - releaseFrom(preemptedHoldings, by, left);
         left -= gone;

@@ -16,8 +16,8 @@ package io.faultline.kernel.process;
 public final class Stock {
 
     private final Place place;
-    private final Line<Long> putters;
-    private final Line<Long> takers;
+    private final Line<Long> waitingPuts;
+    private final Line<Long> waitingTakes;
     private final long capacity;
     private final TimeAverage level;
 
@@ -36,8 +36,8 @@ public final class Stock {
                     "the initial level of %s must be between 0 and %s; got %s"
                             .formatted(name, capacity, level));
         }
-        putters = new Line<>(place);
-        takers = new Line<>(place);
+        waitingPuts = new Line<>(place);
+        waitingTakes = new Line<>(place);
         this.capacity = capacity;
         this.level = new TimeAverage(place.now(), level);
     }
@@ -52,7 +52,7 @@ public final class Stock {
     /// @param nanos the timeout; zero or more
     /// @return whether the amount was added; if not, the stock is unchanged
     public boolean put(long amount, long nanos) {
-        return transfer(putters, amount, nanos, "put");
+        return transfer(waitingPuts, amount, nanos, "put");
     }
 
     /// Takes an amount out; waits until all of it is available.
@@ -65,17 +65,17 @@ public final class Stock {
     /// @param nanos the timeout; zero or more
     /// @return whether the amount was taken; if not, the stock is unchanged
     public boolean take(long amount, long nanos) {
-        return transfer(takers, amount, nanos, "take");
+        return transfer(waitingTakes, amount, nanos, "take");
     }
 
     /// A put as one alternative of a composite wait.
     public Awaited<Long> putting(long amount) {
-        return awaited(putters, amount, "put");
+        return createAwaited(waitingPuts, amount, "put");
     }
 
     /// A take as one alternative of a composite wait.
     public Awaited<Long> taking(long amount) {
-        return awaited(takers, amount, "take");
+        return createAwaited(waitingTakes, amount, "take");
     }
 
     /// Cancels all waits of an entity's events on this stock with a
@@ -84,7 +84,7 @@ public final class Stock {
     /// @return the number of cancelled waits
     public int cancel(Object entity) {
         place.arrive("Stock.cancel");
-        int ended = putters.cancel(entity) + takers.cancel(entity);
+        int ended = waitingPuts.cancel(entity) + waitingTakes.cancel(entity);
         serveWaiters();
         return ended;
     }
@@ -108,13 +108,13 @@ public final class Stock {
     /// The queueing statistics of puts.
     public QueueStatistics puts() {
         place.catchUp();
-        return putters.statistics();
+        return waitingPuts.statistics();
     }
 
     /// The queueing statistics of takes.
     public QueueStatistics takes() {
         place.catchUp();
-        return takers.statistics();
+        return waitingTakes.statistics();
     }
 
     /// Resets all statistics, for example after a warm-up. A wait in progress counts in full when
@@ -122,8 +122,8 @@ public final class Stock {
     public void resetStatistics() {
         place.catchUp();
         level.restart(place.now());
-        putters.resetStatistics();
-        takers.resetStatistics();
+        waitingPuts.resetStatistics();
+        waitingTakes.resetStatistics();
     }
 
     private boolean transfer(Line<Long> line, long amount, long nanos, String verb) {
@@ -143,7 +143,7 @@ public final class Stock {
         }
     }
 
-    private Awaited<Long> awaited(Line<Long> line, long amount, String verb) {
+    private Awaited<Long> createAwaited(Line<Long> line, long amount, String verb) {
         checkAmount(amount, verb);
         return new QueuedAwaited<>(line, describeWait(line, amount)) {
             @Override
@@ -182,11 +182,11 @@ public final class Stock {
     }
 
     private String describeWait(Line<Long> line, long amount) {
-        return (line == putters ? "room for " : "") + amount + " of stock " + place;
+        return (line == waitingPuts ? "room for " : "") + amount + " of stock " + place;
     }
 
     private boolean tryTransferNow(Line<Long> line, long amount) {
-        if (line.first() != null || !fits(line, amount)) {
+        if (line.first() != null || !canServeNow(line, amount)) {
             return false;
         }
         adjustLevel(line, amount);
@@ -195,25 +195,27 @@ public final class Stock {
         return true;
     }
 
-    private boolean fits(Line<Long> line, long amount) {
-        return amount <= (line == putters ? capacity - currentLevel() : currentLevel());
+    private boolean canServeNow(Line<Long> line, long amount) {
+        return amount <= (line == waitingPuts ? capacity - currentLevel() : currentLevel());
     }
 
     private void adjustLevel(Line<Long> line, long amount) {
-        level.set(place.now(), line == putters ? currentLevel() + amount : currentLevel() - amount);
+        level.set(
+                place.now(),
+                line == waitingPuts ? currentLevel() + amount : currentLevel() - amount);
     }
 
     /// Serves the waiters at the heads of both queues for as long as one of them fits.
     private void serveWaiters() {
         boolean served = true;
         while (served) {
-            served = serveFirst(takers) || serveFirst(putters);
+            served = tryServeFirstWaiter(waitingTakes) || tryServeFirstWaiter(waitingPuts);
         }
     }
 
-    private boolean serveFirst(Line<Long> line) {
+    private boolean tryServeFirstWaiter(Line<Long> line) {
         var first = line.first();
-        if (first == null || !fits(line, first.item)) {
+        if (first == null || !canServeNow(line, first.item)) {
             return false;
         }
         adjustLevel(line, first.item);

@@ -50,7 +50,7 @@ public final class Task<T> {
     /// @throws IllegalStateException outside a run
     public static Task<Void> start(String name, Runnable code) {
         return new Task<Void>(name)
-                .post(
+                .scheduleStart(
                         () -> {
                             code.run();
                             return null;
@@ -64,10 +64,10 @@ public final class Task<T> {
     ///   cooking`
     /// @throws IllegalStateException outside a run
     public static <T> Task<T> start(String name, Callable<T> code) {
-        return new Task<T>(name).post(code, code);
+        return new Task<T>(name).scheduleStart(code, code);
     }
 
-    private Task<T> post(Callable<T> code, Object written) {
+    private Task<T> scheduleStart(Callable<T> code, Object written) {
         Simulation.current("Task.start").post(new Work(code, written));
         return this;
     }
@@ -124,7 +124,7 @@ public final class Task<T> {
         if (runningEvent != null) {
             return runningEvent.interrupt(reason);
         }
-        end(
+        recordOutcome(
                 null,
                 new CancellationException(
                         "task %s was called off before it began: %s".formatted(place, reason)));
@@ -147,7 +147,7 @@ public final class Task<T> {
     /// Records the outcome and wakes the joiners.
     ///
     /// @return whether there was a joiner
-    private boolean end(T result, Throwable thrown) {
+    private boolean recordOutcome(T result, Throwable thrown) {
         this.isFinished = true;
         this.result = result;
         this.thrown = thrown;
@@ -198,12 +198,12 @@ public final class Task<T> {
                 made = code.call();
                 place.arrive("Task.end"); // Catch up with the local clock of the code.
             } catch (Throwable failure) {
-                if (end(null, failure)) {
+                if (recordOutcome(null, failure)) {
                     return;
                 }
                 throw failure;
             }
-            end(made, null);
+            recordOutcome(made, null);
         }
 
         @Override

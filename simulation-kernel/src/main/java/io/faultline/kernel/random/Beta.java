@@ -79,7 +79,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
             return logit;
         }
         if (a > 1 && b > 1) {
-            logit = Math.max(logit, nearlyNormalLogit(a, b, probability));
+            logit = Math.max(logit, normalApproximationOfLogit(a, b, probability));
         }
         for (int i = 0; i < 200; i++) {
             double x = logistic(logit);
@@ -99,7 +99,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
     }
 
     /// An initial guess from a normal approximation, for a unimodal density.
-    private static double nearlyNormalLogit(double a, double b, double probability) {
+    private static double normalApproximationOfLogit(double a, double b, double probability) {
         double z = -StandardNormal.quantile(probability);
         double inA = 1 / (2 * a - 1);
         double inB = 1 / (2 * b - 1);

@@ -20,13 +20,13 @@ final class QuickLogarithm {
 
     /// For each subinterval of [1, 2): the reciprocal of its midpoint, and that reciprocal's
     /// logarithm.
-    private static final double[] TABLE = new double[2 * TABLE_SIZE];
+    private static final double[] RECIPROCALS_AND_LOGARITHMS = new double[2 * TABLE_SIZE];
 
     static {
         for (int i = 0; i < TABLE_SIZE; i++) {
             double reciprocal = 1 / (1 + (i + 0.5) / TABLE_SIZE);
-            TABLE[2 * i] = reciprocal;
-            TABLE[2 * i + 1] = StrictMath.log(reciprocal);
+            RECIPROCALS_AND_LOGARITHMS[2 * i] = reciprocal;
+            RECIPROCALS_AND_LOGARITHMS[2 * i + 1] = StrictMath.log(reciprocal);
         }
     }
 
@@ -42,9 +42,12 @@ final class QuickLogarithm {
         long bits = Double.doubleToRawLongBits(x);
         int at = (int) (bits >>> FRACTION_BITS - TABLE_BITS) & TABLE_SIZE - 1;
         double m = Double.longBitsToDouble(bits & FRACTION_MASK | BITS_OF_ONE);
-        double f = m * TABLE[2 * at] - 1;
+        double f = m * RECIPROCALS_AND_LOGARITHMS[2 * at] - 1;
         double square = f * f;
         double rest = square * (0.5 - f * (1 / 3.0) + square * (0.25 - f * 0.2));
-        return TABLE[2 * at + 1] - ((bits >>> FRACTION_BITS) - EXPONENT_BIAS) * LN_2 - f + rest;
+        return RECIPROCALS_AND_LOGARITHMS[2 * at + 1]
+                - ((bits >>> FRACTION_BITS) - EXPONENT_BIAS) * LN_2
+                - f
+                + rest;
     }
 }

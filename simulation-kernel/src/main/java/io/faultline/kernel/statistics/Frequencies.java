@@ -17,7 +17,7 @@ public final class Frequencies {
 
     private final double lowerBound;
     private final double binWidth;
-    private final long[] counts;
+    private final long[] binCounts;
     private long below;
     private long above;
 
@@ -32,16 +32,16 @@ public final class Frequencies {
         }
         this.lowerBound = lowerBound;
         this.binWidth = binWidth;
-        this.counts = new long[classes];
+        this.binCounts = new long[classes];
     }
 
     public void add(double value) {
         double range = Math.floor((value - lowerBound) / binWidth);
         if (range < 0) {
             below++;
-        } else if (range < counts.length) {
-            counts[(int) range]++;
-        } else if (range >= counts.length) {
+        } else if (range < binCounts.length) {
+            binCounts[(int) range]++;
+        } else if (range >= binCounts.length) {
             above++;
         } else {
             throw new IllegalArgumentException("a value must be a number; got " + value);
@@ -50,7 +50,7 @@ public final class Frequencies {
 
     /// The number of bins.
     public int classes() {
-        return counts.length;
+        return binCounts.length;
     }
 
     /// The lower edge of a bin; for an index equal to the number of bins, the last upper edge.
@@ -60,7 +60,7 @@ public final class Frequencies {
 
     /// The number of values in a bin, including its lower edge and excluding its upper edge.
     public long count(int range) {
-        return counts[range];
+        return binCounts[range];
     }
 
     /// The number of values below the first bin.
@@ -75,7 +75,7 @@ public final class Frequencies {
 
     /// The number of all values.
     public long total() {
-        return below + Arrays.stream(counts).sum() + above;
+        return below + Arrays.stream(binCounts).sum() + above;
     }
 
     /// A text bar chart with one line per bin.
@@ -83,13 +83,14 @@ public final class Frequencies {
     public String toString() {
         long most =
                 Math.max(
-                        1, Math.max(Math.max(below, above), Arrays.stream(counts).max().orElse(0)));
+                        1,
+                        Math.max(Math.max(below, above), Arrays.stream(binCounts).max().orElse(0)));
         var text = new StringBuilder();
         if (below > 0) {
             appendBar(text, "less", below, most);
         }
-        for (int i = 0; i < counts.length; i++) {
-            appendBar(text, String.format(Locale.ROOT, "%.4g", start(i)), counts[i], most);
+        for (int i = 0; i < binCounts.length; i++) {
+            appendBar(text, String.format(Locale.ROOT, "%.4g", start(i)), binCounts[i], most);
         }
         if (above > 0) {
             appendBar(text, "more", above, most);

@@ -93,7 +93,7 @@ public final class Series {
         if (size == 0) {
             throw new IllegalStateException("a quantile requires at least one value");
         }
-        return sorted()[(int) Math.ceil(share * size) - 1];
+        return sortedValues()[(int) Math.ceil(share * size) - 1];
     }
 
     /// A quantile, with a distribution-free confidence interval between two order statistics. The
@@ -105,7 +105,7 @@ public final class Series {
     public Estimate quantile(double share, double confidence) {
         double value = quantile(share);
         checkFraction("the confidence", confidence);
-        var sorted = sorted();
+        var sorted = sortedValues();
         // How many of the values lie below the true quantile is binomial.
         var below = new BinomialDistribution(null, size, share);
         double tail = (1 - confidence) / 2;
@@ -134,7 +134,7 @@ public final class Series {
         // Scan backwards, so one pass suffices. Skip cut points that leave too few batches.
         double origin = size == 0 ? 0 : values[size - 1];
         for (int group = groups - 1; group >= 0; group--) {
-            double mean = meanOf(group * MSER_BATCH_SIZE, MSER_BATCH_SIZE) - origin;
+            double mean = meanOfRange(group * MSER_BATCH_SIZE, MSER_BATCH_SIZE) - origin;
             sum += mean;
             squares += mean * mean;
             int rest = groups - group;
@@ -183,7 +183,7 @@ public final class Series {
         int left = size - count * length;
         var means = new double[count];
         for (int i = 0; i < count; i++) {
-            means[i] = meanOf(left + i * length, length);
+            means[i] = meanOfRange(left + i * length, length);
         }
         return new Series(means, count);
     }
@@ -232,13 +232,13 @@ public final class Series {
         return frequencies;
     }
 
-    private double[] sorted() {
+    private double[] sortedValues() {
         var sorted = values();
         Arrays.sort(sorted);
         return sorted;
     }
 
-    private double meanOf(int first, int count) {
+    private double meanOfRange(int first, int count) {
         double sum = 0;
         for (int i = first; i < first + count; i++) {
             sum += values[i];

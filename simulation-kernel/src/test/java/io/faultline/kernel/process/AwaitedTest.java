@@ -19,7 +19,7 @@ class AwaitedTest {
     private final Resource ovens = stage.make(() -> new Resource("ovens", 2));
     private final Stock flour = stage.make(() -> new Stock("flour", 100, 0));
 
-    private void waitsForAny(long time, String who, long patience) {
+    private void scheduleWaitForAny(long time, String who, long patience) {
         stage.at(
                 time,
                 who,
@@ -33,12 +33,12 @@ class AwaitedTest {
 
     @Test
     void anyReturnsTheFirstReadyAlternativeAndConsumesNoOther() {
-        waitsForAny(0, "ann", 100);
+        scheduleWaitForAny(0, "ann", 100);
         stage.at(10, "bob", () -> orders.put("bread"));
         stage.at(10, "bob", bell::signal);
-        waitsForAny(20, "ann", 100);
+        scheduleWaitForAny(20, "ann", 100);
         stage.at(30, "bob", () -> say(orders.size() + " left"));
-        waitsForAny(40, "ann", 7);
+        scheduleWaitForAny(40, "ann", 7);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -53,9 +53,9 @@ class AwaitedTest {
     void anyPrefersTheFirstListedOfSeveralReadyAlternatives() {
         stage.at(0, "bob", () -> orders.put("bread"));
         stage.at(0, "bob", bell::signal);
-        waitsForAny(1, "ann", 0);
-        waitsForAny(2, "ann", 0);
-        waitsForAny(3, "ann", 0);
+        scheduleWaitForAny(1, "ann", 0);
+        scheduleWaitForAny(2, "ann", 0);
+        scheduleWaitForAny(3, "ann", 0);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(

@@ -22,7 +22,7 @@ class InterruptionTest {
     private RunningEvent work;
 
     /// Has somebody wait in some way, and say what became of it.
-    private void waits(long time, String who, Runnable waiting) {
+    private void scheduleWait(long time, String who, Runnable waiting) {
         stage.at(
                 time,
                 who,
@@ -37,15 +37,15 @@ class InterruptionTest {
                 });
     }
 
-    private void interrupts(long time, String who, String whom, Object reason) {
+    private void scheduleInterrupt(long time, String who, String whom, Object reason) {
         stage.at(time, who, () -> say(Kronos.interrupt(stage.actor(whom), reason)));
     }
 
     @Test
-    void aSleepEndsAtTheInstantOfTheInterruptionAndOnlyThen() {
-        waits(0, "ann", () -> Kronos.blockingSleep(100));
-        interrupts(30, "bob", "ann", "fire");
-        waits(40, "ann", () -> Kronos.blockingSleep(20));
+    void anInterruptedSleepEndsAtTheInterruptionAndDoesNotWakeAgain() {
+        scheduleWait(0, "ann", () -> Kronos.blockingSleep(100));
+        scheduleInterrupt(30, "bob", "ann", "fire");
+        scheduleWait(40, "ann", () -> Kronos.blockingSleep(20));
         stage.run();
         assertThat(stage.said())
                 .containsExactly("30 bob: 1", "30 ann: interrupted: fire", "60 ann: goes on");
@@ -92,15 +92,15 @@ class InterruptionTest {
     void anInterruptedWaiterLeavesTheQueueAndKeepsItsAcquiredResources() {
         var tellers = stage.make(() -> new Resource("tellers", 3));
         stage.at(0, "ann", () -> tellers.acquire(1));
-        waits(
+        scheduleWait(
                 1,
                 "bob",
                 () -> {
                     tellers.acquire(1);
                     tellers.acquire(2);
                 });
-        waits(2, "cat", () -> tellers.acquire(1));
-        interrupts(5, "dan", "bob", "phone");
+        scheduleWait(2, "cat", () -> tellers.acquire(1));
+        scheduleInterrupt(5, "dan", "bob", "phone");
         stage.run();
         assertThat(stage.said())
                 .containsExactly("5 dan: 1", "5 bob: interrupted: phone", "5 cat: goes on");
@@ -112,16 +112,16 @@ class InterruptionTest {
     void anInterruptedPutDoesNotDeliverItsElement() {
         var post = stage.make(() -> new Channel<String>("post"));
         var inbox = stage.make(() -> new Store<String>("inbox", 1));
-        waits(0, "ann", () -> post.put("letter"));
-        waits(
+        scheduleWait(0, "ann", () -> post.put("letter"));
+        scheduleWait(
                 1,
                 "bob",
                 () -> {
                     inbox.put("first");
                     inbox.put("second");
                 });
-        interrupts(5, "cat", "ann", 1);
-        interrupts(5, "cat", "bob", 2);
+        scheduleInterrupt(5, "cat", "ann", 1);
+        scheduleInterrupt(5, "cat", "bob", 2);
         stage.at(6, "dan", () -> say(post.poll() + " " + inbox.poll() + " " + inbox.poll()));
         stage.run();
         assertThat(stage.said().getLast())
@@ -146,8 +146,8 @@ class InterruptionTest {
     @Test
     void aCallContinuesAfterItsCallerIsInterruptedAndItsResultIsDropped() {
         var clerk = stage.make(Clerk::new);
-        waits(0, "ann", () -> say(clerk.serve()));
-        interrupts(10, "bob", "ann", "closing");
+        scheduleWait(0, "ann", () -> say(clerk.serve()));
+        scheduleInterrupt(10, "bob", "ann", "closing");
         stage.run();
         assertThat(stage.said())
                 .containsExactly("10 bob: 1", "10 ann: interrupted: closing", "50 clerk: served");
@@ -158,7 +158,7 @@ class InterruptionTest {
     void aWaiterThatWasAlreadyServedIsInterruptedAtItsNextWait() {
         var teller = stage.make(() -> new Resource("teller", 1));
         stage.at(0, "bob", teller::acquire);
-        waits(
+        scheduleWait(
                 1,
                 "ann",
                 () -> {
@@ -173,7 +173,7 @@ class InterruptionTest {
                     teller.release();
                     say(work.interrupt("late"));
                 });
-        waits(20, "ann", () -> Kronos.blockingSleep(5));
+        scheduleWait(20, "ann", () -> Kronos.blockingSleep(5));
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -187,7 +187,7 @@ class InterruptionTest {
     @Test
     void anInterruptionThatComesTooLateForAnEventDoesNotReachTheNext() {
         var bell = stage.make(() -> new Signal("bell"));
-        waits(0, "ann", bell::await);
+        scheduleWait(0, "ann", bell::await);
         stage.at(
                 10,
                 "bob",
@@ -195,14 +195,14 @@ class InterruptionTest {
                     bell.signal();
                     work.interrupt("late");
                 });
-        waits(20, "ann", () -> Kronos.blockingSleep(5));
+        scheduleWait(20, "ann", () -> Kronos.blockingSleep(5));
         stage.run();
         assertThat(stage.said()).containsExactly("10 ann: goes on", "25 ann: goes on");
     }
 
     @Test
     void anInterruptionAfterASleepHappensAtTheSendersLocalTime() {
-        waits(0, "ann", () -> Kronos.blockingSleep(100));
+        scheduleWait(0, "ann", () -> Kronos.blockingSleep(100));
         stage.at(
                 0,
                 "bob",
@@ -217,7 +217,7 @@ class InterruptionTest {
     @Test
     void anInterruptionThatIsNotCaughtEndsTheRunAndSaysWhoInterruptedWhom() {
         stage.at(0, "ann", () -> Kronos.blockingSleep(100));
-        interrupts(30, "bob", "ann", "fire");
+        scheduleInterrupt(30, "bob", "ann", "fire");
         assertThatThrownBy(stage::run)
                 .hasCauseInstanceOf(Interruption.class)
                 .hasMessageMatching(
@@ -228,7 +228,7 @@ class InterruptionTest {
 
     @Test
     void codeOutsideAnEventCanInterruptButCannotBeInterrupted() {
-        waits(0, "ann", () -> Kronos.blockingSleep(100));
+        scheduleWait(0, "ann", () -> Kronos.blockingSleep(100));
         stage.runUntil(10);
         stage.simulation().within(() -> work.interrupt("stop"));
         stage.run();

@@ -19,7 +19,7 @@ class PreemptionTest {
     private final Resource machines = stage.make(() -> Resource.preemptible("machines", 2));
 
     /// Somebody works, and gives the places back whatever happens.
-    private void works(long time, String who, int places, int priority, long nanos) {
+    private void scheduleWork(long time, String who, int places, int priority, long nanos) {
         stage.at(
                 time,
                 who,
@@ -40,11 +40,11 @@ class PreemptionTest {
 
     @Test
     void aMoreUrgentRequestPreemptsTheLeastUrgentMostRecentHolder() {
-        works(0, "ann", 1, 5, 100);
-        works(1, "bob", 1, 5, 100);
-        works(10, "cat", 1, 1, 20);
-        works(11, "dan", 1, 1, 20);
-        works(12, "eve", 1, 1, 20); // as urgent as who has them, and so waits
+        scheduleWork(0, "ann", 1, 5, 100);
+        scheduleWork(1, "bob", 1, 5, 100);
+        scheduleWork(10, "cat", 1, 1, 20);
+        scheduleWork(11, "dan", 1, 1, 20);
+        scheduleWork(12, "eve", 1, 1, 20); // as urgent as who has them, and so waits
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -63,9 +63,9 @@ class PreemptionTest {
 
     @Test
     void noHolderIsPreemptedIfTheFreedCapacityWouldNotSuffice() {
-        works(0, "ann", 1, 5, 100);
-        works(1, "bob", 1, 1, 30);
-        works(2, "cat", 2, 2, 10);
+        scheduleWork(0, "ann", 1, 5, 100);
+        scheduleWork(1, "bob", 1, 1, 30);
+        scheduleWork(2, "cat", 2, 2, 10);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -79,9 +79,9 @@ class PreemptionTest {
 
     @Test
     void surplusCapacityFreedByAPreemptionGoesToTheNextWaiter() {
-        works(0, "ann", 2, 5, 100);
-        works(1, "bob", 1, 7, 10);
-        works(2, "cat", 1, 1, 10);
+        scheduleWork(0, "ann", 2, 5, 100);
+        scheduleWork(1, "bob", 1, 7, 10);
+        scheduleWork(2, "cat", 1, 1, 10);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -114,7 +114,7 @@ class PreemptionTest {
                     machines.release(2);
                     say("done");
                 });
-        works(20, "repair", 2, 0, 7);
+        scheduleWork(20, "repair", 2, 0, 7);
         stage.run();
         assertThat(stage.said())
                 .containsExactly("20 repair: has 2", "27 repair: done", "57 job: done");

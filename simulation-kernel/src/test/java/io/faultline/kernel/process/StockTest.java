@@ -14,7 +14,7 @@ class StockTest {
     private final Stage stage = new Stage();
     private final Stock petrol = stage.make(() -> new Stock("petrol", 100, 40));
 
-    private void takes(long time, String who, long amount) {
+    private void scheduleTake(long time, String who, long amount) {
         stage.at(
                 time,
                 who,
@@ -24,7 +24,7 @@ class StockTest {
                 });
     }
 
-    private void puts(long time, String who, long amount) {
+    private void schedulePut(long time, String who, long amount) {
         stage.at(
                 time,
                 who,
@@ -36,11 +36,11 @@ class StockTest {
 
     @Test
     void aTakeAboveTheCurrentLevelWaitsAndIsNotOvertaken() {
-        takes(0, "ann", 30);
-        takes(1, "bob", 50);
-        takes(2, "cat", 5); // would fit, and waits behind
-        puts(3, "dan", 20);
-        puts(4, "dan", 70);
+        scheduleTake(0, "ann", 30);
+        scheduleTake(1, "bob", 50);
+        scheduleTake(2, "cat", 5); // would fit, and waits behind
+        schedulePut(3, "dan", 20);
+        schedulePut(4, "dan", 70);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -53,9 +53,9 @@ class StockTest {
 
     @Test
     void aPutWaitsUntilTheWholeAmountFits() {
-        puts(0, "dan", 70);
-        takes(1, "ann", 5);
-        takes(2, "ann", 5);
+        schedulePut(0, "dan", 70);
+        scheduleTake(1, "ann", 5);
+        scheduleTake(2, "ann", 5);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -65,7 +65,7 @@ class StockTest {
     @Test
     void aTimedOutTakeRemovesNothingAndUnblocksTheNextWaiter() {
         stage.at(0, "ann", () -> say(petrol.take(60, 9)));
-        takes(1, "bob", 10);
+        scheduleTake(1, "bob", 10);
         stage.at(2, "cat", () -> say(petrol.take(1, 0)));
         stage.run();
         assertThat(stage.said())
@@ -74,8 +74,8 @@ class StockTest {
     }
 
     @Test
-    void anAmountThatNeverFitsIsRefused() {
-        takes(0, "ann", 101);
+    void anAmountAboveTheCapacityIsRefused() {
+        scheduleTake(0, "ann", 101);
         assertThatThrownBy(stage::run)
                 .hasMessageContaining(
                         "cannot take 101: the amount for stock petrol must be between 1 and 100");
@@ -85,8 +85,8 @@ class StockTest {
 
     @Test
     void theMeanLevelIsWeightedByTime() {
-        takes(10, "ann", 40);
-        puts(30, "dan", 100);
+        scheduleTake(10, "ann", 40);
+        schedulePut(30, "dan", 100);
         stage.runUntil(40);
         assertThat(petrol.meanLevel()).isCloseTo((40 * 10 + 100 * 10) / 40.0, within(1e-12));
         assertThat(petrol).hasToString("stock petrol (100 of 100)");

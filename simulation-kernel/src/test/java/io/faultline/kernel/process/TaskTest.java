@@ -18,7 +18,7 @@ class TaskTest {
 
     private final Stage stage = new Stage();
 
-    private static Task<String> cook(long nanos) {
+    private static Task<String> startCookingTask(long nanos) {
         return Task.start(
                 "cooking",
                 () -> {
@@ -34,7 +34,7 @@ class TaskTest {
                 0,
                 "ann",
                 () -> {
-                    var meal = cook(10);
+                    var meal = startCookingTask(10);
                     Kronos.blockingSleep(3);
                     say("table laid, " + meal);
                     say(meal.join());
@@ -63,12 +63,12 @@ class TaskTest {
     }
 
     @Test
-    void aJoinCanHaveATimeOut() {
+    void aJoinCanHaveATimeout() {
         stage.at(
                 0,
                 "ann",
                 () -> {
-                    var meal = cook(10);
+                    var meal = startCookingTask(10);
                     say(meal.join(4) + " " + meal.isOver());
                     say(meal.join(6) + " " + meal.isOver());
                 });
@@ -81,12 +81,12 @@ class TaskTest {
     }
 
     @Test
-    void twoTasksAreWaitedForAtOnce() {
+    void oneEventCanWaitForTwoTasksAtOnce() {
         stage.at(
                 0,
                 "ann",
                 () -> {
-                    var soup = cook(10);
+                    var soup = startCookingTask(10);
                     var bread = Task.start("baking", () -> Kronos.blockingSleep(7));
                     say(Awaited.any(soup.joining(), bread.joining()));
                     Awaited.all(soup.joining(), bread.joining());
@@ -142,7 +142,7 @@ class TaskTest {
                 0,
                 "ann",
                 () -> {
-                    var meal = cook(10);
+                    var meal = startCookingTask(10);
                     Kronos.blockingSleep(4);
                     say(meal.interrupt("no gas"));
                     assertThatThrownBy(meal::join)
@@ -161,7 +161,7 @@ class TaskTest {
                 0,
                 "ann",
                 () -> {
-                    var meal = cook(10);
+                    var meal = startCookingTask(10);
                     say(meal + " " + meal.interrupt("no hunger"));
                     assertThatThrownBy(meal::join)
                             .isInstanceOf(CancellationException.class)
@@ -173,7 +173,7 @@ class TaskTest {
 
     @Test
     void aTaskBelongsToTheEntityThatStartsIt() {
-        stage.at(0, "ann", () -> cook(10));
+        stage.at(0, "ann", () -> startCookingTask(10));
         stage.runUntil(5);
         assertThat(stage.simulation().suspensions().getFirst().toString())
                 .startsWith("ann.cooking() waits for the end of its sleep since 0.000s");

@@ -13,18 +13,18 @@ class ValueSignalTest {
     private final Stage stage = new Stage();
     private final ValueSignal<Integer> price = stage.make(() -> new ValueSignal<>("price"));
 
-    private void waits(long time, String who, long nanos) {
+    private void scheduleWait(long time, String who, long nanos) {
         stage.at(time, who, () -> say(price.await(nanos)));
     }
 
     @Test
     void signalDeliversTheValueToOneWaiterAndSignalAllToEveryWaiter() {
-        waits(0, "ann", 50);
-        waits(1, "bob", 50);
+        scheduleWait(0, "ann", 50);
+        scheduleWait(1, "bob", 50);
         stage.at(10, "cat", () -> price.signal(7));
-        waits(11, "dan", 50);
+        scheduleWait(11, "dan", 50);
         stage.at(20, "cat", () -> price.signalAll(8));
-        waits(30, "ann", 5);
+        scheduleWait(30, "ann", 5);
         stage.run();
         assertThat(stage.said())
                 .containsExactly(
@@ -35,17 +35,17 @@ class ValueSignalTest {
     }
 
     @Test
-    void theLastSignalThatNobodyWaitedForIsRememberedOnce() {
+    void theLatestSignalWithoutAWaiterIsDeliveredToTheNextWaiterOnly() {
         stage.at(0, "cat", () -> price.signal(7));
         stage.at(1, "cat", () -> price.signal(8));
         stage.at(2, "ann", () -> say(price.await()));
-        waits(3, "ann", 0);
+        scheduleWait(3, "ann", 0);
         stage.run();
         assertThat(stage.said()).containsExactly("2 ann: 8", "3 ann: Optional.empty");
     }
 
     @Test
-    void nullIsRefused() {
+    void signallingNullIsRefused() {
         assertThatThrownBy(() -> price.signal(null))
                 .hasMessage(
                         "the value of signal price must not be null; use Signal if there is no"

@@ -81,7 +81,7 @@ class SeriesTest {
     }
 
     @Test
-    void theCorrelationTellsWhetherBatchesAreLongEnough() {
+    void autocorrelationVanishesOnlyForLongEnoughBatches() {
         var series = autocorrelatedSeries(1, 20_000, 0.8, 100);
         assertThat(series.correlation()).isCloseTo(0.8, within(0.02));
         assertThat(series.batches(10_000).correlation()).isGreaterThan(0.5);
@@ -89,7 +89,7 @@ class SeriesTest {
     }
 
     @Test
-    void theWarmUpIsLeftOut() {
+    void theWarmUpPeriodIsDetectedAndCanBeTruncated() {
         var series = autocorrelatedSeries(1, 4_000, 0.98, -300);
         int end = series.warmUp().orElseThrow();
         assertThat(end).isBetween(150, 800); // After 228, 4 are left of the 400 at the start.

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
 
     /// Functions have made-up addresses, which are the same in every JVM.
-    private static final long FIRST_ADDRESS = 0x1000;
+    private static final long FIRST_FUNCTION_ADDRESS = 0x1000;
 
     /// Returns the address of a function, if it is simulated.
-    public static Optional<MemorySegment> find(String symbol) {
+    public static Optional<MemorySegment> findFunctionAddress(String symbol) {
         int index = Libc.names().indexOf(Libc.name(symbol));
         return index < 0
                 ? Optional.empty()
-                : Optional.of(MemorySegment.ofAddress(FIRST_ADDRESS + index));
+                : Optional.of(MemorySegment.ofAddress(FIRST_FUNCTION_ADDRESS + index));
     }
 
     /// Returns a handle whose first parameter is the address of the function.
@@ -56,7 +56,7 @@ public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
     }
 
     Object call(Object... values) {
-        long index = toLong(values[0]) - FIRST_ADDRESS;
+        long index = toLong(values[0]) - FIRST_FUNCTION_ADDRESS;
         var process = NativeProcess.here();
         if (process == null || index < 0 || index >= Libc.names().size()) {
             throw new UnsupportedOperationException(
@@ -77,7 +77,7 @@ public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
 
     /// `dlsym` returns a stub for native callers; a Java caller needs the made-up address.
     private static long javaCallableAddress(long symbol) {
-        return find(NativeHeap.segmentAt(symbol, Integer.MAX_VALUE).getString(0))
+        return findFunctionAddress(NativeHeap.segmentAt(symbol, Integer.MAX_VALUE).getString(0))
                 .map(MemorySegment::address)
                 .orElse(0L);
     }

@@ -46,7 +46,7 @@ final class Imports {
                     "_Z(n[wa]|d[la]|(T[A-Z]|Thn?\\d+_|Tv\\w+?_)?N?K?(S[abdiost]|9__gnu_cxx)).*");
 
     /// A host's time zone is UTC, and a worker JVM sends its results through standard output.
-    private static final Map<String, String> ALIASES =
+    private static final Map<String, String> SUBSTITUTE_SYMBOLS =
             Map.of(
                     "localtime", "gmtime",
                     "localtime_r", "gmtime_r",
@@ -55,8 +55,9 @@ final class Imports {
 
     private Imports() {}
 
-    /// Whether the dynamic linker supports [SharedObject#bind]: `fcntl64` came with glibc 2.28.
-    static boolean canBeBound() {
+    /// Whether the dynamic linker supports [SharedObject#bindImports]: `fcntl64` came with glibc
+    /// 2.28.
+    static boolean isRebindingSupported() {
         return realAddress("fcntl64") != 0 && realAddress("gnu_get_libc_version") != 0;
     }
 
@@ -69,10 +70,10 @@ final class Imports {
     }
 
     /// Returns the address to which an import is bound, or 0 to leave it to the dynamic linker.
-    static long binding(SharedObject.Import symbol) {
+    static long boundAddress(SharedObject.Import symbol) {
         var name = Libc.name(symbol.name());
-        if (ALIASES.containsKey(name)) {
-            return realAddress(ALIASES.get(name));
+        if (SUBSTITUTE_SYMBOLS.containsKey(name)) {
+            return realAddress(SUBSTITUTE_SYMBOLS.get(name));
         }
         // A library tests whether an optional function exists by comparing it with NULL.
         if (symbol.isData() || symbol.isWeak() && realAddress(symbol.name()) == 0) {
@@ -82,13 +83,13 @@ final class Imports {
             return Upcalls.functionAddress(name);
         }
         boolean computes =
-                isCpp(name)
+                isCppSymbol(name)
                         ? !CPP_SYSTEM_SYMBOLS.matcher(name).find()
                         : PURE_FUNCTIONS.matcher(name).matches();
         return computes ? 0 : Upcalls.abortStubAddress(name);
     }
 
-    private static boolean isCpp(String name) {
+    private static boolean isCppSymbol(String name) {
         return CPP_SYMBOLS.matcher(name).matches();
     }
 
@@ -96,6 +97,8 @@ final class Imports {
     /// The functions that it looks up are simulated.
     static long jnaBinding(SharedObject.Import symbol) {
         var name = Libc.name(symbol.name());
-        return name.startsWith("dl") || name.equals(Libc.ERRNO) ? binding(symbol) : 0;
+        return name.startsWith("dl") || name.equals(Libc.ERRNO_LOCATION_FUNCTION)
+                ? boundAddress(symbol)
+                : 0;
     }
 }

@@ -21,7 +21,7 @@ public final class JniLibraries {
     private static final String JNA = "JNA";
 
     /// Libraries are recognised by their functions, because many are unpacked under random names.
-    private static final Map<String, String> BUILT_IN =
+    private static final Map<String, String> BUILT_IN_BY_FUNCTION_PREFIX =
             Map.of(
                     "Java_com_github_luben_zstd_", "zstd-jni",
                     "Java_org_xerial_snappy_", "snappy-java",
@@ -41,7 +41,7 @@ public final class JniLibraries {
                 return;
             }
         }
-        throw Limitations.refuse(
+        throw Limitations.recordRefusal(
                 Limitations.Kind.OPTIONAL_LIBRARY,
                 ("needs the JNI library %s, which is not in java.library.path (%s) on its simulated"
                      + " host; put it there with 'files' and set nativeLibraries: [%1$s], or use a"
@@ -59,25 +59,26 @@ public final class JniLibraries {
         }
         Copy copy;
         try {
-            copy = jvm.outside(() -> copy(jvm, file));
+            copy = jvm.outside(() -> createReboundCopy(jvm, file));
         } catch (UnlistedLibrary unlisted) {
             throw unlisted.recordRefusal(file);
         }
         var process = NativeProcess.here();
-        boolean wasLoading = process.isLoading;
-        process.isLoading = true;
+        boolean wasLoading = process.isLoadingLibrary;
+        process.isLoadingLibrary = true;
         try {
             PrivateLibrary.load(
                     caller, file, copy.file.toString(), JniLibraries::replacementAddress);
         } catch (UnsatisfiedLinkError e) {
-            throw failure(file, String.valueOf(e.getMessage()).replace(copy.file + ": ", ""), null);
+            throw loadFailure(
+                    file, String.valueOf(e.getMessage()).replace(copy.file + ": ", ""), null);
         } finally {
             jvm.outside(() -> copy.file.toFile().delete());
-            process.isLoading = wasLoading;
-            process.refuseIfDue();
+            process.isLoadingLibrary = wasLoading;
+            process.raisePendingRefusal();
         }
         jvm.outside(() -> {
-            jvm.platform().nativeCode().recordLibraryLoad(copy.library);
+            jvm.platform().nativeCodePolicy().recordLibraryLoad(copy.library);
             return null;
         });
     }
@@ -88,7 +89,7 @@ public final class JniLibraries {
         return Path.of(jvm.fileSystem() == null ? file : jvm.fileSystem().real(file));
     }
 
-    private static Copy copy(SimulatedJvm jvm, String file) {
+    private static Copy createReboundCopy(SimulatedJvm jvm, String file) {
         if (!Files.isRegularFile(realPath(jvm, file))) {
             throw new UnsatisfiedLinkError("Can't load library: " + file);
         }
@@ -99,31 +100,31 @@ public final class JniLibraries {
                     builtInLibrary(object.jniFunctions())
                             .or(() -> allowlistEntry(jvm, file))
                             .orElseThrow(() -> new UnlistedLibrary(object.imports()));
-            if (!Imports.canBeBound()) {
-                throw failure(file, "JNI in virtual time needs glibc 2.28 or later", null);
+            if (!Imports.isRebindingSupported()) {
+                throw loadFailure(file, "JNI in virtual time needs glibc 2.28 or later", null);
             }
-            object.bind(library.equals(JNA) ? Imports::jnaBinding : Imports::binding);
+            object.bindImports(library.equals(JNA) ? Imports::jnaBinding : Imports::boundAddress);
             return new Copy(library, Files.write(Files.createTempFile("faultline", ".so"), bytes));
         } catch (IOException | IllegalArgumentException e) {
-            throw failure(file, e.getMessage(), e);
+            throw loadFailure(file, e.getMessage(), e);
         }
     }
 
     private static Optional<String> builtInLibrary(List<String> functions) {
-        return BUILT_IN.keySet().stream()
+        return BUILT_IN_BY_FUNCTION_PREFIX.keySet().stream()
                 .filter(prefix -> !functions.isEmpty())
                 .filter(prefix -> functions.stream().allMatch(name -> name.startsWith(prefix)))
-                .map(BUILT_IN::get)
+                .map(BUILT_IN_BY_FUNCTION_PREFIX::get)
                 .findFirst();
     }
 
     private static Optional<String> allowlistEntry(SimulatedJvm jvm, String file) {
-        return jvm.platform().nativeCode().allowedLibraries().stream()
+        return jvm.platform().nativeCodePolicy().allowedLibraries().stream()
                 .filter(new File(file).getName()::contains)
                 .findFirst();
     }
 
-    static UnsatisfiedLinkError failure(String file, String why, Throwable cause) {
+    static UnsatisfiedLinkError loadFailure(String file, String why, Throwable cause) {
         var error = new UnsatisfiedLinkError("cannot load the native library " + file + ": " + why);
         error.initCause(cause);
         return error;
@@ -140,13 +141,13 @@ public final class JniLibraries {
                     Upcalls.stubAddress("Native.free", (process, a) -> process.call("free", a[2]));
             case "Java_com_github_luben_zstd_Zstd_setCompressionWorkers" ->
                     Upcalls.stubAddress(
-                            "setCompressionWorkers", (_, a) -> refuseWorkers((int) a[3]));
+                            "setCompressionWorkers", (_, a) -> refuseZstdWorkers((int) a[3]));
             default -> 0;
         };
     }
 
     /// zstd would start its threads in a JNI critical region, where waiting blocks the collector.
-    private static long refuseWorkers(int count) {
+    private static long refuseZstdWorkers(int count) {
         if (count > 0) {
             throw new UnsupportedOperationException(
                     "zstd's worker threads cannot be simulated; set the number of workers to 0, not"

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// disk. All functions take and return integers or pointers.
 public final class Libc {
 
-    static final String ERRNO = "errno_location";
+    static final String ERRNO_LOCATION_FUNCTION = "errno_location";
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -35,7 +35,8 @@ public final class Libc {
     /// What glibc adds to a function's name for large files and `_FORTIFY_SOURCE`.
     private static final Pattern SYMBOL_VARIANT = Pattern.compile("^__|(64)?(_chk|_2)?$");
 
-    private static final Pattern FILE_NAME = Pattern.compile("(.*/)?(c|libc\\.so(\\.6)?)");
+    private static final Pattern LIBC_FILE_NAME_PATTERN =
+            Pattern.compile("(.*/)?(c|libc\\.so(\\.6)?)");
 
     /// A function. Only the low half of an `int` argument is defined.
     interface Function {
@@ -56,7 +57,7 @@ public final class Libc {
         addLinkerFunctions();
     }
 
-    private static final List<String> NAMES =
+    private static final List<String> FUNCTION_NAMES =
             Stream.concat(MEMORY_FUNCTIONS.keySet().stream(), SYSTEM_FUNCTIONS.keySet().stream())
                     .toList();
 
@@ -69,7 +70,7 @@ public final class Libc {
 
     /// The names of all functions.
     static List<String> names() {
-        return NAMES;
+        return FUNCTION_NAMES;
     }
 
     static Function function(String name) {
@@ -81,13 +82,13 @@ public final class Libc {
     }
 
     /// Whether a report names the function as simulated.
-    static boolean isReported(String name) {
-        return isSystemCall(name) && !name.equals(ERRNO);
+    static boolean isReportedAsSimulated(String name) {
+        return isSystemCall(name) && !name.equals(ERRNO_LOCATION_FUNCTION);
     }
 
     /// Whether a library name or path refers to the C library.
     public static boolean isLibcName(String library) {
-        return FILE_NAME.matcher(library).matches();
+        return LIBC_FILE_NAME_PATTERN.matcher(library).matches();
     }
 
     /// Returns the error message and workaround for a function that is not simulated.
@@ -148,11 +149,11 @@ public final class Libc {
             return Errno.EINVAL;
         }
         long address = process.heap().allocate(arguments[2], alignment);
-        return address == 0 ? NativeFiles.ENOMEM : store(arguments[0], address);
+        return address == 0 ? NativeFiles.ENOMEM : writeToMemory(arguments[0], address);
     }
 
     /// Writes numbers to an address unless that is NULL, and returns 0.
-    private static long store(long address, long... numbers) {
+    private static long writeToMemory(long address, long... numbers) {
         if (address != 0) {
             var to = segmentAt(address, (long) numbers.length * Long.BYTES);
             MemorySegment.copy(numbers, 0, to, JAVA_LONG_UNALIGNED, 0, numbers.length);
@@ -161,7 +162,7 @@ public final class Libc {
     }
 
     /// Writes a C string to a buffer, if it fits.
-    private static boolean store(String text, long buffer, long size) {
+    private static boolean writeToMemory(String text, long buffer, long size) {
         boolean fits = text.getBytes(StandardCharsets.UTF_8).length < size;
         if (fits) {
             segmentAt(buffer, size).setString(0, text);
@@ -170,7 +171,7 @@ public final class Libc {
     }
 
     private static void addProcessFunctions() {
-        SYSTEM_FUNCTIONS.put(ERRNO, (p, _) -> p.errno().address());
+        SYSTEM_FUNCTIONS.put(ERRNO_LOCATION_FUNCTION, (p, _) -> p.errno().address());
         SYSTEM_FUNCTIONS.put("getpagesize", (_, _) -> NativeHeap.PAGE_SIZE);
         SYSTEM_FUNCTIONS.put("getpid", (p, _) -> p.jvm().pid());
         for (var name : List.of("getuid", "geteuid", "getgid", "getegid")) {
@@ -179,7 +180,7 @@ public final class Libc {
         SYSTEM_FUNCTIONS.put("getenv", (p, a) -> p.internString(System.getenv(readString(a[0]))));
         SYSTEM_FUNCTIONS.put(
                 "gethostname",
-                (p, a) -> store(p.jvm().host(), a[0], a[1]) ? 0 : p.fail(ENAMETOOLONG));
+                (p, a) -> writeToMemory(p.jvm().host(), a[0], a[1]) ? 0 : p.fail(ENAMETOOLONG));
         SYSTEM_FUNCTIONS.put("getrandom", (p, a) -> fillRandom(p, segmentAt(a[0], a[1])));
         SYSTEM_FUNCTIONS.put("sysconf", (p, a) -> sysconf(p, (int) a[0]));
         // Advice about paging has no effect where memory is never paged out.
@@ -212,12 +213,13 @@ public final class Libc {
                 "time",
                 (p, a) -> {
                     long seconds = clock(p, 0) / NANOS_PER_SECOND;
-                    store(a[0], seconds);
+                    writeToMemory(a[0], seconds);
                     return seconds;
                 });
         SYSTEM_FUNCTIONS.put(
-                "gettimeofday", (p, a) -> storeTime(a[0], clock(p, 0), NANOS_PER_MICRO));
-        SYSTEM_FUNCTIONS.put("clock_gettime", (p, a) -> storeTime(a[1], clock(p, (int) a[0]), 1));
+                "gettimeofday", (p, a) -> writeTimeStruct(a[0], clock(p, 0), NANOS_PER_MICRO));
+        SYSTEM_FUNCTIONS.put(
+                "clock_gettime", (p, a) -> writeTimeStruct(a[1], clock(p, (int) a[0]), 1));
         SYSTEM_FUNCTIONS.put("clock", (p, _) -> clock(p, 2) / NANOS_PER_MICRO);
         SYSTEM_FUNCTIONS.put(
                 "sleep", (p, a) -> sleep(p, Integer.toUnsignedLong((int) a[0]) * NANOS_PER_SECOND));
@@ -241,8 +243,8 @@ public final class Libc {
         };
     }
 
-    private static long storeTime(long address, long nanos, long unit) {
-        return store(
+    private static long writeTimeStruct(long address, long nanos, long unit) {
+        return writeToMemory(
                 address,
                 Math.floorDiv(nanos, NANOS_PER_SECOND),
                 Math.floorMod(nanos, NANOS_PER_SECOND) / unit);
@@ -290,18 +292,18 @@ public final class Libc {
         SYSTEM_FUNCTIONS.put("rename", (p, a) -> p.files().rename(a[0], a[1]));
         SYSTEM_FUNCTIONS.put("mkdir", (p, a) -> p.files().makeDirectory(a[0]));
         SYSTEM_FUNCTIONS.put("readlink", (p, a) -> p.files().readLink(a[0], a[1], a[2]));
-        SYSTEM_FUNCTIONS.put("getcwd", Libc::workingDirectory);
+        SYSTEM_FUNCTIONS.put("getcwd", Libc::getcwd);
         SYSTEM_FUNCTIONS.put(
                 "mmap", (p, a) -> p.files().map(a[1], (int) a[2], (int) a[3], (int) a[4], a[5]));
-        SYSTEM_FUNCTIONS.put("munmap", (p, a) -> p.files().unmap(a[0], a[1]));
+        SYSTEM_FUNCTIONS.put("munmap", (p, a) -> p.files().munmap(a[0], a[1]));
         SYSTEM_FUNCTIONS.put("mremap", (p, _) -> p.fail(NativeFiles.ENOMEM));
         // As on a file system without owners and permissions, such as FAT.
         SYSTEM_FUNCTIONS.put("fchmod", (p, _) -> p.fail(Errno.EOPNOTSUPP));
         SYSTEM_FUNCTIONS.put("fchown", (p, _) -> p.fail(Errno.EOPNOTSUPP));
     }
 
-    private static long workingDirectory(NativeProcess process, long... arguments) {
-        if (store(System.getProperty("user.dir"), arguments[0], arguments[1])) {
+    private static long getcwd(NativeProcess process, long... arguments) {
+        if (writeToMemory(System.getProperty("user.dir"), arguments[0], arguments[1])) {
             return arguments[0];
         }
         process.fail(ERANGE);
@@ -329,14 +331,14 @@ public final class Libc {
         SYSTEM_FUNCTIONS.put(
                 "dlerror",
                 (p, _) -> {
-                    long message = p.internString(p.linkError);
-                    p.linkError = null;
+                    long message = p.internString(p.pendingDlerror);
+                    p.pendingDlerror = null;
                     return message;
                 });
     }
 
     private static long failWithLinkError(NativeProcess process, String why) {
-        process.linkError = why;
+        process.pendingDlerror = why;
         return 0;
     }
 }

@@ -76,14 +76,14 @@ final class NativeFiles {
         private final int flags;
         private final int mode;
         private final long inode;
-        private long modified;
+        private long modifiedEpochSeconds;
 
         OpenFile(FileChannel channel, int flags, BasicFileAttributes attributes, long inode) {
             this.channel = channel;
             this.flags = flags;
-            this.mode = mode(attributes);
+            this.mode = statMode(attributes);
             this.inode = inode;
-            this.modified = attributes.lastModifiedTime().to(TimeUnit.SECONDS);
+            this.modifiedEpochSeconds = attributes.lastModifiedTime().to(TimeUnit.SECONDS);
         }
     }
 
@@ -92,9 +92,9 @@ final class NativeFiles {
     private final Map<Long, ByteBuffer> mappings = new HashMap<>();
 
     /// Inode numbers by file key, counted per process because the real ones differ in each run.
-    private final Map<Object, Long> inodes = new HashMap<>();
+    private final Map<Object, Long> inodeNumbersByFileKey = new HashMap<>();
 
-    private long lastInode;
+    private long lastInodeNumber;
 
     NativeFiles(NativeProcess process) {
         this.process = process;
@@ -117,26 +117,26 @@ final class NativeFiles {
         };
     }
 
-    private static Path path(long name) {
+    private static Path pathAt(long name) {
         return Path.of(NativeHeap.readString(name));
     }
 
-    private static BasicFileAttributes attributes(Path path, LinkOption... options)
+    private static BasicFileAttributes readAttributes(Path path, LinkOption... options)
             throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class, options);
     }
 
-    private static int mode(BasicFileAttributes attributes) {
+    private static int statMode(BasicFileAttributes attributes) {
         return attributes.isSymbolicLink()
                 ? SYMLINK_MODE
                 : attributes.isDirectory() ? DIRECTORY_MODE : REGULAR_FILE_MODE;
     }
 
-    private long inode(BasicFileAttributes attributes) {
-        return inodes.computeIfAbsent(attributes.fileKey(), _ -> ++lastInode);
+    private long inodeNumber(BasicFileAttributes attributes) {
+        return inodeNumbersByFileKey.computeIfAbsent(attributes.fileKey(), _ -> ++lastInodeNumber);
     }
 
-    private OpenFile file(int descriptor) throws IOException {
+    private OpenFile requireOpenFile(int descriptor) throws IOException {
         if (descriptor >= 0 && descriptor < FIRST_DESCRIPTOR) {
             throw new UnsupportedOperationException(
                     "the descriptor must come from the C function open; use Java's own methods on"
@@ -150,8 +150,8 @@ final class NativeFiles {
     }
 
     /// Returns an open file, unless it was opened with the given access mode.
-    private OpenFile file(int descriptor, int forbiddenMode) throws IOException {
-        var file = file(descriptor);
+    private OpenFile requireOpenFile(int descriptor, int forbiddenMode) throws IOException {
+        var file = requireOpenFile(descriptor);
         if ((file.flags & O_ACCMODE) == forbiddenMode) {
             throw new IOException(Errno.message(Errno.EBADF));
         }
@@ -179,37 +179,39 @@ final class NativeFiles {
                             ? StandardOpenOption.SYNC
                             : StandardOpenOption.DSYNC);
         }
-        var path = path(name);
+        var path = pathAt(name);
         var channel = FileChannel.open(path, options);
         if (channel instanceof FileChannelImpl interruptible) {
             interruptible.setUninterruptible();
         }
-        var attributes = attributes(path);
+        var attributes = readAttributes(path);
         int descriptor = FIRST_DESCRIPTOR;
         while (open.containsKey(descriptor)) {
             descriptor++;
         }
-        open.put(descriptor, new OpenFile(channel, flags, attributes, inode(attributes)));
+        open.put(descriptor, new OpenFile(channel, flags, attributes, inodeNumber(attributes)));
         return descriptor;
     }
 
     long close(int descriptor) throws IOException {
-        var file = file(descriptor);
+        var file = requireOpenFile(descriptor);
         open.remove(descriptor);
         file.channel.close();
         return 0;
     }
 
-    private static ByteBuffer buffer(long address, long size) {
+    private static ByteBuffer bufferAt(long address, long size) {
         return NativeHeap.segmentAt(address, Math.min(size, 1 << 30)).asByteBuffer();
     }
 
     long read(int descriptor, long to, long size) throws IOException {
-        return Math.max(0, file(descriptor, O_WRONLY).channel.read(buffer(to, size)));
+        return Math.max(0, requireOpenFile(descriptor, O_WRONLY).channel.read(bufferAt(to, size)));
     }
 
     long read(int descriptor, long to, long size, long position) throws IOException {
-        return Math.max(0, file(descriptor, O_WRONLY).channel.read(buffer(to, size), position));
+        return Math.max(
+                0,
+                requireOpenFile(descriptor, O_WRONLY).channel.read(bufferAt(to, size), position));
     }
 
     long write(int descriptor, long from, long size) throws IOException {
@@ -222,21 +224,21 @@ final class NativeFiles {
         if ((file.flags & O_APPEND) != 0) {
             file.channel.position(file.channel.size());
         }
-        return file.channel.write(buffer(from, size));
+        return file.channel.write(bufferAt(from, size));
     }
 
     long write(int descriptor, long from, long size, long position) throws IOException {
-        return touchForWrite(descriptor).channel.write(buffer(from, size), position);
+        return touchForWrite(descriptor).channel.write(bufferAt(from, size), position);
     }
 
     private OpenFile touchForWrite(int descriptor) throws IOException {
-        var file = file(descriptor, O_RDONLY);
-        file.modified = TimeUnit.NANOSECONDS.toSeconds(process.jvm().epochNanos());
+        var file = requireOpenFile(descriptor, O_RDONLY);
+        file.modifiedEpochSeconds = TimeUnit.NANOSECONDS.toSeconds(process.jvm().epochNanos());
         return file;
     }
 
     long seek(int descriptor, long offset, int whence) throws IOException {
-        var channel = file(descriptor).channel;
+        var channel = requireOpenFile(descriptor).channel;
         long position =
                 switch (whence) {
                     case 0 -> offset;
@@ -259,13 +261,13 @@ final class NativeFiles {
     }
 
     long sync(int descriptor, boolean metadata) throws IOException {
-        file(descriptor).channel.force(metadata);
+        requireOpenFile(descriptor).channel.force(metadata);
         return 0;
     }
 
     /// A host has one process, and POSIX record locks never conflict within a process.
     long fcntl(int descriptor, int command, long argument) throws IOException {
-        var file = file(descriptor);
+        var file = requireOpenFile(descriptor);
         return switch (command) {
             case F_GETFD, F_SETFD, F_SETLK, F_SETLKW -> 0;
             case F_GETFL -> file.flags;
@@ -278,29 +280,33 @@ final class NativeFiles {
     }
 
     long stat(long name, long to, LinkOption... options) throws IOException {
-        var attributes = attributes(path(name), options);
+        var attributes = readAttributes(pathAt(name), options);
         long modified = attributes.lastModifiedTime().to(TimeUnit.SECONDS);
         long size = attributes.isDirectory() ? NativeHeap.PAGE_SIZE : attributes.size();
-        return fillStat(to, inode(attributes), mode(attributes), size, modified);
+        return fillStat(to, inodeNumber(attributes), statMode(attributes), size, modified);
     }
 
     long fstat(int descriptor, long to) throws IOException {
-        var file = file(descriptor);
+        var file = requireOpenFile(descriptor);
         long size = file.mode == DIRECTORY_MODE ? NativeHeap.PAGE_SIZE : file.channel.size();
-        return fillStat(to, file.inode, file.mode, size, file.modified);
+        return fillStat(to, file.inode, file.mode, size, file.modifiedEpochSeconds);
     }
 
     /// Fills a `struct stat`.
     private long fillStat(long address, long inode, int mode, long size, long modified) {
         var layout =
-                process.jvm().outside(() -> process.jvm().platform().nativeCode().statLayout());
+                process.jvm()
+                        .outside(() -> process.jvm().platform().nativeCodePolicy().statLayout());
         var stat = NativeHeap.segmentAt(address, layout.size()).fill((byte) 0);
         stat.set(JAVA_LONG_UNALIGNED, 0, 1);
         stat.set(JAVA_LONG_UNALIGNED, 8, inode);
-        stat.set(JAVA_INT_UNALIGNED, layout.links(), inodes.containsValue(inode) ? 1 : 0);
-        stat.set(JAVA_INT_UNALIGNED, layout.mode(), mode);
-        stat.set(JAVA_INT_UNALIGNED, layout.owner(), USER_ID);
-        stat.set(JAVA_INT_UNALIGNED, layout.owner() + Integer.BYTES, USER_ID);
+        stat.set(
+                JAVA_INT_UNALIGNED,
+                layout.linkCountOffset(),
+                inodeNumbersByFileKey.containsValue(inode) ? 1 : 0);
+        stat.set(JAVA_INT_UNALIGNED, layout.modeOffset(), mode);
+        stat.set(JAVA_INT_UNALIGNED, layout.uidOffset(), USER_ID);
+        stat.set(JAVA_INT_UNALIGNED, layout.uidOffset() + Integer.BYTES, USER_ID);
         stat.set(JAVA_LONG_UNALIGNED, 48, size);
         stat.set(JAVA_INT_UNALIGNED, 56, NativeHeap.PAGE_SIZE);
         stat.set(JAVA_LONG_UNALIGNED, 64, Math.ceilDiv(size, 512));
@@ -311,8 +317,8 @@ final class NativeFiles {
     }
 
     long access(long name, int mode) throws IOException {
-        var path = path(name);
-        attributes(path);
+        var path = pathAt(name);
+        readAttributes(path);
         boolean isDenied =
                 (mode & 2) != 0 && !Files.isWritable(path)
                         || (mode & 1) != 0 && !Files.isExecutable(path);
@@ -320,39 +326,40 @@ final class NativeFiles {
     }
 
     long remove(long name, boolean isDirectory) throws IOException {
-        var path = path(name);
-        var attributes = attributes(path, LinkOption.NOFOLLOW_LINKS);
+        var path = pathAt(name);
+        var attributes = readAttributes(path, LinkOption.NOFOLLOW_LINKS);
         if (attributes.isDirectory() != isDirectory) {
             return process.fail(isDirectory ? ENOTDIR : EISDIR);
         }
         Files.delete(path);
-        inodes.remove(attributes.fileKey());
+        inodeNumbersByFileKey.remove(attributes.fileKey());
         return 0;
     }
 
     long rename(long from, long to) throws IOException {
-        var target = path(to);
+        var target = pathAt(to);
         var replaced =
                 Files.exists(target, LinkOption.NOFOLLOW_LINKS)
-                        ? attributes(target, LinkOption.NOFOLLOW_LINKS).fileKey()
+                        ? readAttributes(target, LinkOption.NOFOLLOW_LINKS).fileKey()
                         : null;
-        var moved = attributes(path(from), LinkOption.NOFOLLOW_LINKS).fileKey();
-        Files.move(path(from), target, StandardCopyOption.ATOMIC_MOVE);
+        var moved = readAttributes(pathAt(from), LinkOption.NOFOLLOW_LINKS).fileKey();
+        Files.move(pathAt(from), target, StandardCopyOption.ATOMIC_MOVE);
         if (!moved.equals(replaced)) {
-            inodes.remove(replaced);
+            inodeNumbersByFileKey.remove(replaced);
         }
         return 0;
     }
 
     long makeDirectory(long name) throws IOException {
-        Files.createDirectory(path(name));
+        Files.createDirectory(pathAt(name));
         return 0;
     }
 
     long readLink(long name, long to, long size) throws IOException {
-        var target = Files.readSymbolicLink(path(name)).toString().getBytes(StandardCharsets.UTF_8);
+        var target =
+                Files.readSymbolicLink(pathAt(name)).toString().getBytes(StandardCharsets.UTF_8);
         int length = (int) Math.min(size, target.length);
-        buffer(to, length).put(target, 0, length);
+        bufferAt(to, length).put(target, 0, length);
         return length;
     }
 
@@ -368,7 +375,7 @@ final class NativeFiles {
             long address = process.heap().allocate(size, NativeHeap.PAGE_SIZE);
             return address == 0 ? process.fail(ENOMEM) : address;
         }
-        var channel = file(descriptor).channel;
+        var channel = requireOpenFile(descriptor).channel;
         if (size > Integer.MAX_VALUE || position + size > channel.size()) {
             return process.fail(ENOMEM); // Java would extend the file.
         }
@@ -380,7 +387,7 @@ final class NativeFiles {
         return address;
     }
 
-    long unmap(long address, long size) {
+    long munmap(long address, long size) {
         if (process.heap().hasBlock(address, size)) {
             process.heap().free(address);
         } else if (mappings.get(address) instanceof ByteBuffer whole && whole.capacity() == size) {

@@ -15,7 +15,7 @@ final class NativeHeap {
 
     static final int PAGE_SIZE = 4096;
 
-    private static final int CACHE_LINE = 64;
+    private static final int CACHE_LINE_BYTES = 64;
 
     /// A process gets no more than this, whatever the real machine has.
     private static final long MAX_HEAP_BYTES = 4L << 30;
@@ -25,7 +25,7 @@ final class NativeHeap {
     /// @param start what the real allocator returned
     private record Block(long start, long size) {}
 
-    private final Map<Long, Block> blocks = new HashMap<>();
+    private final Map<Long, Block> blocksByAddress = new HashMap<>();
     private long usedBytes;
 
     /// Returns the memory at an address.
@@ -62,18 +62,18 @@ final class NativeHeap {
         if (size < 0 || size > MAX_HEAP_BYTES - usedBytes || alignment > MAX_HEAP_BYTES) {
             return 0;
         }
-        long unit = Math.max(alignment, size < PAGE_SIZE ? CACHE_LINE : PAGE_SIZE);
+        long unit = Math.max(alignment, size < PAGE_SIZE ? CACHE_LINE_BYTES : PAGE_SIZE);
         long start = UNSAFE.allocateMemory(size + unit);
         long address = (start + unit - 1) & -unit;
         UNSAFE.setMemory(address, size, (byte) 0);
-        blocks.put(address, new Block(start, size));
+        blocksByAddress.put(address, new Block(start, size));
         usedBytes += size;
         return address;
     }
 
     /// @return 0 if the process has no more memory; the old block then stays
     long reallocate(long old, long size) {
-        long kept = old == 0 ? 0 : Math.min(block(old).size, size);
+        long kept = old == 0 ? 0 : Math.min(blockAt(old).size, size);
         long address = allocate(size);
         if (address != 0) {
             UNSAFE.copyMemory(old, address, kept);
@@ -84,8 +84,8 @@ final class NativeHeap {
 
     void free(long address) {
         if (address != 0) {
-            var block = block(address);
-            blocks.remove(address);
+            var block = blockAt(address);
+            blocksByAddress.remove(address);
             usedBytes -= block.size;
             UNSAFE.freeMemory(block.start);
         }
@@ -93,11 +93,11 @@ final class NativeHeap {
 
     /// Whether a block of exactly this size begins at an address.
     boolean hasBlock(long address, long size) {
-        return blocks.get(address) instanceof Block block && block.size == size;
+        return blocksByAddress.get(address) instanceof Block block && block.size == size;
     }
 
-    private Block block(long address) {
-        var block = blocks.get(address);
+    private Block blockAt(long address) {
+        var block = blocksByAddress.get(address);
         if (block == null) {
             throw new IllegalArgumentException(
                     "the pointer must come from malloc, and must be freed only once");
@@ -106,7 +106,7 @@ final class NativeHeap {
     }
 
     void freeAll() {
-        blocks.values().forEach(block -> UNSAFE.freeMemory(block.start));
-        blocks.clear();
+        blocksByAddress.values().forEach(block -> UNSAFE.freeMemory(block.start));
+        blocksByAddress.clear();
     }
 }

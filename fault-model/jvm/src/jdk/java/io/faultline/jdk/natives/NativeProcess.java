@@ -20,7 +20,7 @@ import java.util.Set;
 public final class NativeProcess {
 
     /// The processes that have used the library. One thread runs at a time.
-    private static final List<NativeProcess> ALL = new ArrayList<>();
+    private static final List<NativeProcess> ALL_PROCESSES = new ArrayList<>();
 
     private final SimulatedJvm jvm;
     private final NativeHeap heap = new NativeHeap();
@@ -33,10 +33,10 @@ public final class NativeProcess {
             NativeHeap.segmentAt(heap.allocate(Integer.BYTES), Integer.BYTES);
 
     /// The result of the next `dlerror`.
-    String linkError;
+    String pendingDlerror;
 
     /// Whether a JNI library is being loaded.
-    boolean isLoading;
+    boolean isLoadingLibrary;
 
     private Runnable pendingRefusal;
 
@@ -50,29 +50,29 @@ public final class NativeProcess {
         if (jvm == null) {
             return null;
         }
-        for (var process : ALL) {
+        for (var process : ALL_PROCESSES) {
             if (process.jvm == jvm) {
                 return process;
             }
         }
-        ALL.add(new NativeProcess(jvm));
-        return ALL.getLast();
+        ALL_PROCESSES.add(new NativeProcess(jvm));
+        return ALL_PROCESSES.getLast();
     }
 
     /// Frees the memory of the processes that have ended. No thread of a program may be running.
     public static void release() {
-        for (int i = ALL.size(); --i >= 0; ) {
-            if (ALL.get(i).jvm.hasTerminated()) {
-                ALL.remove(i).heap.freeAll();
+        for (int i = ALL_PROCESSES.size(); --i >= 0; ) {
+            if (ALL_PROCESSES.get(i).jvm.hasTerminated()) {
+                ALL_PROCESSES.remove(i).heap.freeAll();
             }
         }
     }
 
     /// Calls a function of [Libc]. If it fails, the result is -1 and `errno` is set.
     long call(String function, long... arguments) {
-        if (Libc.isReported(function) && reportedFunctions.add(function)) {
+        if (Libc.isReportedAsSimulated(function) && reportedFunctions.add(function)) {
             jvm.outside(() -> {
-                jvm.platform().nativeCode().recordSimulatedCall(function);
+                jvm.platform().nativeCodePolicy().recordSimulatedCall(function);
                 return null;
             });
         }
@@ -85,15 +85,15 @@ public final class NativeProcess {
 
     /// Ends the run because of a call from native code. A library's constructors hold the dynamic
     /// linker's lock, which the JVM needs, so they are allowed to finish first.
-    void refuse(String function, String why) {
+    void refuseCall(String function, String why) {
         if (pendingRefusal == null) {
             pendingRefusal = () -> Refusal.refuseNativeCall(function, why);
         }
-        refuseIfDue();
+        raisePendingRefusal();
     }
 
-    void refuseIfDue() {
-        if (pendingRefusal != null && !isLoading) {
+    void raisePendingRefusal() {
+        if (pendingRefusal != null && !isLoadingLibrary) {
             pendingRefusal.run();
         }
     }

@@ -15,13 +15,13 @@ final class SharedObject {
     private static final String ELF_IDENT = "\177ELF\2\1";
 
     private static final int SHT_DYNSYM = 11;
-    private static final int SECTION_SIZE = 64;
+    private static final int SECTION_HEADER_SIZE = 64;
     private static final int SYMBOL_SIZE = 24;
     private static final short SHN_ABS = (short) 0xFFF1;
     private static final int STB_WEAK = 2;
     private static final int STT_OBJECT = 1;
     private static final int STT_TLS = 6;
-    private static final byte LOCAL_FUNCTION = 2;
+    private static final byte LOCAL_FUNCTION_ST_INFO = 2;
     private static final byte STV_HIDDEN = 2;
 
     /// @param offset where its `Elf64_Sym` is in the file
@@ -36,7 +36,7 @@ final class SharedObject {
     private final ByteBuffer file;
     private final List<Symbol> symbols = new ArrayList<>();
 
-    /// @param bytes the file, which [#bind] changes in place
+    /// @param bytes the file, which [#bindImports] changes in place
     /// @throws IllegalArgumentException if it is not such a library
     SharedObject(byte[] bytes) {
         file = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -56,9 +56,9 @@ final class SharedObject {
     private void readSections() {
         int sections = (int) file.getLong(0x28);
         for (int i = 0; i < file.getChar(0x3C); i++) {
-            int section = sections + i * SECTION_SIZE;
+            int section = sections + i * SECTION_HEADER_SIZE;
             if (file.getInt(section + 4) == SHT_DYNSYM) {
-                int linked = sections + file.getInt(section + 40) * SECTION_SIZE;
+                int linked = sections + file.getInt(section + 40) * SECTION_HEADER_SIZE;
                 int names = (int) file.getLong(linked + 24);
                 int first = (int) file.getLong(section + 24);
                 long end = first + file.getLong(section + 32);
@@ -101,11 +101,11 @@ final class SharedObject {
     /// every reference to them without a lookup (glibc 2.28 and later).
     ///
     /// @param addresses gives the address for an import, or 0 to leave the import
-    void bind(ToLongFunction<Import> addresses) {
+    void bindImports(ToLongFunction<Import> addresses) {
         for (var symbol : symbols) {
             long address = symbol.isImported ? addresses.applyAsLong(importOf(symbol)) : 0;
             if (address != 0) {
-                file.put(symbol.offset + 4, LOCAL_FUNCTION)
+                file.put(symbol.offset + 4, LOCAL_FUNCTION_ST_INFO)
                         .put(symbol.offset + 5, STV_HIDDEN)
                         .putShort(symbol.offset + 6, SHN_ABS)
                         .putLong(symbol.offset + 8, address);

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class UnlistedLibrary extends RuntimeException {
 
     /// The file name without `lib`, the version, and the random part of a temporary file.
-    private static final Pattern STEM = Pattern.compile("(?:lib)?([A-Za-z_]+).*");
+    private static final Pattern LIBRARY_STEM_PATTERN = Pattern.compile("(?:lib)?([A-Za-z_]+).*");
 
     /// A library that imports one of these almost certainly calls it. Others, such as `fopen`, are
     /// often for diagnostics only.
@@ -31,7 +31,7 @@ final class UnlistedLibrary extends RuntimeException {
 
     /// Records the refusal, and returns the error for the program.
     UnsatisfiedLinkError recordRefusal(String file) {
-        var stem = STEM.matcher(new File(file).getName());
+        var stem = LIBRARY_STEM_PATTERN.matcher(new File(file).getName());
         var name = stem.matches() ? stem.group(1) : new File(file).getName();
         var why =
                 unsupportedImport == null
@@ -42,11 +42,11 @@ final class UnlistedLibrary extends RuntimeException {
                                 + " a Java implementation instead, or run it on a stock JVM with"
                                 + " 'command: [java, ...]' (experimental)";
         // Netty probes for its transports and for OpenSSL in static initialisers.
-        return Limitations.refuse(
+        return Limitations.recordRefusal(
                 name.contains("netty")
                         ? Limitations.Kind.OPTIONAL_LIBRARY
                         : Limitations.Kind.LIBRARY,
                 "needs the JNI library " + name + ", which " + why,
-                JniLibraries.failure(file, "it " + why, null));
+                JniLibraries.loadFailure(file, "it " + why, null));
     }
 }

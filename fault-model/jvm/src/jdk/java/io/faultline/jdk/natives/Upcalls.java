@@ -20,10 +20,11 @@ final class Upcalls {
 
     static final int ARGUMENT_COUNT = 6;
 
-    private static final Map<String, Long> STUBS = new HashMap<>();
+    private static final Map<String, Long> STUB_ADDRESSES_BY_FUNCTION = new HashMap<>();
 
     /// The `errno` of a library that is being unloaded, on a thread of the JVM.
-    private static final long SPARE_ERRNO = Arena.global().allocate(Integer.BYTES).address();
+    private static final long FALLBACK_ERRNO_ADDRESS =
+            Arena.global().allocate(Integer.BYTES).address();
 
     private Upcalls() {}
 
@@ -45,8 +46,8 @@ final class Upcalls {
 
     /// Returns the address of a function, which is created when its name is first used.
     static long stubAddress(String name, Libc.Function function) {
-        return ProgramThreads.outside(
-                () -> STUBS.computeIfAbsent(name, _ -> createStub(name, function)));
+        return ProgramThreads.outside(() ->
+                STUB_ADDRESSES_BY_FUNCTION.computeIfAbsent(name, _ -> createStub(name, function)));
     }
 
     private static long createStub(String name, Libc.Function function) {
@@ -72,12 +73,12 @@ final class Upcalls {
     static long enter(String name, Libc.Function function, long... arguments) {
         var process = NativeProcess.here();
         if (process == null) { // The library is being unloaded.
-            return name.equals(Libc.ERRNO) ? SPARE_ERRNO : 0;
+            return name.equals(Libc.ERRNO_LOCATION_FUNCTION) ? FALLBACK_ERRNO_ADDRESS : 0;
         }
         try {
             return function.call(process, arguments);
         } catch (Throwable e) {
-            process.refuse(name, e.getMessage() == null ? e.toString() : e.getMessage());
+            process.refuseCall(name, e.getMessage() == null ? e.toString() : e.getMessage());
             return 0;
         }
     }

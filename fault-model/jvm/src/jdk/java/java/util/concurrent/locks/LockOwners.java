@@ -7,7 +7,7 @@ public final class LockOwners {
     private LockOwners() {}
 
     /// Returns the owner of the lock that a thread waits for; null if it waits for no owned lock.
-    public static Thread of(Thread waiting) {
+    public static Thread ownerOfAwaitedLock(Thread waiting) {
         return LockSupport.getBlocker(waiting) instanceof AbstractOwnableSynchronizer lock
                 ? lock.getExclusiveOwnerThread()
                 : null;

@@ -2,9 +2,9 @@ package io.faultline.linux.abi;
 
 import static io.faultline.linux.Errno.EAFNOSUPPORT;
 import static io.faultline.linux.abi.Support.SUPPORTED;
-import static io.faultline.linux.abi.Support.optional;
 import static io.faultline.linux.abi.Support.partial;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
 
 import java.util.List;
 
@@ -19,7 +19,7 @@ public enum AddressFamily implements Feature.Numbered {
     AF_PACKET(17, refused(EAFNOSUPPORT));
 
     public static final FeatureTable<AddressFamily> TABLE =
-            new FeatureTable<>("family", List.of(values()), optional(EAFNOSUPPORT));
+            new FeatureTable<>("family", List.of(values()), unsupportedOptional(EAFNOSUPPORT));
 
     private final int number;
     private final Support support;

@@ -5,9 +5,9 @@ import static io.faultline.linux.Errno.ENOENT;
 import static io.faultline.linux.Errno.EOPNOTSUPP;
 import static io.faultline.linux.Errno.EPERM;
 import static io.faultline.linux.Errno.EPROTONOSUPPORT;
-import static io.faultline.linux.abi.Support.fallback;
-import static io.faultline.linux.abi.Support.optional;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
+import static io.faultline.linux.abi.Support.unsupportedWithFallback;
 
 /// The features of Linux that are not a single call, flag or option, and that Faultline lacks.
 public enum Facility implements Feature {
@@ -22,10 +22,12 @@ public enum Facility implements Feature {
             refused(EINVAL)
                     .withReason(
                             "sending other control data than descriptors and packet information")),
-    OTHER_IP_PROTOCOLS(optional(EPROTONOSUPPORT).withReason("protocols other than TCP and UDP")),
-    OTHER_NETLINK_FAMILIES(fallback(EPROTONOSUPPORT, "the files in `/proc/net`")),
+    OTHER_IP_PROTOCOLS(
+            unsupportedOptional(EPROTONOSUPPORT).withReason("protocols other than TCP and UDP")),
+    OTHER_NETLINK_FAMILIES(unsupportedWithFallback(EPROTONOSUPPORT, "the files in `/proc/net`")),
     OTHER_NETLINK_REQUESTS(
-            optional(EOPNOTSUPP).withReason("requests for routes, neighbours and the like")),
+            unsupportedOptional(EOPNOTSUPP)
+                    .withReason("requests for routes, neighbours and the like")),
     OTHER_SHMCTL_COMMANDS(
             refused(EINVAL).withReason("commands other than `IPC_RMID` and `IPC_STAT`")),
     CHANGING_THE_ROOT(refused(EPERM).withReason("`chroot` by the root user of a container")),

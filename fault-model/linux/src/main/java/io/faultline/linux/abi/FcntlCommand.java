@@ -2,10 +2,10 @@ package io.faultline.linux.abi;
 
 import static io.faultline.linux.Errno.EINVAL;
 import static io.faultline.linux.abi.Support.SUPPORTED;
-import static io.faultline.linux.abi.Support.fallback;
-import static io.faultline.linux.abi.Support.optional;
 import static io.faultline.linux.abi.Support.partial;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
+import static io.faultline.linux.abi.Support.unsupportedWithFallback;
 
 import java.util.List;
 
@@ -29,12 +29,12 @@ public enum FcntlCommand implements Feature.Numbered {
     F_SETPIPE_SZ(1031),
     F_GETPIPE_SZ(1032),
     F_SETSIG(10, refused(EINVAL)),
-    F_SETLEASE(1024, optional(EINVAL)),
-    F_GETLEASE(1025, optional(EINVAL)),
+    F_SETLEASE(1024, unsupportedOptional(EINVAL)),
+    F_GETLEASE(1025, unsupportedOptional(EINVAL)),
     F_NOTIFY(1026, refused(EINVAL)),
-    F_ADD_SEALS(1033, optional(EINVAL)),
-    F_GET_SEALS(1034, optional(EINVAL)),
-    F_SET_RW_HINT(1036, fallback(EINVAL, "no hint"));
+    F_ADD_SEALS(1033, unsupportedOptional(EINVAL)),
+    F_GET_SEALS(1034, unsupportedOptional(EINVAL)),
+    F_SET_RW_HINT(1036, unsupportedWithFallback(EINVAL, "no hint"));
 
     public static final FeatureTable<FcntlCommand> TABLE =
             new FeatureTable<>("fcntl", List.of(values()), refused(EINVAL));

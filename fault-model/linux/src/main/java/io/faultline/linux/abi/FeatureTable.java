@@ -10,15 +10,15 @@ import java.util.Optional;
 
 /// Finds the features of one kind by their numbers.
 public final class FeatureTable<F extends Feature.Numbered> {
-    private final String kind;
+    private final String kindName;
     private final List<F> features;
     private final Support unlisted;
     private final Map<Integer, F> byNumber = new HashMap<>(); // never iterated
 
-    /// @param kind begins the name of an unlisted feature, as in `ioctl:0x8946`
+    /// @param kindName begins the name of an unlisted feature, as in `ioctl:0x8946`
     /// @param unlisted the support of any other number
-    public FeatureTable(String kind, List<F> features, Support unlisted) {
-        this.kind = kind;
+    public FeatureTable(String kindName, List<F> features, Support unlisted) {
+        this.kindName = kindName;
         this.features = features;
         this.unlisted = unlisted;
         features.forEach(it ->
@@ -32,13 +32,13 @@ public final class FeatureTable<F extends Feature.Numbered> {
 
     /// Stands for a number that the table does not list.
     public Feature unlisted(int number) {
-        return Feature.of(kind + ":0x" + Integer.toHexString(number), unlisted);
+        return Feature.of(kindName + ":0x" + Integer.toHexString(number), unlisted);
     }
 
     /// All features, and a last one that stands for the unlisted numbers.
-    public List<Feature> rows() {
+    public List<Feature> featuresAndUnlistedEntry() {
         var rows = new ArrayList<Feature>(features);
-        rows.add(Feature.of(kind + ":NUMBER", unlisted.withReason("any other")));
+        rows.add(Feature.of(kindName + ":NUMBER", unlisted.withReason("any other")));
         return rows;
     }
 }

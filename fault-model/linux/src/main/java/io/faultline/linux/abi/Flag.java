@@ -5,11 +5,11 @@ import static io.faultline.linux.Errno.ENOMEM;
 import static io.faultline.linux.Errno.EOPNOTSUPP;
 import static io.faultline.linux.Errno.EPERM;
 import static io.faultline.linux.abi.Support.SUPPORTED;
-import static io.faultline.linux.abi.Support.denied;
-import static io.faultline.linux.abi.Support.fallback;
-import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.deniedAsOnLinux;
 import static io.faultline.linux.abi.Support.partial;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
+import static io.faultline.linux.abi.Support.unsupportedWithFallback;
 
 import io.faultline.linux.ErrnoException;
 
@@ -56,8 +56,8 @@ public enum Flag implements Feature {
     MAP_POPULATE(Group.MAP, 0x8000),
     MAP_NONBLOCK(Group.MAP, 0x1_0000),
     MAP_STACK(Group.MAP, 0x2_0000),
-    MAP_HUGETLB(Group.MAP, 0x4_0000, denied(ENOMEM, "no huge page is reserved")),
-    MAP_SYNC(Group.MAP, 0x8_0000, denied(EOPNOTSUPP, "the disk is not persistent memory")),
+    MAP_HUGETLB(Group.MAP, 0x4_0000, deniedAsOnLinux(ENOMEM, "no huge page is reserved")),
+    MAP_SYNC(Group.MAP, 0x8_0000, deniedAsOnLinux(EOPNOTSUPP, "the disk is not persistent memory")),
     MAP_FIXED_NOREPLACE(Group.MAP, 0x10_0000),
     MSG_OOB(Group.MESSAGE, 1, partial("for sending only; `POLLPRI` is never reported")),
     MSG_PEEK(Group.MESSAGE, 2),
@@ -72,7 +72,7 @@ public enum Flag implements Feature {
     MSG_MORE(Group.MESSAGE, 0x8000, partial("the data is sent at once")),
     MSG_WAITFORONE(Group.MESSAGE, 0x1_0000),
     MSG_ZEROCOPY(Group.MESSAGE, 0x400_0000),
-    MSG_FASTOPEN(Group.MESSAGE, 0x2000_0000, fallback(EOPNOTSUPP, "`connect`")),
+    MSG_FASTOPEN(Group.MESSAGE, 0x2000_0000, unsupportedWithFallback(EOPNOTSUPP, "`connect`")),
     MSG_CMSG_CLOEXEC(Group.MESSAGE, 0x4000_0000),
     RWF_HIPRI(Group.TRANSFER, 1, partial("a hint without effect")),
     RWF_DSYNC(Group.TRANSFER, 2),
@@ -85,7 +85,7 @@ public enum Flag implements Feature {
     SPLICE_F_GIFT(Group.SPLICE, 8),
     RENAME_NOREPLACE(Group.RENAME, 1),
     RENAME_EXCHANGE(Group.RENAME, 2),
-    RENAME_WHITEOUT(Group.RENAME, 4, optional(EINVAL)),
+    RENAME_WHITEOUT(Group.RENAME, 4, unsupportedOptional(EINVAL)),
     AT_SYMLINK_NOFOLLOW(Group.AT, 0x100),
     AT_REMOVEDIR(Group.AT, 0x200),
     AT_SYMLINK_FOLLOW(Group.AT, 0x400),
@@ -95,14 +95,14 @@ public enum Flag implements Feature {
     AT_STATX_DONT_SYNC(Group.AT, 0x4000),
     FALLOC_FL_KEEP_SIZE(Group.ALLOCATE, 1),
     FALLOC_FL_PUNCH_HOLE(Group.ALLOCATE, 2, partial("writes zeros, and frees no blocks")),
-    FALLOC_FL_COLLAPSE_RANGE(Group.ALLOCATE, 8, optional(EOPNOTSUPP)),
+    FALLOC_FL_COLLAPSE_RANGE(Group.ALLOCATE, 8, unsupportedOptional(EOPNOTSUPP)),
     FALLOC_FL_ZERO_RANGE(Group.ALLOCATE, 0x10, partial("writes zeros")),
-    FALLOC_FL_INSERT_RANGE(Group.ALLOCATE, 0x20, optional(EOPNOTSUPP)),
+    FALLOC_FL_INSERT_RANGE(Group.ALLOCATE, 0x20, unsupportedOptional(EOPNOTSUPP)),
     FALLOC_FL_UNSHARE_RANGE(
-            Group.ALLOCATE, 0x40, denied(EOPNOTSUPP, "as on ext4, files share no blocks")),
+            Group.ALLOCATE, 0x40, deniedAsOnLinux(EOPNOTSUPP, "as on ext4, files share no blocks")),
     MFD_CLOEXEC(Group.MEMORY_FILE, 1),
     MFD_ALLOW_SEALING(Group.MEMORY_FILE, 2, partial("`F_ADD_SEALS` fails nevertheless")),
-    MFD_HUGETLB(Group.MEMORY_FILE, 4, optional(EINVAL)),
+    MFD_HUGETLB(Group.MEMORY_FILE, 4, unsupportedOptional(EINVAL)),
     TIMER_ABSTIME(Group.TIMER, 1),
     TFD_TIMER_CANCEL_ON_SET(Group.TIMER, 2),
     WNOHANG(Group.WAIT, 1),
@@ -136,7 +136,7 @@ public enum Flag implements Feature {
     CLONE_VFORK(Group.CLONE, 0x4000),
     CLONE_PARENT(Group.CLONE, 0x8000, refused(EINVAL)),
     CLONE_THREAD(Group.CLONE, 0x1_0000),
-    CLONE_NEWNS(Group.CLONE, 0x2_0000, denied(EPERM, "needs a capability")),
+    CLONE_NEWNS(Group.CLONE, 0x2_0000, deniedAsOnLinux(EPERM, "needs a capability")),
     CLONE_SYSVSEM(Group.CLONE, 0x4_0000),
     CLONE_SETTLS(Group.CLONE, 0x8_0000),
     CLONE_PARENT_SETTID(Group.CLONE, 0x10_0000),
@@ -144,12 +144,12 @@ public enum Flag implements Feature {
     CLONE_DETACHED(Group.CLONE, 0x40_0000),
     CLONE_UNTRACED(Group.CLONE, 0x80_0000, refused(EINVAL)),
     CLONE_CHILD_SETTID(Group.CLONE, 0x100_0000),
-    CLONE_NEWCGROUP(Group.CLONE, 0x200_0000, denied(EPERM, "needs a capability")),
-    CLONE_NEWUTS(Group.CLONE, 0x400_0000, denied(EPERM, "needs a capability")),
-    CLONE_NEWIPC(Group.CLONE, 0x800_0000, denied(EPERM, "needs a capability")),
+    CLONE_NEWCGROUP(Group.CLONE, 0x200_0000, deniedAsOnLinux(EPERM, "needs a capability")),
+    CLONE_NEWUTS(Group.CLONE, 0x400_0000, deniedAsOnLinux(EPERM, "needs a capability")),
+    CLONE_NEWIPC(Group.CLONE, 0x800_0000, deniedAsOnLinux(EPERM, "needs a capability")),
     CLONE_NEWUSER(Group.CLONE, 0x1000_0000, refused(EPERM)),
-    CLONE_NEWPID(Group.CLONE, 0x2000_0000, denied(EPERM, "needs a capability")),
-    CLONE_NEWNET(Group.CLONE, 0x4000_0000, denied(EPERM, "needs a capability")),
+    CLONE_NEWPID(Group.CLONE, 0x2000_0000, deniedAsOnLinux(EPERM, "needs a capability")),
+    CLONE_NEWNET(Group.CLONE, 0x4000_0000, deniedAsOnLinux(EPERM, "needs a capability")),
     CLONE_IO(Group.CLONE, 0x8000_0000, refused(EINVAL));
 
     /// For each group, the flags that work.
@@ -157,7 +157,7 @@ public enum Flag implements Feature {
 
     static {
         for (var flag : values()) {
-            ACCEPTED_BY_GROUP[flag.group.ordinal()] |= flag.support.fails() ? 0 : flag.bit;
+            ACCEPTED_BY_GROUP[flag.group.ordinal()] |= flag.support.failsWithErrno() ? 0 : flag.bit;
         }
     }
 
@@ -178,10 +178,10 @@ public enum Flag implements Feature {
         CLONE(0);
 
         /// With which Linux fails a call that has an undefined bit; 0 if it ignores the bit.
-        private final int errno;
+        private final int errnoForUndefinedBit;
 
-        Group(int errno) {
-            this.errno = errno;
+        Group(int errnoForUndefinedBit) {
+            this.errnoForUndefinedBit = errnoForUndefinedBit;
         }
 
         /// The first of some flags that makes a call fail.
@@ -196,7 +196,8 @@ public enum Flag implements Feature {
                     Stream.of(Flag.values())
                             .filter(it -> it.group == this && it.isIn(others))
                             .findFirst();
-            ErrnoException.failIf(failing.isEmpty() && errno != 0, errno);
+            ErrnoException.failIf(
+                    failing.isEmpty() && errnoForUndefinedBit != 0, errnoForUndefinedBit);
             return failing;
         }
     }

@@ -3,10 +3,10 @@ package io.faultline.linux.abi;
 import static io.faultline.linux.Errno.ENOTTY;
 import static io.faultline.linux.Errno.EOPNOTSUPP;
 import static io.faultline.linux.abi.Support.SUPPORTED;
-import static io.faultline.linux.abi.Support.denied;
-import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.deniedAsOnLinux;
 import static io.faultline.linux.abi.Support.partial;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
 
 import java.util.List;
 
@@ -29,35 +29,35 @@ public enum Ioctl implements Feature.Numbered {
     SIOCGIFHWADDR(0x8927),
     SIOCGIFINDEX(0x8933),
     SIOCGIFTXQLEN(0x8942),
-    TCGETS(0x5401, denied(ENOTTY, "a host has no terminal")),
-    TCSETS(0x5402, denied(ENOTTY, "a host has no terminal")),
-    TCSETSW(0x5403, denied(ENOTTY, "a host has no terminal")),
-    TCSETSF(0x5404, denied(ENOTTY, "a host has no terminal")),
-    TCGETA(0x5405, denied(ENOTTY, "a host has no terminal")),
-    TCSBRK(0x5409, denied(ENOTTY, "a host has no terminal")),
-    TCXONC(0x540A, denied(ENOTTY, "a host has no terminal")),
-    TCFLSH(0x540B, denied(ENOTTY, "a host has no terminal")),
-    TIOCSCTTY(0x540E, denied(ENOTTY, "a host has no terminal")),
-    TIOCGPGRP(0x540F, denied(ENOTTY, "a host has no terminal")),
-    TIOCSPGRP(0x5410, denied(ENOTTY, "a host has no terminal")),
-    TIOCGWINSZ(0x5413, denied(ENOTTY, "a host has no terminal")),
-    TIOCSWINSZ(0x5414, denied(ENOTTY, "a host has no terminal")),
-    TIOCNOTTY(0x5422, denied(ENOTTY, "a host has no terminal")),
-    TIOCGSID(0x5429, denied(ENOTTY, "a host has no terminal")),
-    TCGETS2(0x802C_542A, denied(ENOTTY, "a host has no terminal")),
-    TIOCGPTN(0x8004_5430, denied(ENOTTY, "a host has no terminal")),
-    OTHER_TERMINAL_REQUESTS(0x5400, denied(ENOTTY, "a host has no terminal")),
-    BLKSSZGET(0x1268, denied(ENOTTY, "a host has no block device")),
-    BLKGETSIZE64(0x8008_1272, denied(ENOTTY, "a host has no block device")),
-    FICLONE(0x4004_9409, denied(EOPNOTSUPP, "as on ext4, files share no blocks")),
-    FICLONERANGE(0x4020_940D, denied(EOPNOTSUPP, "as on ext4, files share no blocks")),
-    FS_IOC_GETFLAGS(0x8008_6601, optional(ENOTTY)),
-    FS_IOC_SETFLAGS(0x4008_6602, optional(ENOTTY)),
-    FS_IOC_GETVERSION(0x8008_7601, optional(ENOTTY)),
-    FS_IOC_FSGETXATTR(0x801C_581F, optional(ENOTTY)),
-    FS_IOC_FIEMAP(0xC020_660B, optional(EOPNOTSUPP)),
-    RNDGETENTCNT(0x8004_5200, optional(ENOTTY)),
-    SIOCETHTOOL(0x8946, denied(EOPNOTSUPP, "the interfaces have no driver")),
+    TCGETS(0x5401, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCSETS(0x5402, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCSETSW(0x5403, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCSETSF(0x5404, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCGETA(0x5405, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCSBRK(0x5409, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCXONC(0x540A, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCFLSH(0x540B, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCSCTTY(0x540E, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCGPGRP(0x540F, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCSPGRP(0x5410, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCGWINSZ(0x5413, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCSWINSZ(0x5414, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCNOTTY(0x5422, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCGSID(0x5429, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TCGETS2(0x802C_542A, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    TIOCGPTN(0x8004_5430, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    OTHER_TERMINAL_REQUESTS(0x5400, deniedAsOnLinux(ENOTTY, "a host has no terminal")),
+    BLKSSZGET(0x1268, deniedAsOnLinux(ENOTTY, "a host has no block device")),
+    BLKGETSIZE64(0x8008_1272, deniedAsOnLinux(ENOTTY, "a host has no block device")),
+    FICLONE(0x4004_9409, deniedAsOnLinux(EOPNOTSUPP, "as on ext4, files share no blocks")),
+    FICLONERANGE(0x4020_940D, deniedAsOnLinux(EOPNOTSUPP, "as on ext4, files share no blocks")),
+    FS_IOC_GETFLAGS(0x8008_6601, unsupportedOptional(ENOTTY)),
+    FS_IOC_SETFLAGS(0x4008_6602, unsupportedOptional(ENOTTY)),
+    FS_IOC_GETVERSION(0x8008_7601, unsupportedOptional(ENOTTY)),
+    FS_IOC_FSGETXATTR(0x801C_581F, unsupportedOptional(ENOTTY)),
+    FS_IOC_FIEMAP(0xC020_660B, unsupportedOptional(EOPNOTSUPP)),
+    RNDGETENTCNT(0x8004_5200, unsupportedOptional(ENOTTY)),
+    SIOCETHTOOL(0x8946, deniedAsOnLinux(EOPNOTSUPP, "the interfaces have no driver")),
     SIOCATMARK(0x8905, refused(ENOTTY));
 
     public static final FeatureTable<Ioctl> TABLE =

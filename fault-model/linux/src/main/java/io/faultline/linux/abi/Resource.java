@@ -2,7 +2,7 @@ package io.faultline.linux.abi;
 
 import static io.faultline.linux.Errno.EINVAL;
 import static io.faultline.linux.abi.Support.SUPPORTED;
-import static io.faultline.linux.abi.Support.denied;
+import static io.faultline.linux.abi.Support.deniedAsOnLinux;
 import static io.faultline.linux.abi.Support.partial;
 
 import java.util.List;
@@ -31,7 +31,7 @@ public enum Resource implements Feature.Numbered {
     RLIMIT_RTTIME(15, partial("stored, but not enforced"));
 
     public static final FeatureTable<Resource> TABLE =
-            new FeatureTable<>("rlimit", List.of(values()), denied(EINVAL, ""));
+            new FeatureTable<>("rlimit", List.of(values()), deniedAsOnLinux(EINVAL, ""));
 
     private final int number;
     private final Support support;

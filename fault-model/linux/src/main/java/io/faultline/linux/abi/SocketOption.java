@@ -5,11 +5,11 @@ import static io.faultline.linux.Errno.ENOENT;
 import static io.faultline.linux.Errno.ENOPROTOOPT;
 import static io.faultline.linux.Errno.EPERM;
 import static io.faultline.linux.abi.Support.SUPPORTED;
-import static io.faultline.linux.abi.Support.denied;
-import static io.faultline.linux.abi.Support.fallback;
-import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.deniedAsOnLinux;
 import static io.faultline.linux.abi.Support.partial;
 import static io.faultline.linux.abi.Support.refused;
+import static io.faultline.linux.abi.Support.unsupportedOptional;
+import static io.faultline.linux.abi.Support.unsupportedWithFallback;
 
 import java.util.List;
 import java.util.OptionalInt;
@@ -17,7 +17,7 @@ import java.util.OptionalInt;
 /// The options of `setsockopt(2)`, with Linux's defaults and ranges. An integer option that is not
 /// supported can still be read, and set to its default.
 public enum SocketOption implements Feature.Numbered {
-    SO_DEBUG(Level.SOCKET, 1, Value.FLAG, denied(EACCES, "needs a capability")),
+    SO_DEBUG(Level.SOCKET, 1, Value.FLAG, deniedAsOnLinux(EACCES, "needs a capability")),
     SO_REUSEADDR(Level.SOCKET, 2, Value.FLAG),
     SO_TYPE(Level.SOCKET, 3, Value.READ_ONLY),
     SO_ERROR(Level.SOCKET, 4, Value.READ_ONLY),
@@ -29,57 +29,64 @@ public enum SocketOption implements Feature.Numbered {
     SO_OOBINLINE(Level.SOCKET, 10, Value.FLAG),
     SO_NO_CHECK(Level.SOCKET, 11, Value.FLAG, partial("stored without effect")),
     SO_PRIORITY(Level.SOCKET, 12, Value.INTEGER, partial("stored without effect")),
-    SO_LINGER(Level.SOCKET, 13, Value.range(-1, Integer.MIN_VALUE, Integer.MAX_VALUE)),
+    SO_LINGER(Level.SOCKET, 13, Value.integerInRange(-1, Integer.MIN_VALUE, Integer.MAX_VALUE)),
     SO_REUSEPORT(Level.SOCKET, 15, Value.FLAG),
-    SO_PASSCRED(Level.SOCKET, 16, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_PASSCRED(Level.SOCKET, 16, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
     SO_PEERCRED(Level.SOCKET, 17, Value.READ_ONLY),
-    SO_RCVLOWAT(Level.SOCKET, 18, Value.range(1, 0, Integer.MAX_VALUE), optional(ENOPROTOOPT)),
+    SO_RCVLOWAT(
+            Level.SOCKET,
+            18,
+            Value.integerInRange(1, 0, Integer.MAX_VALUE),
+            unsupportedOptional(ENOPROTOOPT)),
     SO_SNDLOWAT(Level.SOCKET, 19, Value.READ_ONLY),
     SO_RCVTIMEO(Level.SOCKET, 20, Value.STRUCTURE),
     SO_SNDTIMEO(Level.SOCKET, 21, Value.STRUCTURE),
-    SO_BINDTODEVICE(Level.SOCKET, 25, Value.STRUCTURE, optional(ENOPROTOOPT)),
-    SO_ATTACH_FILTER(Level.SOCKET, 26, Value.STRUCTURE, optional(ENOPROTOOPT)),
-    SO_TIMESTAMP(Level.SOCKET, 29, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_BINDTODEVICE(Level.SOCKET, 25, Value.STRUCTURE, unsupportedOptional(ENOPROTOOPT)),
+    SO_ATTACH_FILTER(Level.SOCKET, 26, Value.STRUCTURE, unsupportedOptional(ENOPROTOOPT)),
+    SO_TIMESTAMP(Level.SOCKET, 29, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
     SO_ACCEPTCONN(Level.SOCKET, 30, Value.READ_ONLY),
     SO_PEERSEC(
-            Level.SOCKET, 31, Value.STRUCTURE, denied(ENOPROTOOPT, "there is no security module")),
-    SO_SNDBUFFORCE(Level.SOCKET, 32, Value.STRUCTURE, denied(EPERM, "needs a capability")),
-    SO_RCVBUFFORCE(Level.SOCKET, 33, Value.STRUCTURE, denied(EPERM, "needs a capability")),
-    SO_TIMESTAMPNS(Level.SOCKET, 35, Value.FLAG, optional(ENOPROTOOPT)),
-    SO_MARK(Level.SOCKET, 36, Value.INTEGER, denied(EPERM, "needs a capability")),
-    SO_TIMESTAMPING(Level.SOCKET, 37, Value.INTEGER, optional(ENOPROTOOPT)),
+            Level.SOCKET,
+            31,
+            Value.STRUCTURE,
+            deniedAsOnLinux(ENOPROTOOPT, "there is no security module")),
+    SO_SNDBUFFORCE(Level.SOCKET, 32, Value.STRUCTURE, deniedAsOnLinux(EPERM, "needs a capability")),
+    SO_RCVBUFFORCE(Level.SOCKET, 33, Value.STRUCTURE, deniedAsOnLinux(EPERM, "needs a capability")),
+    SO_TIMESTAMPNS(Level.SOCKET, 35, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
+    SO_MARK(Level.SOCKET, 36, Value.INTEGER, deniedAsOnLinux(EPERM, "needs a capability")),
+    SO_TIMESTAMPING(Level.SOCKET, 37, Value.INTEGER, unsupportedOptional(ENOPROTOOPT)),
     SO_PROTOCOL(Level.SOCKET, 38, Value.READ_ONLY),
     SO_DOMAIN(Level.SOCKET, 39, Value.READ_ONLY),
-    SO_RXQ_OVFL(Level.SOCKET, 40, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_RXQ_OVFL(Level.SOCKET, 40, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
     SO_BUSY_POLL(Level.SOCKET, 46, Value.INTEGER, partial("stored without effect")),
     SO_MAX_PACING_RATE(
             Level.SOCKET,
             47,
-            Value.range(-1, Integer.MIN_VALUE, Integer.MAX_VALUE),
-            optional(ENOPROTOOPT)),
+            Value.integerInRange(-1, Integer.MIN_VALUE, Integer.MAX_VALUE),
+            unsupportedOptional(ENOPROTOOPT)),
     SO_INCOMING_CPU(Level.SOCKET, 49, Value.INTEGER, partial("stored without effect")),
-    SO_ATTACH_REUSEPORT_CBPF(Level.SOCKET, 51, Value.STRUCTURE, optional(ENOPROTOOPT)),
-    SO_MEMINFO(Level.SOCKET, 55, Value.STRUCTURE, optional(ENOPROTOOPT)),
+    SO_ATTACH_REUSEPORT_CBPF(Level.SOCKET, 51, Value.STRUCTURE, unsupportedOptional(ENOPROTOOPT)),
+    SO_MEMINFO(Level.SOCKET, 55, Value.STRUCTURE, unsupportedOptional(ENOPROTOOPT)),
     SO_INCOMING_NAPI_ID(Level.SOCKET, 56, Value.READ_ONLY),
-    SO_ZEROCOPY(Level.SOCKET, 60, Value.FLAG, fallback(ENOPROTOOPT, "copying")),
+    SO_ZEROCOPY(Level.SOCKET, 60, Value.FLAG, unsupportedWithFallback(ENOPROTOOPT, "copying")),
     IP_TOS(Level.IP, 1, Value.INTEGER, partial("stored without effect")),
-    IP_TTL(Level.IP, 2, Value.range(64, -1, 255), partial("stored without effect")),
+    IP_TTL(Level.IP, 2, Value.integerInRange(64, -1, 255), partial("stored without effect")),
     IP_OPTIONS(Level.IP, 4, Value.STRUCTURE, partial("packets have no options")),
     IP_PKTINFO(
             Level.IP,
             8,
             Value.FLAG,
             partial("names the address of the receiving interface, also for multicast")),
-    IP_MTU_DISCOVER(Level.IP, 10, Value.range(1, 0, 5)),
+    IP_MTU_DISCOVER(Level.IP, 10, Value.integerInRange(1, 0, 5)),
     IP_RECVERR(Level.IP, 11, Value.FLAG, partial("only a connected socket gets errors")),
-    IP_RECVTTL(Level.IP, 12, Value.FLAG, optional(ENOPROTOOPT)),
-    IP_RECVTOS(Level.IP, 13, Value.FLAG, optional(ENOPROTOOPT)),
+    IP_RECVTTL(Level.IP, 12, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
+    IP_RECVTOS(Level.IP, 13, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
     IP_MTU(Level.IP, 14, Value.READ_ONLY),
     IP_FREEBIND(Level.IP, 15, Value.FLAG, partial("`bind` still needs an address of the host")),
-    IP_TRANSPARENT(Level.IP, 19, Value.FLAG, denied(EPERM, "needs a capability")),
+    IP_TRANSPARENT(Level.IP, 19, Value.FLAG, deniedAsOnLinux(EPERM, "needs a capability")),
     IP_BIND_ADDRESS_NO_PORT(Level.IP, 24, Value.FLAG, partial("stored without effect")),
     IP_MULTICAST_IF(Level.IP, 32, Value.INTEGER, partial("stored without effect")),
-    IP_MULTICAST_TTL(Level.IP, 33, Value.range(1, -1, 255)),
+    IP_MULTICAST_TTL(Level.IP, 33, Value.integerInRange(1, -1, 255)),
     IP_MULTICAST_LOOP(Level.IP, 34, Value.ENABLED_FLAG),
     IP_ADD_MEMBERSHIP(Level.IP, 35, Value.STRUCTURE),
     IP_DROP_MEMBERSHIP(Level.IP, 36, Value.STRUCTURE),
@@ -91,16 +98,16 @@ public enum SocketOption implements Feature.Numbered {
             Value.FLAG,
             partial("a socket receives only the groups that it has joined")),
     TCP_NODELAY(Level.TCP, 1, Value.FLAG),
-    TCP_MAXSEG(Level.TCP, 2, Value.range(0, 0, 32_767), partial("stored without effect")),
+    TCP_MAXSEG(Level.TCP, 2, Value.integerInRange(0, 0, 32_767), partial("stored without effect")),
     TCP_CORK(Level.TCP, 3, Value.FLAG, partial("the data is sent at once")),
-    TCP_KEEPIDLE(Level.TCP, 4, Value.range(7200, 1, 32_767)),
-    TCP_KEEPINTVL(Level.TCP, 5, Value.range(75, 1, 32_767)),
-    TCP_KEEPCNT(Level.TCP, 6, Value.range(9, 1, 127)),
-    TCP_SYNCNT(Level.TCP, 7, Value.range(6, 1, 127)),
+    TCP_KEEPIDLE(Level.TCP, 4, Value.integerInRange(7200, 1, 32_767)),
+    TCP_KEEPINTVL(Level.TCP, 5, Value.integerInRange(75, 1, 32_767)),
+    TCP_KEEPCNT(Level.TCP, 6, Value.integerInRange(9, 1, 127)),
+    TCP_SYNCNT(Level.TCP, 7, Value.integerInRange(6, 1, 127)),
     TCP_LINGER2(
             Level.TCP,
             8,
-            Value.range(60, Integer.MIN_VALUE, Integer.MAX_VALUE),
+            Value.integerInRange(60, Integer.MIN_VALUE, Integer.MAX_VALUE),
             partial("stored without effect")),
     TCP_DEFER_ACCEPT(
             Level.TCP, 9, Value.INTEGER, partial("a connection is accepted before its first data")),
@@ -118,21 +125,42 @@ public enum SocketOption implements Feature.Numbered {
             13,
             Value.STRUCTURE,
             partial("always `reno`; another name is accepted without effect")),
-    TCP_THIN_LINEAR_TIMEOUTS(Level.TCP, 16, Value.FLAG, optional(ENOPROTOOPT)),
-    TCP_USER_TIMEOUT(Level.TCP, 18, Value.range(0, 0, Integer.MAX_VALUE)),
+    TCP_THIN_LINEAR_TIMEOUTS(Level.TCP, 16, Value.FLAG, unsupportedOptional(ENOPROTOOPT)),
+    TCP_USER_TIMEOUT(Level.TCP, 18, Value.integerInRange(0, 0, Integer.MAX_VALUE)),
     TCP_FASTOPEN(
-            Level.TCP, 23, Value.range(0, 0, Integer.MAX_VALUE), partial("stored without effect")),
+            Level.TCP,
+            23,
+            Value.integerInRange(0, 0, Integer.MAX_VALUE),
+            partial("stored without effect")),
     TCP_NOTSENT_LOWAT(Level.TCP, 25, Value.INTEGER, partial("stored without effect")),
     TCP_FASTOPEN_CONNECT(Level.TCP, 30, Value.FLAG, partial("stored without effect")),
-    TCP_ULP(Level.TCP, 31, Value.STRUCTURE, fallback(ENOENT, "TLS in the program")),
-    TCP_INQ(Level.TCP, 36, Value.FLAG, fallback(ENOPROTOOPT, "reading until `EAGAIN`")),
-    UDP_SEGMENT(Level.UDP, 103, Value.STRUCTURE, fallback(ENOPROTOOPT, "single datagrams")),
-    UDP_GRO(Level.UDP, 104, Value.STRUCTURE, fallback(ENOPROTOOPT, "single datagrams")),
+    TCP_ULP(Level.TCP, 31, Value.STRUCTURE, unsupportedWithFallback(ENOENT, "TLS in the program")),
+    TCP_INQ(
+            Level.TCP,
+            36,
+            Value.FLAG,
+            unsupportedWithFallback(ENOPROTOOPT, "reading until `EAGAIN`")),
+    UDP_SEGMENT(
+            Level.UDP,
+            103,
+            Value.STRUCTURE,
+            unsupportedWithFallback(ENOPROTOOPT, "single datagrams")),
+    UDP_GRO(
+            Level.UDP,
+            104,
+            Value.STRUCTURE,
+            unsupportedWithFallback(ENOPROTOOPT, "single datagrams")),
     IPV6_UNICAST_HOPS(
-            Level.IPV6, 16, Value.range(64, -1, 255), partial("stored; there are no IPv6 packets")),
+            Level.IPV6,
+            16,
+            Value.integerInRange(64, -1, 255),
+            partial("stored; there are no IPv6 packets")),
     IPV6_MULTICAST_IF(Level.IPV6, 17, Value.INTEGER, partial("stored; there are no IPv6 packets")),
     IPV6_MULTICAST_HOPS(
-            Level.IPV6, 18, Value.range(1, -1, 255), partial("stored; there are no IPv6 packets")),
+            Level.IPV6,
+            18,
+            Value.integerInRange(1, -1, 255),
+            partial("stored; there are no IPv6 packets")),
     IPV6_MULTICAST_LOOP(
             Level.IPV6, 19, Value.ENABLED_FLAG, partial("stored; there are no IPv6 packets")),
     IPV6_ADD_MEMBERSHIP(
@@ -140,7 +168,10 @@ public enum SocketOption implements Feature.Numbered {
     IPV6_DROP_MEMBERSHIP(
             Level.IPV6, 21, Value.INTEGER, partial("stored; there are no IPv6 packets")),
     IPV6_MTU_DISCOVER(
-            Level.IPV6, 23, Value.range(1, 0, 5), partial("stored; there are no IPv6 packets")),
+            Level.IPV6,
+            23,
+            Value.integerInRange(1, 0, 5),
+            partial("stored; there are no IPv6 packets")),
     IPV6_MTU(Level.IPV6, 24, Value.INTEGER, partial("stored; there are no IPv6 packets")),
     IPV6_RECVERR(Level.IPV6, 25, Value.FLAG, partial("stored; there are no IPv6 packets")),
     IPV6_V6ONLY(Level.IPV6, 26, Value.FLAG),
@@ -150,10 +181,16 @@ public enum SocketOption implements Feature.Numbered {
     IPV6_DONTFRAG(Level.IPV6, 62, Value.FLAG, partial("stored; there are no IPv6 packets")),
     IPV6_RECVTCLASS(Level.IPV6, 66, Value.FLAG, partial("stored; there are no IPv6 packets")),
     IPV6_TCLASS(
-            Level.IPV6, 67, Value.range(0, -1, 255), partial("stored; there are no IPv6 packets")),
+            Level.IPV6,
+            67,
+            Value.integerInRange(0, -1, 255),
+            partial("stored; there are no IPv6 packets")),
     NETLINK_EXT_ACK(Level.NETLINK, 11, Value.FLAG, partial("stored without effect")),
     NETLINK_GET_STRICT_CHK(
-            Level.NETLINK, 12, Value.FLAG, fallback(ENOPROTOOPT, "filtering the reply"));
+            Level.NETLINK,
+            12,
+            Value.FLAG,
+            unsupportedWithFallback(ENOPROTOOPT, "filtering the reply"));
 
     /// The key of an option is its level in the upper half, and its number in the lower half.
     public static final FeatureTable<SocketOption> TABLE =
@@ -183,17 +220,17 @@ public enum SocketOption implements Feature.Numbered {
     }
 
     private record Value(Type type, int defaultValue, int min, int max) {
-        static final Value FLAG = any(Type.FLAG, 0);
-        static final Value ENABLED_FLAG = any(Type.FLAG, 1);
-        static final Value INTEGER = any(Type.INTEGER, 0);
-        static final Value READ_ONLY = any(Type.READ_ONLY, 0);
-        static final Value STRUCTURE = any(Type.STRUCTURE, 0);
+        static final Value FLAG = unbounded(Type.FLAG, 0);
+        static final Value ENABLED_FLAG = unbounded(Type.FLAG, 1);
+        static final Value INTEGER = unbounded(Type.INTEGER, 0);
+        static final Value READ_ONLY = unbounded(Type.READ_ONLY, 0);
+        static final Value STRUCTURE = unbounded(Type.STRUCTURE, 0);
 
-        static Value any(Type type, int initial) {
+        static Value unbounded(Type type, int initial) {
             return new Value(type, initial, Integer.MIN_VALUE, Integer.MAX_VALUE);
         }
 
-        static Value range(int initial, int least, int most) {
+        static Value integerInRange(int initial, int least, int most) {
             return new Value(Type.INTEGER, initial, least, most);
         }
     }
@@ -201,30 +238,30 @@ public enum SocketOption implements Feature.Numbered {
     public final Level level;
 
     /// Its number within its level.
-    public final int option;
+    public final int numberInLevel;
 
     private final Value value;
     private final Support support;
 
-    SocketOption(Level level, int option, Value value) {
-        this(level, option, value, SUPPORTED);
+    SocketOption(Level level, int numberInLevel, Value value) {
+        this(level, numberInLevel, value, SUPPORTED);
     }
 
-    SocketOption(Level level, int option, Value value, Support support) {
+    SocketOption(Level level, int numberInLevel, Value value, Support support) {
         this.level = level;
-        this.option = option;
+        this.numberInLevel = numberInLevel;
         this.value = value;
         this.support = support;
     }
 
     /// The number by which [#TABLE] finds an option.
-    public static int key(int level, int option) {
+    public static int tableKey(int level, int option) {
         return level << Short.SIZE | (option == (char) option ? option : Character.MAX_VALUE);
     }
 
     @Override
     public int number() {
-        return key(level.number, option);
+        return tableKey(level.number, numberInLevel);
     }
 
     @Override

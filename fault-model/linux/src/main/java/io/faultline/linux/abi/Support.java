@@ -2,9 +2,9 @@ package io.faultline.linux.abi;
 
 /// How far Faultline simulates a [Feature] of Linux.
 ///
-/// @param errno with which a request for the feature fails; 0 if it works
+/// @param errnoIfRefused with which a request for the feature fails; 0 if it works
 /// @param note for the reference page; empty if the level says it all
-public record Support(Level level, int errno, String note) {
+public record Support(Level level, int errnoIfRefused, String note) {
     public static final Support SUPPORTED = new Support(Level.SUPPORTED, 0, "");
 
     public enum Level {
@@ -25,16 +25,16 @@ public record Support(Level level, int errno, String note) {
     }
 
     /// Linux fails it too, on a host such as the simulated one.
-    public static Support denied(int errno, String reason) {
+    public static Support deniedAsOnLinux(int errno, String reason) {
         return new Support(Level.SUPPORTED, errno, reason);
     }
 
     /// @param equivalent what callers use instead
-    public static Support fallback(int errno, String equivalent) {
+    public static Support unsupportedWithFallback(int errno, String equivalent) {
         return new Support(Level.FALLBACK, errno, equivalent);
     }
 
-    public static Support optional(int errno) {
+    public static Support unsupportedOptional(int errno) {
         return new Support(Level.OPTIONAL, errno, "");
     }
 
@@ -43,14 +43,14 @@ public record Support(Level level, int errno, String note) {
     }
 
     public Support withReason(String reason) {
-        return new Support(level, errno, reason);
+        return new Support(level, errnoIfRefused, reason);
     }
 
-    public boolean fails() {
-        return errno != 0;
+    public boolean failsWithErrno() {
+        return errnoIfRefused != 0;
     }
 
-    public boolean isReported() {
+    public boolean isReportedAsUnsupported() {
         return level == Level.OPTIONAL || level == Level.REFUSED;
     }
 }

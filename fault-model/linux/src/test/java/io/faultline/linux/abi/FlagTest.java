@@ -15,7 +15,7 @@ class FlagTest {
     }
 
     @Test
-    void aFlagThatIsNotSimulatedIsNamed() {
+    void anUnsupportedFlagIsReturnedAsTheFirstFailingFlag() {
         assertThat(
                         Flag.Group.RENAME.firstFailingFlag(
                                 Flag.RENAME_NOREPLACE.bit() | Flag.RENAME_WHITEOUT.bit()))
@@ -23,7 +23,7 @@ class FlagTest {
     }
 
     @Test
-    void anUndefinedBitFailsOnlyWhereLinuxRejectsIt() {
+    void anUndefinedFlagBitFailsOnlyTheCallsForWhichLinuxRejectsIt() {
         int undefined = 1 << 28;
 
         assertThatThrownBy(() -> Flag.Group.RENAME.firstFailingFlag(undefined))

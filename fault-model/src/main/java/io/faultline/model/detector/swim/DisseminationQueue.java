@@ -28,7 +28,7 @@ public final class DisseminationQueue {
         }
     }
 
-    private static final Comparator<Rumour> ORDER =
+    private static final Comparator<Rumour> SEND_ORDER =
             Comparator.<Rumour>comparingInt(rumour -> rumour.transmitCount)
                     .thenComparing(
                             Comparator.comparingLong((Rumour it) -> it.sequenceNumber).reversed());
@@ -62,7 +62,7 @@ public final class DisseminationQueue {
         if (pendingUpdates.isEmpty()) {
             return first.map(List::of).orElse(List.of());
         }
-        pendingUpdates.sort(ORDER);
+        pendingUpdates.sort(SEND_ORDER);
         var words = new ArrayList<MembershipUpdate>();
         first.ifPresent(words::add);
         var chosen = pendingUpdates.stream().filter(it -> !first.equals(Optional.of(it.update)));

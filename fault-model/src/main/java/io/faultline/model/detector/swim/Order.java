@@ -13,7 +13,7 @@ public enum Order {
     public final class Rounds {
 
         private final RandomStream random;
-        private int[] list = {};
+        private int[] probeOrder = {};
         private int next;
 
         public Rounds(RandomStream random) {
@@ -27,13 +27,13 @@ public enum Order {
                 return others.length == 0 ? -1 : others[random.nextInt(others.length)];
             }
             for (int round = 0; round < 2; round++) {
-                while (next < list.length) {
-                    int member = list[next++];
+                while (next < probeOrder.length) {
+                    int member = probeOrder[next++];
                     if (roster.status(member) != SwimStatus.DEAD) {
                         return member;
                     }
                 }
-                list = shuffled(roster.otherLiveMembers(self));
+                probeOrder = shuffled(roster.otherLiveMembers(self));
                 next = 0;
             }
             return -1;

@@ -8,14 +8,14 @@ import java.util.Set;
 public final class Suspicion {
 
     private final SuspicionTimeout timeout;
-    private final long since;
+    private final long suspectedAt;
     private final Set<Integer> confirmers = new HashSet<>(); // never iterated
     private final int firstAccuser;
 
     /// @param firstAccuser the member that raised the suspicion
-    public Suspicion(SuspicionTimeout timeout, long since, int firstAccuser) {
+    public Suspicion(SuspicionTimeout timeout, long suspectedAt, int firstAccuser) {
         this.timeout = timeout;
-        this.since = since;
+        this.suspectedAt = suspectedAt;
         this.firstAccuser = firstAccuser;
     }
 
@@ -30,6 +30,6 @@ public final class Suspicion {
 
     /// Returns the nanoseconds left until the suspect is declared dead.
     public long remainingNanos(long now) {
-        return Math.max(0, timeout.remainingNanos(confirmers.size(), now - since));
+        return Math.max(0, timeout.remainingNanos(confirmers.size(), now - suspectedAt));
     }
 }

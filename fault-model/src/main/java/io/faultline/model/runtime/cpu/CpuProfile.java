@@ -16,72 +16,74 @@ final class CpuProfile {
     /// How many of the latest requests of a kind are kept.
     private static final int MAX_SAMPLES = 4096;
 
-    private final Map<String, Series> kinds = new LinkedHashMap<>();
+    private final Map<String, Series> requestKinds = new LinkedHashMap<>();
     private int startCount;
-    private long startTime;
+    private long startupCpuNanos;
 
     /// Null until the first request after a start.
-    private Series current;
+    private Series currentSeries;
 
     private static final class Series {
         private long[] samples = new long[1];
-        private int count;
-        private long charged;
+        private int requestCount;
+        private long chargedNanos;
 
         void begin(long cost) {
-            if (count == samples.length && count < MAX_SAMPLES) {
-                samples = Arrays.copyOf(samples, 2 * count);
+            if (requestCount == samples.length && requestCount < MAX_SAMPLES) {
+                samples = Arrays.copyOf(samples, 2 * requestCount);
             }
-            samples[count++ % samples.length] = 0;
-            charged += cost;
+            samples[requestCount++ % samples.length] = 0;
+            chargedNanos += cost;
         }
 
-        void add(long nanos) {
-            samples[(count - 1) % samples.length] += nanos;
+        void addCpuTime(long nanos) {
+            samples[(requestCount - 1) % samples.length] += nanos;
         }
 
         /// The first half warms up caches and compilers. The last request also gets all the time
         /// until the end of the run.
         CpuUsage.Requests summary(String kind) {
-            int end = count > 2 ? count - 1 : count;
+            int end = requestCount > 2 ? requestCount - 1 : requestCount;
             var warm =
-                    IntStream.range(Math.max(end / 2, count - samples.length), end)
+                    IntStream.range(Math.max(end / 2, requestCount - samples.length), end)
                             .mapToLong(it -> samples[it % samples.length])
                             .sorted()
                             .toArray();
             return new CpuUsage.Requests(
                     kind,
-                    count,
+                    requestCount,
                     Arrays.stream(warm).sum() / warm.length,
                     warm[warm.length / 2],
-                    charged / count);
+                    chargedNanos / requestCount);
         }
     }
 
     void start() {
         startCount++;
-        current = null;
+        currentSeries = null;
     }
 
     void beginRequest(String kind, long cost) {
-        var key = kinds.size() < MAX_KINDS || kinds.containsKey(kind) ? kind : "";
-        current = kinds.computeIfAbsent(key, _ -> new Series());
-        current.begin(cost);
+        var key = requestKinds.size() < MAX_KINDS || requestKinds.containsKey(kind) ? kind : "";
+        currentSeries = requestKinds.computeIfAbsent(key, _ -> new Series());
+        currentSeries.begin(cost);
     }
 
-    void add(long nanos) {
-        if (current != null) {
-            current.add(nanos);
+    void addCpuTime(long nanos) {
+        if (currentSeries != null) {
+            currentSeries.addCpuTime(nanos);
         } else if (startCount == 1) {
-            startTime += nanos;
+            startupCpuNanos += nanos;
         }
     }
 
-    long startTime() {
-        return startTime;
+    long startupCpuNanos() {
+        return startupCpuNanos;
     }
 
-    List<CpuUsage.Requests> kinds() {
-        return kinds.entrySet().stream().map(it -> it.getValue().summary(it.getKey())).toList();
+    List<CpuUsage.Requests> requestKinds() {
+        return requestKinds.entrySet().stream()
+                .map(it -> it.getValue().summary(it.getKey()))
+                .toList();
     }
 }

@@ -58,7 +58,7 @@ public record CpuSettings(
     }
 
     /// The key of `requests` that applies to a request.
-    Optional<String> prefixOf(ServedRequest served) {
+    Optional<String> matchingRequestPrefix(ServedRequest served) {
         return requests.keySet().stream()
                 .filter(it -> served.matchLength(it) >= 0)
                 .max(Comparator.comparingInt(served::matchLength).thenComparingInt(String::length));

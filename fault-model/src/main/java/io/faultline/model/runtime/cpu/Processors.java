@@ -27,26 +27,28 @@ public final class Processors {
     private final CpuProfile profile = new CpuProfile();
     private final Set<String> matchedPrefixes = new HashSet<>(); // looked up, never iterated
     private final Queue<Job> jobs =
-            new PriorityQueue<>(Comparator.comparingDouble(Job::end).thenComparing(Job::number));
+            new PriorityQueue<>(
+                    Comparator.comparingDouble(Job::progressAtCompletion)
+                            .thenComparing(Job::sequenceNumber));
 
     /// The processor time that a job would have received if it had always been present.
-    private double progress;
+    private double cumulativeNanosPerJob;
 
     /// The reading of the clock when that was last updated.
     private long lastUpdatedAt;
 
     private long submittedJobs;
-    private Optional<Timer> timer = Optional.empty();
+    private Optional<Timer> completionTimer = Optional.empty();
     private long owedNanos;
 
     /// 1 if a wake-up has paid the overhead of a slow node, and no request has used it yet; -1 if a
     /// request waits for such a wake-up.
-    private int paidOverheads;
+    private int prepaidOverheadBalance;
 
-    /// @param end the [#progress] at which it is complete
-    private record Job(double end, long number, Runnable completed) {}
+    /// @param progressAtCompletion the [#cumulativeNanosPerJob] at which it is complete
+    private record Job(double progressAtCompletion, long sequenceNumber, Runnable onComplete) {}
 
-    /// @param postCompletion posts an event of the program that calls [#complete]
+    /// @param postCompletion posts an event of the program that calls [#completeFinishedJobs]
     public Processors(Node host, CpuSettings settings, Runnable postCompletion) {
         this.host = host;
         clock = new ProcessorClock(host);
@@ -55,36 +57,36 @@ public final class Processors {
     }
 
     /// The program starts, and its first thread owes the cost of that.
-    public void chargeStart() {
+    public void chargeStartupCost() {
         owedNanos = settings.start().toNanos();
         profile.start();
     }
 
     /// The running thread has read a request.
-    public void charge(ServedRequest request) {
-        var prefix = settings.prefixOf(request);
+    public void chargeRequestCost(ServedRequest request) {
+        var prefix = settings.matchingRequestPrefix(request);
         prefix.ifPresent(matchedPrefixes::add);
         long cost = prefix.map(settings.requests()::get).orElse(settings.request()).toNanos();
         owedNanos += cost;
         profile.beginRequest(request.kind(), cost);
         if (host.laboursOverMessages()) {
-            chargeOverhead();
+            chargeSlowNodeOverhead();
         }
     }
 
     /// A server with a backlog never blocks, so its wake-ups alone would pay one overhead for many
     /// requests. Any work, however short, ends with another wake-up.
-    private void chargeOverhead() {
-        if (paidOverheads < 0) {
+    private void chargeSlowNodeOverhead() {
+        if (prepaidOverheadBalance < 0) {
             host.enqueue(0);
-        } else if (--paidOverheads < 0) {
+        } else if (--prepaidOverheadBalance < 0) {
             owedNanos = Math.max(owedNanos, 1);
         }
     }
 
     /// A thread pays the overhead of a slow node before it runs.
     public void recordOverheadPaid() {
-        paidOverheads = Math.min(1, paidOverheads + 1);
+        prepaidOverheadBalance = Math.min(1, prepaidOverheadBalance + 1);
     }
 
     /// Returns the nanoseconds of work that the running thread owes, and clears them.
@@ -99,67 +101,73 @@ public final class Processors {
     /// @param completed runs in an event of the program
     /// @return ends the work at once, for a thread that has been killed
     public Runnable run(long nanos, Runnable completed) {
-        update();
-        var job = new Job(progress + nanos, submittedJobs++, completed);
+        updateProgress();
+        var job = new Job(cumulativeNanosPerJob + nanos, submittedJobs++, completed);
         jobs.add(job);
-        schedule();
+        scheduleNextCompletion();
         return () -> {
-            update();
+            updateProgress();
             if (jobs.remove(job)) {
-                jobs.add(new Job(progress, job.number, completed));
-                schedule();
+                jobs.add(new Job(cumulativeNanosPerJob, job.sequenceNumber, completed));
+                scheduleNextCompletion();
             }
         };
     }
 
     /// Resumes the threads whose work is done.
-    public void complete() {
-        update();
-        while (!jobs.isEmpty() && jobs.peek().end < progress + 1) {
-            jobs.remove().completed.run();
+    public void completeFinishedJobs() {
+        updateProgress();
+        while (!jobs.isEmpty() && jobs.peek().progressAtCompletion < cumulativeNanosPerJob + 1) {
+            jobs.remove().onComplete.run();
         }
-        schedule();
+        scheduleNextCompletion();
     }
 
     /// The program has ended, and its work with it.
     public void clear() {
         jobs.clear();
         owedNanos = 0;
-        schedule();
+        scheduleNextCompletion();
     }
 
     private double coreSharePerJob() {
         return Math.min(1, (double) settings.cores() / Math.max(1, jobs.size()));
     }
 
-    private void update() {
-        long now = clock.read();
-        progress = jobs.isEmpty() ? 0 : progress + (now - lastUpdatedAt) * coreSharePerJob();
+    private void updateProgress() {
+        long now = clock.workNanos();
+        cumulativeNanosPerJob =
+                jobs.isEmpty()
+                        ? 0
+                        : cumulativeNanosPerJob + (now - lastUpdatedAt) * coreSharePerJob();
         lastUpdatedAt = now;
     }
 
-    private void schedule() {
-        timer.ifPresent(Timer::cancel);
-        timer =
+    private void scheduleNextCompletion() {
+        completionTimer.ifPresent(Timer::cancel);
+        completionTimer =
                 Optional.ofNullable(jobs.peek())
                         .map(next ->
                                 (long)
                                         Math.ceil(
-                                                Math.max(0, next.end - progress)
+                                                Math.max(
+                                                                0,
+                                                                next.progressAtCompletion
+                                                                        - cumulativeNanosPerJob)
                                                         / coreSharePerJob()))
                         .map(nanos -> clock.after(nanos, postCompletion));
     }
 
     /// Records the real processor time of a step, which has no effect on the run.
     public void recordRealCpuTime(long nanos) {
-        profile.add(nanos);
+        profile.addCpuTime(nanos);
     }
 
     public CpuUsage usage() {
         return new CpuUsage(
                 host.id().name(),
-                profile.startTime(),
-                profile.kinds(),
+                profile.startupCpuNanos(),
+                profile.requestKinds(),
                 settings.requests().keySet().stream()
                         .filter(it -> !matchedPrefixes.contains(it))
                         .toList());

@@ -23,7 +23,7 @@ public final class CrashObserver implements ProcessObserver {
     private static final int SIGNAL_EXIT_CODE_BASE = 128;
 
     /// A child that exits sooner, in nanoseconds, may be a probe whose exit code is its result.
-    private static final long WORKER_LIFETIME = 1_000_000_000;
+    private static final long MIN_WORKER_LIFETIME_NANOS = 1_000_000_000;
 
     /// The message of `assert(3)` in glibc and musl, which then abort the process.
     private static final Pattern C_ASSERTION =
@@ -34,7 +34,7 @@ public final class CrashObserver implements ProcessObserver {
     private final Host host;
     private final long startedAt = Kronos.currentTime();
     private final CrashReader reader;
-    private byte[] lastError = {};
+    private byte[] lastStderrWrite = {};
     private boolean hasOpenedSocket;
 
     /// What the observers of one host's processes share.
@@ -59,7 +59,7 @@ public final class CrashObserver implements ProcessObserver {
         this.executable = executable;
         this.runtime = runtime;
         this.host = host;
-        reader = runtime.reader(report -> Kronos.observe(report.observation()));
+        reader = runtime.newCrashReader(report -> Kronos.observe(report.toObservation()));
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class CrashObserver implements ProcessObserver {
             reader.read(new String(text, StandardCharsets.UTF_8), isError);
         }
         if (isError) {
-            lastError = text;
+            lastStderrWrite = text;
         }
     }
 
@@ -96,7 +96,7 @@ public final class CrashObserver implements ProcessObserver {
         boolean isWorker =
                 runtime != LanguageRuntime.OTHER
                         && hasOpenedSocket
-                        && Kronos.currentTime() - startedAt >= WORKER_LIFETIME;
+                        && Kronos.currentTime() - startedAt >= MIN_WORKER_LIFETIME_NANOS;
         if (isWorker && !isFirst && !host.isStopping()) {
             Kronos.observe(new ProcessCrashed(executable, "exit code " + code));
         }
@@ -108,12 +108,12 @@ public final class CrashObserver implements ProcessObserver {
             return;
         }
         reader.onProcessFailed(SIGNAL_EXIT_CODE_BASE + signal);
-        new String(lastError, StandardCharsets.UTF_8)
+        new String(lastStderrWrite, StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> C_ASSERTION.matcher(line).find())
                 .findFirst()
                 .map(line -> new CrashReport(CrashReport.MAIN_THREAD, line, List.of(), true))
-                .ifPresent(report -> Kronos.observe(report.observation()));
+                .ifPresent(report -> Kronos.observe(report.toObservation()));
         Kronos.observe(new ProcessCrashed(executable, FATAL_SIGNALS.get(signal)));
     }
 }

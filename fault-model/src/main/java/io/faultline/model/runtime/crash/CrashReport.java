@@ -18,7 +18,7 @@ record CrashReport(String thread, String exception, List<String> frames, boolean
     private static final int MAX_EXCEPTION_LENGTH = 1000;
 
     /// The observation, whose stack trace has the same form as that of a Java program.
-    ProgramObserved observation() {
+    ProgramObserved toObservation() {
         var stack = frames.stream().map(it -> "\tat " + it).collect(Collectors.joining("\n"));
         var text =
                 exception.length() > MAX_EXCEPTION_LENGTH

@@ -19,14 +19,14 @@ final class GoPanicReader implements CrashReader {
             Pattern.compile("(?i)(?<!type )\\bassert|\\binvariant");
 
     /// The exit code of a panic, and that of `GOTRACEBACK=crash`, which raises `SIGABRT`.
-    private static final Set<Integer> EXIT_CODES = Set.of(2, 134);
+    private static final Set<Integer> PANIC_EXIT_CODES = Set.of(2, 134);
 
     private final Consumer<CrashReport> onReport;
     private final WrittenLines lines = new WrittenLines(line -> readLine(line.text()));
     private final List<String> frames = new ArrayList<>();
-    private String header = "";
+    private String panicHeader = "";
     private String goroutine = "";
-    private String function = "";
+    private String pendingFrameFunction = "";
     private boolean isInStack;
 
     GoPanicReader(Consumer<CrashReport> onReport) {
@@ -43,19 +43,20 @@ final class GoPanicReader implements CrashReader {
     private void readLine(String line) {
         var first = GOROUTINE.matcher(line);
         if (HEADER.matcher(line).matches()) {
-            header = line;
+            panicHeader = line;
             goroutine = "";
             frames.clear();
-        } else if (!header.isEmpty() && goroutine.isEmpty() && first.matches()) {
+        } else if (!panicHeader.isEmpty() && goroutine.isEmpty() && first.matches()) {
             goroutine = first.group(1);
             isInStack = true;
         } else if (line.isEmpty() || frames.size() == MAX_FRAMES) {
             isInStack = false;
         } else if (isInStack && line.startsWith("\t")) {
-            frames.add("%s (%s)".formatted(function, line.strip().split(" \\+0x", 2)[0]));
+            frames.add(
+                    "%s (%s)".formatted(pendingFrameFunction, line.strip().split(" \\+0x", 2)[0]));
         } else if (isInStack) {
             // The arguments are addresses, which differ between otherwise equal crashes.
-            function =
+            pendingFrameFunction =
                     line.endsWith(")")
                             ? line.substring(0, Math.max(0, line.lastIndexOf('(')))
                             : line;
@@ -64,13 +65,13 @@ final class GoPanicReader implements CrashReader {
 
     @Override
     public void onProcessFailed(int code) {
-        if (!header.isEmpty() && EXIT_CODES.contains(code)) {
+        if (!panicHeader.isEmpty() && PANIC_EXIT_CODES.contains(code)) {
             onReport.accept(
                     new CrashReport(
                             goroutine.isEmpty() ? CrashReport.MAIN_THREAD : goroutine,
-                            header,
+                            panicHeader,
                             List.copyOf(frames),
-                            ASSERTION.matcher(header).find()));
+                            ASSERTION.matcher(panicHeader).find()));
         }
     }
 }

@@ -20,8 +20,8 @@ public enum LanguageRuntime {
     /// Any other executable. Its exceptions are not recognised.
     OTHER;
 
-    private static final Pattern NODE_NAME = Pattern.compile("node(js)?\\d*");
-    private static final Pattern PYTHON_NAME = Pattern.compile("python[\\d.]*[dt]?");
+    private static final Pattern NODE_JS_EXECUTABLE_NAME = Pattern.compile("node(js)?\\d*");
+    private static final Pattern PYTHON_EXECUTABLE_NAME = Pattern.compile("python[\\d.]*[dt]?");
 
     /// The sections that Go's linker writes, which `strip` keeps.
     private static final Set<String> GO_SECTIONS = Set.of(".go.buildinfo", ".gopclntab");
@@ -29,18 +29,20 @@ public enum LanguageRuntime {
     /// @param name the file name that guests see, after all symbolic links
     /// @param executable a real ELF file
     public static LanguageRuntime of(String name, Path executable) {
-        if (NODE_NAME.matcher(name).matches()) {
+        if (NODE_JS_EXECUTABLE_NAME.matcher(name).matches()) {
             return NODE;
         }
-        if (PYTHON_NAME.matcher(name).matches()) {
+        if (PYTHON_EXECUTABLE_NAME.matcher(name).matches()) {
             return PYTHON;
         }
-        return sectionNames(executable).stream().anyMatch(GO_SECTIONS::contains) ? GO : OTHER;
+        return readElfSectionNames(executable).stream().anyMatch(GO_SECTIONS::contains)
+                ? GO
+                : OTHER;
     }
 
     /// Empty if the file cannot be read, or has no section table, which an executable does not
     /// need.
-    private static List<String> sectionNames(Path executable) {
+    private static List<String> readElfSectionNames(Path executable) {
         try (var file = new RandomAccessFile(executable.toFile(), "r")) {
             return new ElfFile((from, limit) -> read(file, from, limit)).sectionNames();
         } catch (IOException _) {
@@ -60,7 +62,7 @@ public enum LanguageRuntime {
     }
 
     /// A reader for the output of one process.
-    CrashReader reader(Consumer<CrashReport> found) {
+    CrashReader newCrashReader(Consumer<CrashReport> found) {
         return switch (this) {
             case NODE -> new NodeCrashReader(found);
             case PYTHON -> new PythonTracebackReader(found, Kronos::currentTime);

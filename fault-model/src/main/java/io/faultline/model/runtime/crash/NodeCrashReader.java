@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 /// An `AssertionError` also counts if the program catches and logs it, as frameworks do.
 final class NodeCrashReader implements CrashReader {
 
-    private static final Pattern VERSION =
+    private static final Pattern VERSION_LINE =
             Pattern.compile("(?m)^Node\\.js v\\d+\\.\\d+\\.\\d+\\S*$");
-    private static final Pattern CARET = Pattern.compile("\\A\\n*.+:\\d+\\n.*\\n[ \\t]*+\\^*+\\n");
+    private static final Pattern CARET_LINE =
+            Pattern.compile("\\A\\n*.+:\\d+\\n.*\\n[ \\t]*+\\^*+\\n");
     private static final Pattern ASSERTION =
             Pattern.compile("AssertionError \\[ERR_ASSERTION]: .*|(?m:^Assertion failed(: .*)?$)");
 
@@ -27,8 +28,8 @@ final class NodeCrashReader implements CrashReader {
 
     @Override
     public void read(String text, boolean isError) {
-        if (isError && text.contains("Node.js v") && VERSION.matcher(text).find()) {
-            reportLast();
+        if (isError && text.contains("Node.js v") && VERSION_LINE.matcher(text).find()) {
+            reportLastErrorWrite();
             return;
         }
         var assertion = ASSERTION.matcher(text);
@@ -37,7 +38,7 @@ final class NodeCrashReader implements CrashReader {
                     new CrashReport(
                             CrashReport.MAIN_THREAD,
                             assertion.group(),
-                            frames(text.substring(assertion.end())),
+                            parseStackFrames(text.substring(assertion.end())),
                             true));
             lastErrorWrite = "";
         } else if (isError && !text.isBlank() && !text.startsWith("(Use `node --trace-uncaught")) {
@@ -48,13 +49,13 @@ final class NodeCrashReader implements CrashReader {
     /// Earlier versions print no version line.
     @Override
     public void onProcessFailed(int code) {
-        if (CARET.matcher(lastErrorWrite).find()) {
-            reportLast();
+        if (CARET_LINE.matcher(lastErrorWrite).find()) {
+            reportLastErrorWrite();
         }
     }
 
-    private void reportLast() {
-        var caret = CARET.matcher(lastErrorWrite);
+    private void reportLastErrorWrite() {
+        var caret = CARET_LINE.matcher(lastErrorWrite);
         var error = caret.find() ? lastErrorWrite.substring(caret.end()) : lastErrorWrite;
         error.lines()
                 .map(String::strip)
@@ -65,13 +66,13 @@ final class NodeCrashReader implements CrashReader {
                                 new CrashReport(
                                         CrashReport.MAIN_THREAD,
                                         line,
-                                        frames(error),
+                                        parseStackFrames(error),
                                         line.startsWith("AssertionError"))));
         lastErrorWrite = "";
     }
 
     /// The first stack trace in a text. An error's properties follow its last frame, in braces.
-    private static List<String> frames(String text) {
+    private static List<String> parseStackFrames(String text) {
         return text.lines()
                 .map(String::strip)
                 .dropWhile(line -> !line.startsWith("at "))

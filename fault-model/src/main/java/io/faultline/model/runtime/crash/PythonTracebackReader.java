@@ -17,28 +17,32 @@ final class PythonTracebackReader implements CrashReader {
 
     private static final String HEADER = "Traceback (most recent call last):";
     private static final Pattern FRAME = Pattern.compile(" {2}File \"(.*)\", line (\\d+), in (.*)");
-    private static final Pattern THREAD = Pattern.compile("(?:Exception in thread|Process) (.+):");
+    private static final Pattern THREAD_HEADER =
+            Pattern.compile("(?:Exception in thread|Process) (.+):");
 
     /// The margin of the lines of an exception group.
-    private static final Pattern MARGIN = Pattern.compile("^ +[+|] (Exception Group )?");
+    private static final Pattern EXCEPTION_GROUP_MARGIN =
+            Pattern.compile("^ +[+|] (Exception Group )?");
 
     /// The outermost functions of `threading` and `multiprocessing`.
-    private static final Set<String> THREAD_ROOTS = Set.of("_bootstrap_inner", "_bootstrap");
+    private static final Set<String> THREAD_ENTRY_FUNCTIONS =
+            Set.of("_bootstrap_inner", "_bootstrap");
 
-    private static final Set<String> MAIN_ROOTS = Set.of("<module>", "_run_module_as_main");
+    private static final Set<String> MAIN_ENTRY_FUNCTIONS =
+            Set.of("<module>", "_run_module_as_main");
 
     /// The nanoseconds within which the interpreter exits after it has printed an exception.
     private static final long MAX_SHUTDOWN_NANOS = 1_000_000_000;
 
     private final Consumer<CrashReport> onReport;
     private final LongSupplier clock;
-    private final Parser out = new Parser(false);
-    private final Parser err = new Parser(true);
+    private final Parser stdoutParser = new Parser(false);
+    private final Parser stderrParser = new Parser(true);
 
     /// An exception of the main thread that was uncaught if the process now fails.
-    private Optional<CrashReport> suspected = Optional.empty();
+    private Optional<CrashReport> possiblyUncaught = Optional.empty();
 
-    private long suspectedAt;
+    private long possiblyUncaughtAt;
 
     PythonTracebackReader(Consumer<CrashReport> onReport, LongSupplier clock) {
         this.onReport = onReport;
@@ -47,13 +51,14 @@ final class PythonTracebackReader implements CrashReader {
 
     @Override
     public void read(String text, boolean isError) {
-        (isError ? err : out).lines.add(text);
+        (isError ? stderrParser : stdoutParser).lines.add(text);
     }
 
     @Override
     public void onProcessFailed(int code) {
-        suspected
-                .filter(_ -> code == 1 && clock.getAsLong() - suspectedAt <= MAX_SHUTDOWN_NANOS)
+        possiblyUncaught
+                .filter(_ ->
+                        code == 1 && clock.getAsLong() - possiblyUncaughtAt <= MAX_SHUTDOWN_NANOS)
                 .ifPresent(onReport);
     }
 
@@ -61,44 +66,45 @@ final class PythonTracebackReader implements CrashReader {
     private final class Parser {
 
         private final WrittenLines lines = new WrittenLines(this::readLine);
-        private final boolean isError;
+        private final boolean isStderr;
         private final Deque<String> frames = new ArrayDeque<>();
         private String thread = "";
-        private String root = "";
+        private String outermostFunction = "";
         private boolean isInTraceback;
 
         /// A logger writes its message and the traceback at once.
-        private boolean isLogged;
+        private boolean isPrintedByLogger;
 
-        Parser(boolean isError) {
-            this.isError = isError;
+        Parser(boolean isStderr) {
+            this.isStderr = isStderr;
         }
 
         private void readLine(WrittenLines.Line written) {
             var line =
                     written.text().startsWith(" ")
-                            ? MARGIN.matcher(written.text()).replaceFirst("")
+                            ? EXCEPTION_GROUP_MARGIN.matcher(written.text()).replaceFirst("")
                             : written.text();
             if (line.endsWith(HEADER)) {
                 isInTraceback = true;
-                isLogged = !isError || !written.beginsWrite() || !HEADER.equals(line);
+                isPrintedByLogger = !isStderr || !written.beginsWrite() || !HEADER.equals(line);
                 frames.clear();
-                root = "";
+                outermostFunction = "";
             } else if (!isInTraceback) {
-                var name = THREAD.matcher(line);
+                var name = THREAD_HEADER.matcher(line);
                 thread = name.matches() ? name.group(1) : thread;
             } else if (line.startsWith(" ")) {
                 readFrame(line);
             } else if (!line.isEmpty()) {
                 isInTraceback = false;
-                readException(line, written.isFragmented());
+                readException(line, written.spansSeveralWrites());
             }
         }
 
         private void readFrame(String line) {
             var frame = FRAME.matcher(line);
             if (frame.matches()) {
-                root = root.isEmpty() ? frame.group(3) : root;
+                outermostFunction =
+                        outermostFunction.isEmpty() ? frame.group(3) : outermostFunction;
                 frames.addFirst(
                         "%s (%s:%s)".formatted(frame.group(3), frame.group(1), frame.group(2)));
                 if (frames.size() > MAX_FRAMES) {
@@ -110,8 +116,12 @@ final class PythonTracebackReader implements CrashReader {
         /// @param isFragmented only the interpreter itself, up to Python 3.12, writes the type and
         ///   the message of an exception separately
         private void readException(String line, boolean isFragmented) {
-            boolean isOfThread = isError && THREAD_ROOTS.contains(root) && !thread.isEmpty();
-            boolean isOfMain = !isLogged && MAIN_ROOTS.contains(root);
+            boolean isOfThread =
+                    isStderr
+                            && THREAD_ENTRY_FUNCTIONS.contains(outermostFunction)
+                            && !thread.isEmpty();
+            boolean isOfMain =
+                    !isPrintedByLogger && MAIN_ENTRY_FUNCTIONS.contains(outermostFunction);
             boolean isAssertion = "AssertionError".equals(line.split(":", 2)[0]);
             var report =
                     new CrashReport(
@@ -123,8 +133,8 @@ final class PythonTracebackReader implements CrashReader {
                 onReport.accept(report);
                 thread = isOfThread ? "" : thread;
             } else if (isOfMain) {
-                suspected = Optional.of(report);
-                suspectedAt = clock.getAsLong();
+                possiblyUncaught = Optional.of(report);
+                possiblyUncaughtAt = clock.getAsLong();
             }
         }
     }

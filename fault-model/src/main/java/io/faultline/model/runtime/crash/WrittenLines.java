@@ -10,30 +10,32 @@ final class WrittenLines {
     private static final int MAX_LINE_LENGTH = 4096;
 
     /// @param beginsWrite whether a write began with it
-    /// @param isFragmented whether it took more than one write
-    record Line(String text, boolean beginsWrite, boolean isFragmented) {}
+    /// @param spansSeveralWrites whether it took more than one write
+    record Line(String text, boolean beginsWrite, boolean spansSeveralWrites) {}
 
-    private final Consumer<Line> reader;
-    private String pending = "";
+    private final Consumer<Line> onLine;
+    private String unfinishedLine = "";
     private boolean beginsWrite;
 
-    WrittenLines(Consumer<Line> reader) {
-        this.reader = reader;
+    WrittenLines(Consumer<Line> onLine) {
+        this.onLine = onLine;
     }
 
     void add(String text) {
         for (int from = 0; from < text.length(); ) {
             int end = text.indexOf('\n', from);
             int to = end < 0 ? text.length() : end;
-            boolean isFragmented = !pending.isEmpty();
+            boolean isFragmented = !unfinishedLine.isEmpty();
             beginsWrite = isFragmented ? beginsWrite : from == 0;
-            pending =
-                    pending.concat(
+            unfinishedLine =
+                    unfinishedLine.concat(
                             text.substring(
-                                    from, Math.min(to, from + MAX_LINE_LENGTH - pending.length())));
+                                    from,
+                                    Math.min(
+                                            to, from + MAX_LINE_LENGTH - unfinishedLine.length())));
             if (end >= 0) {
-                reader.accept(new Line(pending, beginsWrite, isFragmented));
-                pending = "";
+                onLine.accept(new Line(unfinishedLine, beginsWrite, isFragmented));
+                unfinishedLine = "";
             }
             from = to + 1;
         }

@@ -17,15 +17,15 @@ import java.util.Set;
 /// created.
 final class ApplicationDirectory {
 
-    private static final String HOME = "/usr/share";
-    private static final String LIBRARIES = HOME + "/java";
-    private static final Set<String> LIBRARY_NAMES = Set.of("lib", "libs");
+    private static final String VIRTUAL_HOME = "/usr/share";
+    private static final String VIRTUAL_LIBRARY_DIRECTORY = VIRTUAL_HOME + "/java";
+    private static final Set<String> LIBRARY_DIRECTORY_NAMES = Set.of("lib", "libs");
 
     private static final Set<String> SYSTEM_DIRECTORIES =
             Set.of("/etc", "/home", "/lib", "/opt", "/usr", "/var");
 
     /// A real directory, and the name under which its entries appear.
-    private record Mount(String name, String real) {}
+    private record Mount(String virtualPath, String realDirectory) {}
 
     private final String root;
     private final LibraryDirectory libraries;
@@ -36,18 +36,18 @@ final class ApplicationDirectory {
     ApplicationDirectory(String root, LibraryDirectory libraries, List<Path> directories) {
         this.root = root;
         this.libraries = libraries;
-        directories.forEach(directory -> mount(LIBRARIES, directory));
+        directories.forEach(directory -> mount(VIRTUAL_LIBRARY_DIRECTORY, directory));
         for (var directory : directories) {
-            if (LIBRARY_NAMES.stream().anyMatch(directory::endsWith)) {
-                mount(HOME, directory.getParent());
+            if (LIBRARY_DIRECTORY_NAMES.stream().anyMatch(directory::endsWith)) {
+                mount(VIRTUAL_HOME, directory.getParent());
             }
         }
     }
 
     /// The user's home, directories such as `/usr`, and those with the programs' roots stay hidden.
     private void mount(String name, Path directory) {
-        var real = Path.of(FileTree.canonical(directory.toString()));
-        var home = FileTree.canonical(System.getProperty("user.home"));
+        var real = Path.of(FileTree.canonicalPath(directory.toString()));
+        var home = FileTree.canonicalPath(System.getProperty("user.home"));
         if (!SYSTEM_DIRECTORIES.contains(real.toString())
                 && !Path.of(home).startsWith(real)
                 && !Path.of(root).startsWith(real)) {
@@ -59,19 +59,22 @@ final class ApplicationDirectory {
     ///
     /// @param whole an absolute and normalized name
     String realPath(String whole) {
-        if (mounts.isEmpty() || !isIn(HOME, whole)) {
+        if (mounts.isEmpty() || !directoryContains(VIRTUAL_HOME, whole)) {
             return null;
         }
-        var name = isIn(LIBRARIES, whole) ? LIBRARIES : HOME;
+        var name =
+                directoryContains(VIRTUAL_LIBRARY_DIRECTORY, whole)
+                        ? VIRTUAL_LIBRARY_DIRECTORY
+                        : VIRTUAL_HOME;
         var rest = whole.substring(name.length());
         var first = rest.indexOf('/', 1) < 0 ? rest : rest.substring(0, rest.indexOf('/', 1));
         if (new File(root + name + first).exists()) {
             return null;
         }
-        var candidates = mounts.stream().filter(mount -> mount.name.equals(name)).toList();
+        var candidates = mounts.stream().filter(mount -> mount.virtualPath.equals(name)).toList();
         for (var mount : candidates) {
-            if (new File(mount.real + first).exists()) {
-                return isVisible(mount, rest) ? mount.real + rest : root + rest;
+            if (new File(mount.realDirectory + first).exists()) {
+                return isVisible(mount, rest) ? mount.realDirectory + rest : root + rest;
             }
         }
         return candidates.isEmpty() ? null : root + rest;
@@ -79,7 +82,9 @@ final class ApplicationDirectory {
 
     /// Hidden files are not shown, nor what a symbolic link reaches outside the directory.
     private static boolean isVisible(Mount mount, String rest) {
-        return !rest.contains("/.") && isIn(mount.real, FileTree.canonical(mount.real + rest));
+        return !rest.contains("/.")
+                && directoryContains(
+                        mount.realDirectory, FileTree.canonicalPath(mount.realDirectory + rest));
     }
 
     /// Returns the name under which the program sees a real file outside its root.
@@ -90,10 +95,10 @@ final class ApplicationDirectory {
 
     private String mountedName(String real) {
         for (var mount : mounts) {
-            if (isIn(mount.real, real)) {
-                var name = mount.name + real.substring(mount.real.length());
+            if (directoryContains(mount.realDirectory, real)) {
+                var name = mount.virtualPath + real.substring(mount.realDirectory.length());
                 var listed = libraries.realPath(name);
-                if (real.equals(listed == null ? realPath(name) : FileTree.canonical(listed))) {
+                if (real.equals(listed == null ? realPath(name) : FileTree.canonicalPath(listed))) {
                     return name;
                 }
             }
@@ -101,7 +106,7 @@ final class ApplicationDirectory {
         return real;
     }
 
-    private static boolean isIn(String directory, String name) {
+    private static boolean directoryContains(String directory, String name) {
         return name.equals(directory) || name.startsWith(directory + "/");
     }
 }

@@ -18,48 +18,48 @@ import java.util.jar.JarFile;
 /// `Class-Path`. Manifests are read only when a jar is asked for that is not listed.
 final class ClassPathJars {
 
-    private static final String JAR = ".jar";
+    private static final String JAR_SUFFIX = ".jar";
 
-    private final List<String> listed;
-    private volatile Set<String> all;
+    private final List<String> listedJars;
+    private volatile Set<String> allJars;
 
     /// @param places absolute paths of jars and directories
     ClassPathJars(Collection<String> places) {
-        listed = places.stream().filter(ClassPathJars::isJar).toList();
+        listedJars = places.stream().filter(ClassPathJars::isJar).toList();
     }
 
     static boolean isJar(String path) {
-        return path.endsWith(JAR);
+        return path.endsWith(JAR_SUFFIX);
     }
 
     /// @param path absolute and normalized
     boolean contains(String path) {
-        return isJar(path) && (listed.contains(path) || all().contains(path));
+        return isJar(path) && (listedJars.contains(path) || allJars().contains(path));
     }
 
-    private Set<String> all() {
-        if (all == null) {
+    private Set<String> allJars() {
+        if (allJars == null) {
             var found = new HashSet<String>();
-            var pending = new ArrayDeque<>(listed);
+            var pending = new ArrayDeque<>(listedJars);
             while (!pending.isEmpty()) {
                 var jar = pending.remove();
                 if (isJar(jar) && found.add(jar)) {
-                    pending.add(FileTree.canonical(jar));
+                    pending.add(FileTree.canonicalPath(jar));
                     addManifestEntries(Path.of(jar), pending);
                 }
             }
-            all = found;
+            allJars = found;
         }
-        return all;
+        return allJars;
     }
 
     private static void addManifestEntries(Path jar, Collection<String> named) {
-        for (var urls = new StringTokenizer(classPath(jar)); urls.hasMoreTokens(); ) {
-            named.add(resolve(jar, urls.nextToken()));
+        for (var urls = new StringTokenizer(readManifestClassPath(jar)); urls.hasMoreTokens(); ) {
+            named.add(resolveManifestUrl(jar, urls.nextToken()));
         }
     }
 
-    private static String classPath(Path jar) {
+    private static String readManifestClassPath(Path jar) {
         try (var file = new JarFile(jar.toFile(), false)) {
             var manifest = file.getManifest();
             return manifest == null
@@ -71,7 +71,7 @@ final class ClassPathJars {
         }
     }
 
-    private static String resolve(Path jar, String url) {
+    private static String resolveManifestUrl(Path jar, String url) {
         try {
             return Path.of(jar.toUri().resolve(URI.create(url))).normalize().toString();
         } catch (IllegalArgumentException | FileSystemNotFoundException e) {

@@ -41,19 +41,20 @@ final class CrashPoints {
         this.random = random;
     }
 
-    void processStarted(long now) {
+    void onProcessStarted(long now) {
         startedAt = now;
         stallsNextCall = false;
     }
 
     /// If the call that was just observed has triggered an immediate crash, no further call of the
     /// same step may complete.
-    void callObserved(long now) {
+    void onCallObserved(long now) {
         stallsNextCall |= crashes.nextCrashTime(host, now - 1, 1).isPresent();
     }
 
-    /// Counts a file call. Once the chosen call is reached, this holds until one [stalls][#stall].
-    boolean isDue(long now) {
+    /// Counts a file call. Once the chosen call is reached, this holds until one
+    /// [stalls][#stallCall].
+    boolean countCallAndCheckDue(long now) {
         if (stallsNextCall) {
             return true;
         }
@@ -77,7 +78,7 @@ final class CrashPoints {
     }
 
     /// @return the time until which the call stalls
-    long stall(long now) {
+    long stallCall(long now) {
         if (stallsNextCall) {
             stallsNextCall = false;
             return now;

@@ -30,21 +30,24 @@ import java.util.function.Function;
 final class DirectoryEntries {
 
     private final DirectoryNode root;
-    private final DirectoryNode attic;
+    private final DirectoryNode holdingDirectory;
 
     /// How many links each file has in the attic; looked up, never iterated.
-    private final Map<Inode, Integer> hiddenLinks = new HashMap<>();
+    private final Map<Inode, Integer> hiddenLinkCount = new HashMap<>();
 
     private long atticNameCounter;
 
     /// The result of `lstat` for an entry.
     private record Status(
-            Inode inode, int links, boolean isDirectory, Set<PosixFilePermission> permissions) {}
+            Inode inode,
+            int linkCount,
+            boolean isDirectory,
+            Set<PosixFilePermission> permissions) {}
 
-    /// @param attic a directory outside the root, on the same real file system
-    DirectoryEntries(Path root, Path attic) {
+    /// @param holdingDirectory a directory outside the root, on the same real file system
+    DirectoryEntries(Path root, Path holdingDirectory) {
         this.root = new DirectoryNode(root);
-        this.attic = new DirectoryNode(attic);
+        this.holdingDirectory = new DirectoryNode(holdingDirectory);
         clear();
     }
 
@@ -66,21 +69,21 @@ final class DirectoryEntries {
     }
 
     /// The directory at a real path in the root.
-    DirectoryNode directory(Path path) {
-        return path.equals(root.path()) ? root : slot(path).node();
+    DirectoryNode directoryAt(Path path) {
+        return path.equals(root.path()) ? root : slotAt(path).subdirectory();
     }
 
     /// The identity under which the [MetadataLog] knows a file or directory in the root.
-    Optional<Object> inode(Path path) {
-        return status(path).map(it -> it.isDirectory ? directory(path) : it.inode);
+    Optional<Object> inodeAt(Path path) {
+        return status(path).map(it -> it.isDirectory ? directoryAt(path) : it.inode);
     }
 
-    private Slot slot(Path path) {
-        return new Slot(directory(path.getParent()), path.getFileName().toString());
+    private Slot slotAt(Path path) {
+        return new Slot(directoryAt(path.getParent()), path.getFileName().toString());
     }
 
-    private Slot atticSlot() {
-        return new Slot(attic, String.valueOf(atticNameCounter++));
+    private Slot newHoldingSlot() {
+        return new Slot(holdingDirectory, String.valueOf(atticNameCounter++));
     }
 
     /// The name that the program has for a real path.
@@ -92,8 +95,8 @@ final class DirectoryEntries {
     ///
     /// @param from null for a creation
     /// @param to null for a deletion
-    Optional<Operation> prepare(Path from, Path to) {
-        if (!isEntry(from) || !isEntry(to)) {
+    Optional<Operation> prepareOperation(Path from, Path to) {
+        if (!isNullOrBelowRoot(from) || !isNullOrBelowRoot(to)) {
             return Optional.empty();
         }
         var source = from == null ? null : status(from).orElse(null);
@@ -111,18 +114,18 @@ final class DirectoryEntries {
     ///
     /// @return completes the operation, once the program's call has succeeded
     Optional<Function<SimTime, EntryChange>> prepareExchange(Path one, Path other) {
-        var first = status(one).filter(_ -> isEntry(one)).orElse(null);
-        var second = status(other).filter(_ -> isEntry(other)).orElse(null);
+        var first = status(one).filter(_ -> isNullOrBelowRoot(one)).orElse(null);
+        var second = status(other).filter(_ -> isNullOrBelowRoot(other)).orElse(null);
         if (first == null || second == null || first.inode.equals(second.inode)) {
             return Optional.empty();
         }
         return Optional.of(time -> {
-            var aside = atticSlot();
+            var aside = newHoldingSlot();
             return new EntryChange(
                     List.of(
-                            move(first, slot(one), aside),
-                            move(second, slot(other), slot(one)),
-                            move(first, aside, slot(other))),
+                            recordMove(first, slotAt(one), aside),
+                            recordMove(second, slotAt(other), slotAt(one)),
+                            recordMove(first, aside, slotAt(other))),
                     first.isDirectory || second.isDirectory,
                     List.of(
                             new LostRename(visiblePath(one), time, visiblePath(other)),
@@ -130,7 +133,7 @@ final class DirectoryEntries {
         });
     }
 
-    private boolean isEntry(Path path) {
+    private boolean isNullOrBelowRoot(Path path) {
         return path == null || path.startsWith(root.path()) && !path.equals(root.path());
     }
 
@@ -141,17 +144,18 @@ final class DirectoryEntries {
         private final Status source;
 
         /// The entry that is deleted or replaced, and its place in the attic; null if none is.
-        private final Status removed;
+        private final Status removedEntry;
 
-        private final Slot saved;
+        private final Slot holdingSlot;
         private boolean hasCreatedInode;
 
-        private Operation(Path from, Path to, Status source, Status removed) {
+        private Operation(Path from, Path to, Status source, Status removedEntry) {
             this.from = from;
             this.to = to;
             this.source = source;
-            this.removed = removed;
-            this.saved = removed == null ? null : saveToAttic(to == null ? from : to, removed);
+            this.removedEntry = removedEntry;
+            this.holdingSlot =
+                    removedEntry == null ? null : saveToAttic(to == null ? from : to, removedEntry);
         }
 
         /// Whether it has made a new file, and not just a new name.
@@ -161,8 +165,8 @@ final class DirectoryEntries {
 
         /// The program's call has failed.
         void cancel() {
-            if (saved != null) {
-                discard(saved, removed.inode);
+            if (holdingSlot != null) {
+                deleteHeldEntry(holdingSlot, removedEntry.inode);
             }
         }
 
@@ -170,43 +174,43 @@ final class DirectoryEntries {
         EntryChange complete(SimTime time) {
             var moves = new ArrayList<Move>(2);
             var report = new ArrayList<Change>(2);
-            if (saved != null) {
+            if (holdingSlot != null) {
                 var path = to == null ? from : to;
-                moves.add(move(removed, slot(path), saved));
+                moves.add(recordMove(removedEntry, slotAt(path), holdingSlot));
                 report.add(new LostDeletion(visiblePath(path), time));
             }
             if (from == null) {
                 var created = status(to).orElseThrow();
-                hasCreatedInode = created.links == 1;
-                moves.add(move(created, atticSlot(), slot(to)));
+                hasCreatedInode = created.linkCount == 1;
+                moves.add(recordMove(created, newHoldingSlot(), slotAt(to)));
                 report.add(new LostCreation(visiblePath(to), time));
             } else if (to != null) {
-                moves.add(move(source, slot(from), slot(to)));
+                moves.add(recordMove(source, slotAt(from), slotAt(to)));
                 report.add(new LostRename(visiblePath(to), time, visiblePath(from)));
             }
             return new EntryChange(moves, from != null && to != null && source.isDirectory, report);
         }
     }
 
-    private static Move move(Status entry, Slot from, Slot to) {
+    private static Move recordMove(Status entry, Slot from, Slot to) {
         if (!entry.isDirectory) {
             return new Move(entry.inode, from, to);
         }
-        var directory = from.node();
+        var directory = from.subdirectory();
         directory.moveTo(to);
         return new Move(directory, from, to);
     }
 
     /// Only empty directories can be removed, so a new one can stand in.
     private Slot saveToAttic(Path path, Status entry) {
-        var slot = atticSlot();
+        var slot = newHoldingSlot();
         try {
             if (entry.isDirectory) {
                 Files.setPosixFilePermissions(
                         Files.createDirectory(slot.path()), entry.permissions);
             } else {
                 Files.createLink(slot.path(), path);
-                hiddenLinks.merge(entry.inode, 1, Integer::sum);
+                hiddenLinkCount.merge(entry.inode, 1, Integer::sum);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -214,32 +218,32 @@ final class DirectoryEntries {
         return slot;
     }
 
-    private void discard(Slot slot, Object inode) {
+    private void deleteHeldEntry(Slot slot, Object inode) {
         try {
             Files.delete(slot.path());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        slot.forget();
+        slot.forgetSubdirectory();
         if (inode instanceof Inode file) {
-            hiddenLinks.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1);
+            hiddenLinkCount.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1);
         }
     }
 
     /// An operation and all earlier ones can no longer be lost.
-    void release(EntryChange change) {
+    void onChangeDurable(EntryChange change) {
         var move = change.moves().getFirst();
-        if (!change.isExchange() && move.to().directory().equals(attic)) {
-            discard(move.to(), move.inode());
+        if (!change.isExchange() && move.to().directory().equals(holdingDirectory)) {
+            deleteHeldEntry(move.to(), move.inode());
         }
     }
 
-    int hiddenLinks(Inode file) {
-        return hiddenLinks.getOrDefault(file, 0);
+    int hiddenLinkCount(Inode file) {
+        return hiddenLinkCount.getOrDefault(file, 0);
     }
 
     /// The name of each file by its [key][FileTree#fileKey].
-    Map<Object, String> names() {
+    Map<Object, String> namesByFileKey() {
         try (var tree = new FileTree(root.path())) {
             var names = new HashMap<Object, String>();
             tree.entries()
@@ -257,7 +261,7 @@ final class DirectoryEntries {
         }
         try {
             var locked = FileTree.grantOwnerAccess(root.path());
-            locked.putAll(FileTree.grantOwnerAccess(attic.path()));
+            locked.putAll(FileTree.grantOwnerAccess(holdingDirectory.path()));
             for (var change : changes.reversed()) {
                 for (var move : change.moves().reversed()) {
                     Files.move(
@@ -275,9 +279,9 @@ final class DirectoryEntries {
 
     /// Forgets all operations.
     void clear() {
-        FileTree.createOrClear(attic.path());
-        hiddenLinks.clear();
+        FileTree.createOrClear(holdingDirectory.path());
+        hiddenLinkCount.clear();
         root.forgetChildren();
-        attic.forgetChildren();
+        holdingDirectory.forgetChildren();
     }
 }

@@ -17,12 +17,12 @@ final class DirectoryNode {
         }
 
         /// The subdirectory of this name.
-        DirectoryNode node() {
+        DirectoryNode subdirectory() {
             return directory.children.computeIfAbsent(name, _ -> new DirectoryNode(null, this));
         }
 
         /// The subdirectory of this name no longer exists.
-        void forget() {
+        void forgetSubdirectory() {
             directory.children.remove(name);
         }
     }
@@ -50,7 +50,7 @@ final class DirectoryNode {
     }
 
     void moveTo(Slot target) {
-        slot.forget();
+        slot.forgetSubdirectory();
         slot = target;
         target.directory.children.put(target.name, this);
     }

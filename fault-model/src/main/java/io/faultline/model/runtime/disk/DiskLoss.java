@@ -45,7 +45,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
 
         @Override
         public String toString() {
-            return range(offset, length);
+            return formatRange(offset, length);
         }
     }
 
@@ -95,9 +95,9 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
                     .formatted(
                             file,
                             isTorn() ? "torn" : "lost",
-                            range(offset, length),
+                            formatRange(offset, length),
                             syncFailed ? FAILED_SYNC_SUFFIX : "",
-                            isTorn() ? ", lost " + lostRanges() : "",
+                            isTorn() ? ", lost " + formatLostRanges() : "",
                             switch (filler) {
                                 case NONE -> "";
                                 case ZEROS -> ", leaving zeros";
@@ -106,7 +106,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
                             data);
         }
 
-        private String lostRanges() {
+        private String formatLostRanges() {
             return lost.stream()
                             .limit(MAX_SHOWN_RANGES)
                             .map(ByteRange::toString)
@@ -139,7 +139,10 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
         @Override
         public String toString() {
             return "%s: lost mapped pages, bytes %s%s"
-                    .formatted(file, range(offset, length), syncFailed ? FAILED_SYNC_SUFFIX : "");
+                    .formatted(
+                            file,
+                            formatRange(offset, length),
+                            syncFailed ? FAILED_SYNC_SUFFIX : "");
         }
     }
 
@@ -185,7 +188,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
         }
     }
 
-    private static String range(long offset, long length) {
+    private static String formatRange(long offset, long length) {
         return offset + ".." + (offset + length - 1);
     }
 }

@@ -31,7 +31,7 @@ final class DiskLossCollector {
     }
 
     /// Adds what one file has lost; of a long list, the first and the last changes.
-    void add(String file, List<FileRollback.Loss> losses) {
+    void addFileLosses(String file, List<FileRollback.Loss> losses) {
         var all = new ArrayList<Change>();
         for (var loss : losses) {
             var change = loss.change();
@@ -41,7 +41,7 @@ final class DiskLossCollector {
                         all.add(new LostResize(file, time, change.sizeBefore(), change.from()));
                 case WRITE -> all.add(lostWrite(file, time, loss));
                 case STORES ->
-                        loss.lost().forEach(it -> addPages(all, file, it, loss.syncFailed()));
+                        loss.lost().forEach(it -> addLostPages(all, file, it, loss.syncFailed()));
             }
         }
         if (all.size() > maxChangesPerFile) {
@@ -65,10 +65,11 @@ final class DiskLossCollector {
                 loss.lost(),
                 loss.filler(),
                 loss.syncFailed(),
-                quoted(change.firstBytes(), length));
+                escapedPreview(change.firstBytes(), length));
     }
 
-    private static void addPages(List<Change> all, String file, ByteRange lost, boolean failed) {
+    private static void addLostPages(
+            List<Change> all, String file, ByteRange lost, boolean failed) {
         long from = lost.offset();
         if (!all.isEmpty()
                 && all.getLast() instanceof LostPages last
@@ -94,7 +95,7 @@ final class DiskLossCollector {
     }
 
     /// @param length of the whole write
-    private static String quoted(byte[] bytes, long length) {
+    private static String escapedPreview(byte[] bytes, long length) {
         var text = new StringBuilder();
         for (byte b : bytes) {
             switch (b) {

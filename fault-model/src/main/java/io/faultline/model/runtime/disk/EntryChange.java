@@ -10,14 +10,15 @@ import java.util.List;
 /// [DirectoryEntries], and a deleted or replaced entry goes there. An exchange is three moves.
 ///
 /// @param moves a replaced entry first
-/// @param report what to tell the user if the operation is lost
-record EntryChange(List<Move> moves, boolean renamesDirectory, List<DiskLoss.Change> report) {
+/// @param changesToReportIfLost what to tell the user if the operation is lost
+record EntryChange(
+        List<Move> moves, boolean renamesDirectory, List<DiskLoss.Change> changesToReportIfLost) {
 
     /// @param inode the [DirectoryNode] of a directory; else a [io.faultline.linux.Disk.Inode]
     record Move(Object inode, Slot from, Slot to) {}
 
     /// The file or directory that is created, renamed or deleted.
-    Object subject() {
+    Object affectedInode() {
         return moves.getLast().inode;
     }
 
@@ -32,7 +33,7 @@ record EntryChange(List<Move> moves, boolean renamesDirectory, List<DiskLoss.Cha
     }
 
     /// Whether it changes an entry of a directory.
-    boolean isIn(Object directory) {
+    boolean changesEntryOf(Object directory) {
         return slots().stream().anyMatch(it -> it.directory().equals(directory));
     }
 

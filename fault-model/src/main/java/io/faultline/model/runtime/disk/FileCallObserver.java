@@ -21,8 +21,8 @@ record FileCallObserver(
 
     /// @param from null for a new entry
     /// @param to null for a deleted one
-    void entryChanged(String from, String to) {
-        if (!disks.observesCalls()) {
+    void recordEntryChange(String from, String to) {
+        if (!disks.observesFileCalls()) {
             return;
         }
         if (from == null) {
@@ -32,14 +32,14 @@ record FileCallObserver(
         } else {
             Kronos.observe(new FileRenamed(host, names.apply(from), names.apply(to)));
         }
-        crashPoints.callObserved(Kronos.currentTime());
+        crashPoints.onCallObserved(Kronos.currentTime());
     }
 
     /// Observes the start of an fsync.
     ///
     /// @return a callback that also observes its end
-    IntConsumer fsync(Supplier<String> name, IntConsumer finished) {
-        if (!disks.observesCalls()) {
+    IntConsumer recordFsyncStart(Supplier<String> name, IntConsumer finished) {
+        if (!disks.observesFileCalls()) {
             return finished;
         }
         var file = name.get();

@@ -39,21 +39,21 @@ record FileChange(
     }
 
     /// Whether it is a write that makes the file longer.
-    boolean grows() {
+    boolean extendsFile() {
         return kind == Kind.WRITE && to > sizeBefore;
     }
 
     /// Whether any page that it wrote had no block on the disk before.
-    boolean allocates() {
+    boolean allocatesBlock() {
         return !isResize()
-                && (allocates((to - 1) / MappedRegion.PAGE)
-                        || holes.filter(it -> it.overlap(from, to)).isPresent());
+                && (allocatesBlock((to - 1) / MappedRegion.PAGE_SIZE)
+                        || holes.filter(it -> it.overlapsRange(from, to)).isPresent());
     }
 
     /// Whether a page that it wrote had no block on the disk before.
-    boolean allocates(long page) {
-        long at = page * MappedRegion.PAGE;
-        return at >= sizeBefore || holes.filter(it -> it.overlap(at, at + 1)).isPresent();
+    boolean allocatesBlock(long page) {
+        long at = page * MappedRegion.PAGE_SIZE;
+        return at >= sizeBefore || holes.filter(it -> it.overlapsRange(at, at + 1)).isPresent();
     }
 
     /// Whether it changes data in a range of bytes.

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import static io.faultline.model.runtime.disk.SurvivingSectors.SECTOR;
+import static io.faultline.model.runtime.disk.SurvivingSectors.SECTOR_SIZE;
 
 import io.faultline.model.runtime.disk.DiskLoss.ByteRange;
 import io.faultline.model.runtime.disk.DiskLoss.Filler;
@@ -25,14 +25,14 @@ final class FileRollback {
 
     private final RealFile file;
     private final PowerFailure failure;
-    private final List<Pending> latestFirst;
+    private final List<Pending> changesLatestFirst;
     private final SurvivingSectors sectors;
 
     /// No change to the length survives from this order on.
     private final long firstLostLengthSequence;
 
     private final List<FileChange> lostResizes;
-    private final long size;
+    private final long sizeAfterCrash;
     private final Filler filler;
 
     /// @param failed the changes whose fsync failed
@@ -46,7 +46,7 @@ final class FileRollback {
             boolean isDeleted) {
         this.file = file;
         this.failure = failure;
-        this.latestFirst =
+        this.changesLatestFirst =
                 Stream.concat(
                                 dirty.stream().map(it -> new Pending(it, false)),
                                 failed.stream().map(it -> new Pending(it, true)))
@@ -59,34 +59,40 @@ final class FileRollback {
         var resizes = dirty.stream().filter(FileChange::isResize).toList();
         boolean isPosix = failure.model() == FileSystemModel.POSIX;
         this.firstLostLengthSequence =
-                isPosix ? drawResize(resizes, lengthSynced, failure) : failure.firstLostSequence();
+                isPosix
+                        ? drawFirstLostResize(resizes, lengthSynced, failure)
+                        : failure.firstLostSequence();
         this.lostResizes =
                 resizes.stream().filter(it -> it.sequence() >= firstLostLengthSequence).toList();
-        this.size = survivingSize(lengthSynced);
+        this.sizeAfterCrash = survivingSize(lengthSynced);
         this.filler =
-                isPosix && lostResizes.isEmpty() && failure.oneIn(2)
+                isPosix && lostResizes.isEmpty() && failure.drawOneIn(2)
                         ? Filler.GARBAGE
                         : Filler.ZEROS;
     }
 
-    private static long drawResize(List<FileChange> resizes, long synced, PowerFailure failure) {
+    private static long drawFirstLostResize(
+            List<FileChange> resizes, long synced, PowerFailure failure) {
         var unsynced = resizes.stream().filter(it -> it.sequence() > synced).toList();
-        int kept = failure.losesAll() ? 0 : failure.random().nextInt(unsynced.size() + 1);
-        return kept < unsynced.size() ? unsynced.get(kept).sequence() : PowerFailure.NOTHING_LOST;
+        int kept = failure.losesAllUnsynced() ? 0 : failure.random().nextInt(unsynced.size() + 1);
+        return kept < unsynced.size()
+                ? unsynced.get(kept).sequence()
+                : PowerFailure.NO_LOST_SEQUENCE;
     }
 
     private long survivingSize(long lengthSynced) {
         var stop = sectors.firstLostLengthChange();
         long surviving = file.size();
-        for (var pending : latestFirst) {
+        for (var pending : changesLatestFirst) {
             var change = pending.change;
             if (change.sequence() >= firstLostLengthSequence) {
-                surviving = change.isResize() || change.grows() ? change.sizeBefore() : surviving;
+                surviving =
+                        change.isResize() || change.extendsFile() ? change.sizeBefore() : surviving;
             } else if (change.isResize()
                     || change.sequence() <= lengthSynced
                     || change.sequence() < stop.sequence()) {
                 break;
-            } else if (change.grows()) {
+            } else if (change.extendsFile()) {
                 surviving =
                         Math.max(
                                 change.sizeBefore(),
@@ -98,15 +104,15 @@ final class FileRollback {
 
     /// @return the losses in the order of their changes
     List<Loss> run() {
-        file.setSize(size);
+        file.setSize(sizeAfterCrash);
         // After a lost resize, writes survive only in blocks that the file had all along.
         long stable =
                 lostResizes.stream()
                         .mapToLong(it -> Math.min(it.from(), it.sizeBefore()))
-                        .reduce(size, Math::min);
+                        .reduce(sizeAfterCrash, Math::min);
         long truncated = Long.MAX_VALUE;
         var losses = new ArrayList<Loss>();
-        for (var pending : latestFirst) {
+        for (var pending : changesLatestFirst) {
             var change = pending.change;
             if (!change.isResize()) {
                 boolean followsLostResize =
@@ -116,14 +122,14 @@ final class FileRollback {
                         lostBytes(
                                 pending,
                                 Math.min(change.to(), truncated),
-                                followsLostResize ? stable : size);
+                                followsLostResize ? stable : sizeAfterCrash);
                 if (!lost.isEmpty()) {
                     lost.forEach(range -> undo(change, range));
                     var left = followsLostResize ? Filler.NONE : filler(change, lost);
                     losses.add(new Loss(change, lost, left, pending.syncFailed));
                 }
             } else if (change.sequence() >= firstLostLengthSequence) {
-                restore(change, 0, size);
+                restoreOldBytes(change, 0, sizeAfterCrash);
                 losses.add(new Loss(change, List.of(), Filler.NONE, false));
             } else {
                 truncated = Math.min(truncated, change.from());
@@ -139,7 +145,10 @@ final class FileRollback {
         long at = pending.change.from();
         while (at < end) {
             boolean isCertain = pending.syncFailed || at >= limit;
-            long next = isCertain ? end : Math.min(Math.min(end, limit), at - at % SECTOR + SECTOR);
+            long next =
+                    isCertain
+                            ? end
+                            : Math.min(Math.min(end, limit), at - at % SECTOR_SIZE + SECTOR_SIZE);
             if (isCertain || pending.change.sequence() >= sectors.firstLostSequence(at)) {
                 boolean isAdjacent = !lost.isEmpty() && lost.getLast().end() == at;
                 long from = isAdjacent ? lost.removeLast().offset() : at;
@@ -154,14 +163,14 @@ final class FileRollback {
         return lost.stream()
                         .anyMatch(it ->
                                 Math.max(it.offset(), change.sizeBefore())
-                                        < Math.min(it.end(), size))
+                                        < Math.min(it.end(), sizeAfterCrash))
                 ? filler
                 : Filler.NONE;
     }
 
     private void undo(FileChange change, ByteRange range) {
-        long end = Math.min(range.end(), size);
-        restore(change, range.offset(), end);
+        long end = Math.min(range.end(), sizeAfterCrash);
+        restoreOldBytes(change, range.offset(), end);
         for (long at = Math.max(range.offset(), change.sizeBefore()); at < end; at += BUFFER_SIZE) {
             var bytes = new byte[(int) Math.min(BUFFER_SIZE, end - at)];
             if (filler == Filler.GARBAGE) {
@@ -174,7 +183,7 @@ final class FileRollback {
     }
 
     /// Puts back what a change replaced in a range.
-    private void restore(FileChange change, long from, long to) {
+    private void restoreOldBytes(FileChange change, long from, long to) {
         for (var extent : change.replacedExtents()) {
             int first = Math.clamp(from - extent.from(), 0, extent.bytes().length);
             int end = Math.clamp(to - extent.from(), first, extent.bytes().length);

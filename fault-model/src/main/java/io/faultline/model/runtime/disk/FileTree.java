@@ -121,7 +121,7 @@ public final class FileTree implements AutoCloseable {
     }
 
     /// The path without symbolic links; the same path if there is no such file.
-    public static String canonical(String path) {
+    public static String canonicalPath(String path) {
         try {
             return Path.of(path).toRealPath().toString();
         } catch (IOException e) {

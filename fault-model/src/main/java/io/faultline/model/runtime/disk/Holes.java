@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
+import static io.faultline.model.runtime.disk.MappedRegion.PAGE_SIZE;
 
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -10,61 +10,62 @@ import java.util.TreeMap;
 final class Holes {
 
     /// From the first block of each hole to the block after it.
-    private final NavigableMap<Long, Long> blocks = new TreeMap<>();
+    private final NavigableMap<Long, Long> holeEndByFirstBlock = new TreeMap<>();
 
     /// The file's length has changed without any data being written.
     void onResize(long before, long after) {
-        long oldEnd = Math.ceilDiv(before, PAGE);
-        long newEnd = Math.ceilDiv(after, PAGE);
+        long oldEnd = Math.ceilDiv(before, PAGE_SIZE);
+        long newEnd = Math.ceilDiv(after, PAGE_SIZE);
         if (newEnd > oldEnd) {
-            blocks.put(oldEnd, newEnd);
+            holeEndByFirstBlock.put(oldEnd, newEnd);
         } else {
-            remove(newEnd, Long.MAX_VALUE);
+            removeBlockRange(newEnd, Long.MAX_VALUE);
         }
     }
 
     void onWrite(long from, long to) {
-        remove(from / PAGE, Math.ceilDiv(to, PAGE));
+        removeBlockRange(from / PAGE_SIZE, Math.ceilDiv(to, PAGE_SIZE));
     }
 
-    private void remove(long first, long end) {
-        for (var hole = blocks.lowerEntry(end);
+    private void removeBlockRange(long first, long end) {
+        for (var hole = holeEndByFirstBlock.lowerEntry(end);
                 hole != null && hole.getValue() > first;
-                hole = blocks.lowerEntry(hole.getKey())) {
-            blocks.remove(hole.getKey());
+                hole = holeEndByFirstBlock.lowerEntry(hole.getKey())) {
+            holeEndByFirstBlock.remove(hole.getKey());
             if (hole.getValue() > end) {
-                blocks.put(end, hole.getValue());
+                holeEndByFirstBlock.put(end, hole.getValue());
             }
             if (hole.getKey() < first) {
-                blocks.put(hole.getKey(), first);
+                holeEndByFirstBlock.put(hole.getKey(), first);
             }
         }
     }
 
-    void add(long block) {
-        remove(block, block + 1);
-        blocks.put(block, block + 1);
+    void addHoleBlock(long block) {
+        removeBlockRange(block, block + 1);
+        holeEndByFirstBlock.put(block, block + 1);
     }
 
     /// A copy of the holes that overlap a range of bytes.
-    Holes within(long from, long to) {
+    Holes copyOverlapping(long from, long to) {
         var copy = new Holes();
-        var first = blocks.floorKey(from / PAGE);
-        copy.blocks.putAll(blocks.subMap(first == null ? 0 : first, Math.ceilDiv(to, PAGE)));
+        var first = holeEndByFirstBlock.floorKey(from / PAGE_SIZE);
+        copy.holeEndByFirstBlock.putAll(
+                holeEndByFirstBlock.subMap(first == null ? 0 : first, Math.ceilDiv(to, PAGE_SIZE)));
         return copy;
     }
 
     /// The first position at or after `from` that is in a hole; [Long#MAX_VALUE] if there is none.
     long nextHoleOffset(long from) {
-        if (overlap(from, from + 1)) {
+        if (overlapsRange(from, from + 1)) {
             return from;
         }
-        var first = blocks.higherKey(from / PAGE);
-        return first == null ? Long.MAX_VALUE : first * PAGE;
+        var first = holeEndByFirstBlock.higherKey(from / PAGE_SIZE);
+        return first == null ? Long.MAX_VALUE : first * PAGE_SIZE;
     }
 
-    boolean overlap(long from, long to) {
-        var hole = blocks.lowerEntry(Math.ceilDiv(to, PAGE));
-        return hole != null && hole.getValue() > from / PAGE;
+    boolean overlapsRange(long from, long to) {
+        var hole = holeEndByFirstBlock.lowerEntry(Math.ceilDiv(to, PAGE_SIZE));
+        return hole != null && hole.getValue() > from / PAGE_SIZE;
     }
 }

@@ -13,14 +13,15 @@ import java.util.Map;
 /// failures discarded, and to copies of each host's files. Reading them does not change the run.
 public final class HostDisks {
 
-    private final Map<String, Path> roots = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Path> rootsByHost = new HashMap<>(); // looked up, never iterated
     private final Map<Crash, Path> requestedCopies = new HashMap<>(); // looked up, never iterated
     private final List<DiskLoss> losses = new ArrayList<>();
-    private final Map<String, FileSystemModel> models = new HashMap<>(); // looked up only
-    private final Map<String, Runnable> completions = new HashMap<>(); // looked up only
+    private final Map<String, FileSystemModel> fileSystemsByHost =
+            new HashMap<>(); // looked up only
+    private final Map<String, Runnable> beforeCopyCallbacks = new HashMap<>(); // looked up only
     private final PlannedCrashes plannedCrashes;
 
-    private boolean observesCalls;
+    private boolean observesFileCalls;
 
     private record Crash(String host, int number) {}
 
@@ -34,31 +35,31 @@ public final class HostDisks {
     }
 
     /// @param root the real directory with the host's files
-    public void add(String host, Path root) {
-        roots.put(host, root);
+    public void registerHost(String host, Path root) {
+        rootsByHost.put(host, root);
     }
 
     /// @param completion puts the files into a host's root that it has but that are not there yet
-    public void completeBeforeCopy(String host, Runnable completion) {
-        completions.put(host, completion);
+    public void setBeforeCopyCallback(String host, Runnable completion) {
+        beforeCopyCallbacks.put(host, completion);
     }
 
     /// Chooses a host's file system, before its program first starts.
     public void setModel(String host, FileSystemModel model) {
-        models.put(host, model);
+        fileSystemsByHost.put(host, model);
     }
 
     /// Adds fsyncs and directory operations to the trace.
-    public void observeCalls() {
-        observesCalls = true;
+    public void observeFileCalls() {
+        observesFileCalls = true;
     }
 
-    boolean observesCalls() {
-        return observesCalls;
+    boolean observesFileCalls() {
+        return observesFileCalls;
     }
 
-    FileSystemModel model(String host) {
-        return models.getOrDefault(host, FileSystemModel.LINUX);
+    FileSystemModel fileSystemOf(String host) {
+        return fileSystemsByHost.getOrDefault(host, FileSystemModel.LINUX);
     }
 
     PlannedCrashes plannedCrashes() {
@@ -71,9 +72,9 @@ public final class HostDisks {
     }
 
     /// Copies a host's files, as its program sees them now, into a new or empty directory.
-    public void copy(String host, Path to) {
-        completions.getOrDefault(host, () -> {}).run();
-        TreeCopy.copy(roots.get(host), to);
+    public void copyHostFiles(String host, Path to) {
+        beforeCopyCallbacks.getOrDefault(host, () -> {}).run();
+        TreeCopy.copy(rootsByHost.get(host), to);
     }
 
     /// Requests copies of a host's files, in `before` and `after`, around one power failure.
@@ -84,17 +85,17 @@ public final class HostDisks {
     }
 
     void beforeCrash(String host, int crash) {
-        copyIfWanted(new Crash(host, crash), "before");
+        copyFilesIfRequested(new Crash(host, crash), "before");
     }
 
     void afterCrash(DiskLoss loss) {
         losses.add(loss);
-        copyIfWanted(new Crash(loss.host(), loss.crash()), "after");
+        copyFilesIfRequested(new Crash(loss.host(), loss.crash()), "after");
     }
 
-    private void copyIfWanted(Crash crash, String name) {
+    private void copyFilesIfRequested(Crash crash, String name) {
         if (requestedCopies.containsKey(crash)) {
-            copy(crash.host(), requestedCopies.get(crash).resolve(name));
+            copyHostFiles(crash.host(), requestedCopies.get(crash).resolve(name));
         }
     }
 }

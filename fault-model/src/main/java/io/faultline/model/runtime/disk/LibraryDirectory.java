@@ -14,15 +14,15 @@ import java.util.Map;
 /// maps names to and from the real locations, so that a run does not depend on where the jars are.
 public final class LibraryDirectory {
 
-    private static final String NAME = "/usr/share/java/";
-    private static final String JAR = ".jar";
+    private static final String VIRTUAL_PATH = "/usr/share/java/";
+    private static final String JAR_SUFFIX = ".jar";
     private static final String FILE_SCHEME = "file:";
 
     /// The real path of each class path entry, by its virtual name, in class path order.
     private final Map<String, String> realPaths = new LinkedHashMap<>();
 
     /// The real directories of the jars, whose manifests may name other jars in or below them.
-    private final List<String> folders;
+    private final List<String> realJarDirectories;
 
     private final ClassPathJars jars;
 
@@ -34,9 +34,9 @@ public final class LibraryDirectory {
                     realPath(place));
         }
         jars = new ClassPathJars(realPaths.values());
-        folders =
+        realJarDirectories =
                 realPaths.values().stream()
-                        .filter(place -> place.endsWith(JAR))
+                        .filter(place -> place.endsWith(JAR_SUFFIX))
                         .map(place -> place.substring(0, place.lastIndexOf('/') + 1))
                         .distinct()
                         .toList();
@@ -53,13 +53,14 @@ public final class LibraryDirectory {
 
     /// The value of `java.class.path`.
     public String classPath() {
-        return NAME + String.join(":" + NAME, realPaths.keySet());
+        return VIRTUAL_PATH + String.join(":" + VIRTUAL_PATH, realPaths.keySet());
     }
 
     /// The virtual class path as URLs.
-    public URL[] urls() {
+    public URL[] virtualClassPathUrls() {
         return realPaths.entrySet().stream()
-                .map(it -> url(NAME + it.getKey(), Files.isDirectory(Path.of(it.getValue()))))
+                .map(it ->
+                        url(VIRTUAL_PATH + it.getKey(), Files.isDirectory(Path.of(it.getValue()))))
                 .toArray(URL[]::new);
     }
 
@@ -76,16 +77,16 @@ public final class LibraryDirectory {
     /// @param whole the absolute virtual name
     /// @return null if there is no such file
     String realPath(String whole) {
-        if (!whole.startsWith(NAME)) {
+        if (!whole.startsWith(VIRTUAL_PATH)) {
             return null;
         }
-        var name = whole.substring(NAME.length());
+        var name = whole.substring(VIRTUAL_PATH.length());
         int end = name.indexOf('/');
         var place = realPaths.get(end < 0 ? name : name.substring(0, end));
         if (place != null) {
             return end < 0 ? place : place + name.substring(end);
         }
-        return folders.stream()
+        return realJarDirectories.stream()
                 .map(folder -> folder + name)
                 .filter(file -> jars.contains(file) && Files.exists(Path.of(file)))
                 .findFirst()
@@ -111,13 +112,13 @@ public final class LibraryDirectory {
     private String toVisible(String real) {
         for (var place : realPaths.entrySet()) {
             if (real.equals(place.getValue()) || real.startsWith(place.getValue() + "/")) {
-                return NAME + place.getKey() + real.substring(place.getValue().length());
+                return VIRTUAL_PATH + place.getKey() + real.substring(place.getValue().length());
             }
         }
-        return folders.stream()
+        return realJarDirectories.stream()
                 .filter(real::startsWith)
                 .findFirst()
-                .map(folder -> NAME + real.substring(folder.length()))
+                .map(folder -> VIRTUAL_PATH + real.substring(folder.length()))
                 .orElse(real);
     }
 }

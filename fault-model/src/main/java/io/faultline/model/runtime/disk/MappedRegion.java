@@ -9,37 +9,41 @@ import java.util.function.BiConsumer;
 /// this class finds dirty pages by comparing the file with a shadow copy.
 final class MappedRegion {
 
-    static final int PAGE = 4096;
+    static final int PAGE_SIZE = 4096;
 
     /// How many pages are read at once.
     private static final int PAGES_PER_READ = 16;
 
-    private static final byte[] ZEROS = new byte[PAGE];
+    private static final byte[] ZEROS = new byte[PAGE_SIZE];
 
     private final RealFile file;
-    private final long from;
+    private final long fileOffset;
     private final long length;
 
     /// Whole pages by number; those that hold only zeros may be missing.
-    private final NavigableMap<Long, byte[]> pages = new TreeMap<>();
+    private final NavigableMap<Long, byte[]> shadowPages = new TreeMap<>();
 
-    /// @param from a multiple of the page size
-    MappedRegion(RealFile file, long from, long length) {
+    /// @param fileOffset a multiple of the page size
+    MappedRegion(RealFile file, long fileOffset, long length) {
         this.file = file;
-        this.from = from;
+        this.fileOffset = fileOffset;
         this.length = length;
         visitPages(
-                from,
-                from + length,
+                fileOffset,
+                fileOffset + length,
                 (page, bytes) -> {
                     if (!Arrays.equals(bytes, 0, bytes.length, ZEROS, 0, bytes.length)) {
-                        pages.put(page, bytes.length == PAGE ? bytes : Arrays.copyOf(bytes, PAGE));
+                        shadowPages.put(
+                                page,
+                                bytes.length == PAGE_SIZE
+                                        ? bytes
+                                        : Arrays.copyOf(bytes, PAGE_SIZE));
                     }
                 });
     }
 
-    long from() {
-        return from;
+    long fileOffset() {
+        return fileOffset;
     }
 
     long length() {
@@ -48,21 +52,25 @@ final class MappedRegion {
 
     /// [UnsyncedWrites] has recorded a change to these bytes.
     void onWrite(long position, long count) {
-        long end = Math.min(position + count, Math.ceilDiv(from + length, PAGE) * PAGE);
-        for (long at = Math.max(position, from); at < end; at = (at / PAGE + 1) * PAGE) {
-            int offset = (int) (at % PAGE);
-            var bytes = file.read(at, (int) Math.min(PAGE - offset, end - at));
-            var page = pages.computeIfAbsent(at / PAGE, _ -> new byte[PAGE]);
+        long end =
+                Math.min(
+                        position + count, Math.ceilDiv(fileOffset + length, PAGE_SIZE) * PAGE_SIZE);
+        for (long at = Math.max(position, fileOffset);
+                at < end;
+                at = (at / PAGE_SIZE + 1) * PAGE_SIZE) {
+            int offset = (int) (at % PAGE_SIZE);
+            var bytes = file.read(at, (int) Math.min(PAGE_SIZE - offset, end - at));
+            var page = shadowPages.computeIfAbsent(at / PAGE_SIZE, _ -> new byte[PAGE_SIZE]);
             System.arraycopy(bytes, 0, page, offset, bytes.length);
         }
     }
 
     /// The file has a new length.
     void onTruncate(long size) {
-        pages.tailMap(size / PAGE, false).clear();
-        var last = pages.get(size / PAGE);
+        shadowPages.tailMap(size / PAGE_SIZE, false).clear();
+        var last = shadowPages.get(size / PAGE_SIZE);
         if (last != null) {
-            Arrays.fill(last, (int) (size % PAGE), PAGE, (byte) 0);
+            Arrays.fill(last, (int) (size % PAGE_SIZE), PAGE_SIZE, (byte) 0);
         }
     }
 
@@ -71,33 +79,36 @@ final class MappedRegion {
     /// @param found receives the offset and the former content of each
     void findDirtyPages(long first, long end, BiConsumer<Long, byte[]> found) {
         visitPages(
-                Math.max(first, from),
-                Math.min(end, from + length),
+                Math.max(first, fileOffset),
+                Math.min(end, fileOffset + length),
                 (page, now) -> {
-                    var before = pages.getOrDefault(page, ZEROS);
+                    var before = shadowPages.getOrDefault(page, ZEROS);
                     if (!Arrays.equals(now, 0, now.length, before, 0, now.length)) {
-                        found.accept(page * PAGE, Arrays.copyOf(before, now.length));
+                        found.accept(page * PAGE_SIZE, Arrays.copyOf(before, now.length));
                     }
                 });
     }
 
     /// Visits the pages in a range, skipping holes that have no shadow copy.
     private void visitPages(long first, long limit, BiConsumer<Long, byte[]> visitor) {
-        long end = Math.ceilDiv(Math.min(limit, file.size()), PAGE);
-        for (long page = nextPageToVisit(first / PAGE);
+        long end = Math.ceilDiv(Math.min(limit, file.size()), PAGE_SIZE);
+        for (long page = nextPageToVisit(first / PAGE_SIZE);
                 page < end;
                 page = nextPageToVisit(page + PAGES_PER_READ)) {
-            var bytes = file.read(page * PAGE, (int) Math.min(PAGES_PER_READ, end - page) * PAGE);
-            for (int i = 0; i * PAGE < bytes.length; i++) {
-                int to = Math.min((i + 1) * PAGE, bytes.length);
-                visitor.accept(page + i, Arrays.copyOfRange(bytes, i * PAGE, to));
+            var bytes =
+                    file.read(
+                            page * PAGE_SIZE,
+                            (int) Math.min(PAGES_PER_READ, end - page) * PAGE_SIZE);
+            for (int i = 0; i * PAGE_SIZE < bytes.length; i++) {
+                int to = Math.min((i + 1) * PAGE_SIZE, bytes.length);
+                visitor.accept(page + i, Arrays.copyOfRange(bytes, i * PAGE_SIZE, to));
             }
         }
     }
 
     private long nextPageToVisit(long page) {
-        var known = pages.ceilingKey(page);
-        long written = file.nextData(page * PAGE) / PAGE;
+        var known = shadowPages.ceilingKey(page);
+        long written = file.nextDataOffset(page * PAGE_SIZE) / PAGE_SIZE;
         return known == null ? written : Math.min(known, written);
     }
 }

@@ -46,19 +46,21 @@ final class MetadataLog {
         }
 
         boolean isCommittedBy(Object inode, SyncMode mode) {
-            return inode.equals(resizedFile) || mode == SyncMode.FULL && changes(inode);
+            return inode.equals(resizedFile) || mode == SyncMode.FULL && affectsInode(inode);
         }
 
-        private boolean changes(Object inode) {
+        private boolean affectsInode(Object inode) {
             return touchedInodes.contains(inode)
-                    || change != null && (change.subject().equals(inode) || change.isIn(inode));
+                    || change != null
+                            && (change.affectedInode().equals(inode)
+                                    || change.changesEntryOf(inode));
         }
     }
 
     /// What a power failure does to the journal.
     ///
-    /// @param lost the directory operations to undo, in their order
-    record Outcome(PowerFailure failure, List<EntryChange> lost) {}
+    /// @param lostChanges the directory operations to undo, in their order
+    record Outcome(PowerFailure failure, List<EntryChange> lostChanges) {}
 
     private final FileSystemModel model;
     private final Consumer<EntryChange> onDurable;
@@ -85,13 +87,17 @@ final class MetadataLog {
     }
 
     /// @param createsInode whether it makes a new file, and not just a new name
-    void add(long time, EntryChange change, boolean createsInode) {
+    void addEntryChange(long time, EntryChange change, boolean createsInode) {
         entries.add(
-                new Entry(nextSequence(), time, createsInode ? change.subject() : null, change));
+                new Entry(
+                        nextSequence(),
+                        time,
+                        createsInode ? change.affectedInode() : null,
+                        change));
     }
 
     /// The attributes of a file or directory have changed, as its timestamps do with every write.
-    void touch(Object inode) {
+    void recordAttributeChange(Object inode) {
         if (!entries.isEmpty()) {
             entries.getLast().touchedInodes.add(inode);
         }
@@ -108,23 +114,23 @@ final class MetadataLog {
                 continue;
             }
             if (model == FileSystemModel.POSIX) {
-                entry.isSynced |= entry.change.isIn(inode);
+                entry.isSynced |= entry.change.changesEntryOf(inode);
             } else if (entry.isCommittedBy(inode, mode)) {
-                commit(entry.sequence);
+                commitResize(entry.sequence);
                 return;
             }
         }
         while (!entries.isEmpty() && entries.getFirst().isSynced) {
-            removeFirst();
+            commitOldestEntry();
         }
     }
 
     /// A change to the length of a file is durable, and on Linux so is the journal before it.
-    void commit(long last) {
+    void commitResize(long last) {
         while (model == FileSystemModel.LINUX
                 && !entries.isEmpty()
                 && entries.getFirst().sequence <= last) {
-            removeFirst();
+            commitOldestEntry();
         }
     }
 
@@ -132,11 +138,11 @@ final class MetadataLog {
     /// ascend, because the clock of a Java thread can run ahead within its step.
     void persistUntil(long time) {
         while (!entries.isEmpty() && entries.getFirst().time < time) {
-            removeFirst();
+            commitOldestEntry();
         }
     }
 
-    private void removeFirst() {
+    private void commitOldestEntry() {
         var change = entries.removeFirst().change;
         if (change != null) {
             onDurable.accept(change);
@@ -153,7 +159,7 @@ final class MetadataLog {
                 lost.stream().noneMatch(it -> it.isSynced),
                 "a power failure loses no synced journal entry");
         entries.clear();
-        long first = lost.isEmpty() ? PowerFailure.NOTHING_LOST : lost.getFirst().sequence;
+        long first = lost.isEmpty() ? PowerFailure.NO_LOST_SEQUENCE : lost.getFirst().sequence;
         return new Outcome(
                 new PowerFailure(model, random, losesAll, first),
                 lost.stream().filter(it -> it.change != null).map(it -> it.change).toList());

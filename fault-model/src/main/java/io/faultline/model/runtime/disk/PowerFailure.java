@@ -5,16 +5,19 @@ import io.faultline.kernel.random.RandomStream;
 /// The random decisions of one simulated power failure that apply to the whole disk, and which the
 /// rollback of each file must respect.
 ///
-/// @param losesAll whether everything unsynced is lost
+/// @param losesAllUnsynced whether everything unsynced is lost
 /// @param firstLostSequence the order of the first change that the [MetadataLog] has lost. No later
 ///   change to the length of a file survives, because these reach the disk through the same log.
 record PowerFailure(
-        FileSystemModel model, RandomStream random, boolean losesAll, long firstLostSequence) {
+        FileSystemModel model,
+        RandomStream random,
+        boolean losesAllUnsynced,
+        long firstLostSequence) {
 
     /// An order that no change reaches.
-    static final long NOTHING_LOST = Long.MAX_VALUE;
+    static final long NO_LOST_SEQUENCE = Long.MAX_VALUE;
 
-    boolean oneIn(int cases) {
+    boolean drawOneIn(int cases) {
         return random.nextInt(cases) == 0;
     }
 }

@@ -52,7 +52,7 @@ public final class ProgramDisk implements Disk {
     private final Guest guest;
     private final Path root;
     private final DirectoryEntries directoryEntries;
-    private final MetadataLog log;
+    private final MetadataLog metadataLog;
     private final CrashPoints crashPoints;
     private final InitialFiles initialFiles;
 
@@ -61,14 +61,14 @@ public final class ProgramDisk implements Disk {
 
     private final RandomStream random;
     private final HostDisks disks;
-    private final FileCallObserver calls;
-    private final WritebackErrors errors = new WritebackErrors();
+    private final FileCallObserver callObserver;
+    private final WritebackErrors writebackErrors = new WritebackErrors();
     private final Writeback writeback;
     private List<Path> applicationDirectories = List.of();
     private int crashCount;
 
     /// The page cache, in the order of each file's first change.
-    private final Map<Inode, UnsyncedWrites> files = new LinkedHashMap<>();
+    private final Map<Inode, UnsyncedWrites> unsyncedByInode = new LinkedHashMap<>();
 
     /// Looked up, never iterated.
     private final Map<Inode, Holes> holes = new HashMap<>();
@@ -90,12 +90,14 @@ public final class ProgramDisk implements Disk {
     public ProgramDisk(Guest guest, Path root, HostDisks disks) {
         this.guest = guest;
         this.disks = disks;
-        this.root = Path.of(FileTree.canonical(root.toString()));
+        this.root = Path.of(FileTree.canonicalPath(root.toString()));
         var kept = this.root.resolveSibling("." + this.root.getFileName());
         FileTree.createOrClear(kept);
         this.directoryEntries = new DirectoryEntries(this.root, kept.resolve("attic"));
-        this.log =
-                new MetadataLog(disks.model(guest.host().id().name()), directoryEntries::release);
+        this.metadataLog =
+                new MetadataLog(
+                        disks.fileSystemOf(guest.host().id().name()),
+                        directoryEntries::onChangeDurable);
         this.crashPoints =
                 new CrashPoints(
                         guest.host(),
@@ -104,8 +106,15 @@ public final class ProgramDisk implements Disk {
         this.initialFiles = new InitialFiles(this.root, kept.resolve("first"));
         this.generatedDirectory = kept.resolve("generated");
         this.random = Kronos.random("disk/" + guest);
-        this.calls = new FileCallObserver(guest.host().id(), disks, this::visiblePath, crashPoints);
-        this.writeback = new Writeback(guest.host(), files.values(), log, errors, this::post);
+        this.callObserver =
+                new FileCallObserver(guest.host().id(), disks, this::visiblePath, crashPoints);
+        this.writeback =
+                new Writeback(
+                        guest.host(),
+                        unsyncedByInode.values(),
+                        metadataLog,
+                        writebackErrors,
+                        this::postCompletion);
     }
 
     private static Path writeFile(Path file, String text) {
@@ -118,7 +127,7 @@ public final class ProgramDisk implements Disk {
     }
 
     /// Shows the next process the directories that hold its class path.
-    public void showApplication(List<Path> directories) {
+    public void exposeApplicationDirectories(List<Path> directories) {
         applicationDirectories = directories;
     }
 
@@ -126,24 +135,24 @@ public final class ProgramDisk implements Disk {
     ///
     /// @param defaults the text of read-only files by absolute name, for those that the root lacks
     public HostFileSystem fileSystemView(List<Path> classPath, Map<String, String> defaults) {
-        crashPoints.processStarted(Kronos.currentTime());
+        crashPoints.onProcessStarted(Kronos.currentTime());
         var folder = new RootDirectory(root.toString(), classPath);
         defaults.forEach((name, text) ->
-                folder.addDefault(name, writeFile(Path.of(generatedDirectory + name), text)));
+                folder.addFallbackFile(name, writeFile(Path.of(generatedDirectory + name), text)));
         folder.addDevices();
-        folder.showApplication(applicationDirectories);
+        folder.exposeApplicationDirectories(applicationDirectories);
         return folder;
     }
 
     private UnsyncedWrites unsyncedWrites(Inode file, String path) {
-        var known = files.get(file);
+        var known = unsyncedByInode.get(file);
         if (known == null) {
             if (!isOwnRegularFile(Path.of(path))) {
                 return null;
             }
-            known = new UnsyncedWrites(file, path, log, holes);
+            known = new UnsyncedWrites(file, path, metadataLog, holes);
             closeCleanFiles();
-            files.put(file, known);
+            unsyncedByInode.put(file, known);
         }
         return known;
     }
@@ -161,8 +170,9 @@ public final class ProgramDisk implements Disk {
     }
 
     private void closeCleanFiles() {
-        if (files.size() >= MAX_TRACKED_FILES) {
-            files.values()
+        if (unsyncedByInode.size() >= MAX_TRACKED_FILES) {
+            unsyncedByInode
+                    .values()
                     .removeIf(file -> {
                         if (file.isDurable()) {
                             file.close();
@@ -180,7 +190,9 @@ public final class ProgramDisk implements Disk {
             return Math.max(0, length); // The call itself refuses a negative number.
         }
         if (length == WHOLE_FILE && reservedBlocks.containsKey(file)) {
-            reservedBlocks.get(file).clear(block(from + MappedRegion.PAGE - 1), Integer.MAX_VALUE);
+            reservedBlocks
+                    .get(file)
+                    .clear(blockIndexAt(from + MappedRegion.PAGE_SIZE - 1), Integer.MAX_VALUE);
         }
         long allocated = length == WHOLE_FILE ? WHOLE_FILE : allocatedBytesFrom(history, from);
         long fitting = allocated >= length || hasFreeSpace() ? length : allocated;
@@ -191,8 +203,8 @@ public final class ProgramDisk implements Disk {
         return fitting;
     }
 
-    private static int block(long position) {
-        return Math.clamp(position / MappedRegion.PAGE, 0, Integer.MAX_VALUE - 1);
+    private static int blockIndexAt(long position) {
+        return Math.clamp(position / MappedRegion.PAGE_SIZE, 0, Integer.MAX_VALUE - 1);
     }
 
     /// How many bytes can be written at a position without a free block.
@@ -203,12 +215,13 @@ public final class ProgramDisk implements Disk {
                 ? allocated
                 : Math.max(
                         allocated,
-                        (long) blocks.nextClearBit(block(position + allocated)) * MappedRegion.PAGE
+                        (long) blocks.nextClearBit(blockIndexAt(position + allocated))
+                                        * MappedRegion.PAGE_SIZE
                                 - position);
     }
 
     @Override
-    public int reserve(Inode file, String path, long from, long length) {
+    public int reserveBlocks(Inode file, String path, long from, long length) {
         var history = unsyncedWrites(file, path);
         if (history == null || allocatedBytesFrom(history, from) >= length) {
             return 0;
@@ -218,23 +231,23 @@ public final class ProgramDisk implements Disk {
         }
         reservedBlocks
                 .computeIfAbsent(file, _ -> new BitSet())
-                .set(block(from), block(from + length + MappedRegion.PAGE - 1));
+                .set(blockIndexAt(from), blockIndexAt(from + length + MappedRegion.PAGE_SIZE - 1));
         return 0;
     }
 
     @Override
     public void afterChange(Inode file) {
-        var history = files.get(file);
+        var history = unsyncedByInode.get(file);
         if (history != null) {
             history.completeChange();
         }
     }
 
     @Override
-    public void attributesChanged(String path) {
-        var real = Path.of(FileTree.canonical(path));
+    public void onAttributesChanged(String path) {
+        var real = Path.of(FileTree.canonicalPath(path));
         if (real.startsWith(root)) {
-            directoryEntries.inode(real).ifPresent(log::touch);
+            directoryEntries.inodeAt(real).ifPresent(metadataLog::recordAttributeChange);
         }
     }
 
@@ -243,7 +256,8 @@ public final class ProgramDisk implements Disk {
         writeback.sweepIfDue();
         try {
             return directoryEntries
-                    .prepare(from == null ? null : Path.of(from), to == null ? null : Path.of(to))
+                    .prepareOperation(
+                            from == null ? null : Path.of(from), to == null ? null : Path.of(to))
                     .<EntryCall>map(
                             it -> hasSucceeded -> finishOperation(it, hasSucceeded, from, to))
                     .orElse(null);
@@ -261,8 +275,8 @@ public final class ProgramDisk implements Disk {
                         hasSucceeded -> {
                             if (hasSucceeded) {
                                 long now = Kronos.currentTime();
-                                log.add(now, it.apply(new SimTime(now)), false);
-                                calls.entryChanged(one, other);
+                                metadataLog.addEntryChange(now, it.apply(new SimTime(now)), false);
+                                callObserver.recordEntryChange(one, other);
                             }
                         })
                 .orElse(null);
@@ -277,17 +291,17 @@ public final class ProgramDisk implements Disk {
         long now = Kronos.currentTime();
         var change = operation.complete(new SimTime(now));
         if (operation.hasCreatedInode()) {
-            holes.remove(change.subject()); // A deleted file may have had the same number.
-            reservedBlocks.remove(change.subject());
-            errors.forget(change.subject());
+            holes.remove(change.affectedInode()); // A deleted file may have had the same number.
+            reservedBlocks.remove(change.affectedInode());
+            writebackErrors.forget(change.affectedInode());
         }
-        log.add(now, change, operation.hasCreatedInode());
-        calls.entryChanged(from, to);
+        metadataLog.addEntryChange(now, change, operation.hasCreatedInode());
+        callObserver.recordEntryChange(from, to);
     }
 
     @Override
     public int hiddenLinkCount(Inode file) {
-        return directoryEntries.hiddenLinks(file);
+        return directoryEntries.hiddenLinkCount(file);
     }
 
     @Override
@@ -297,11 +311,11 @@ public final class ProgramDisk implements Disk {
 
     @Override
     public boolean isStallDue() {
-        return crashPoints.isDue(Kronos.currentTime());
+        return crashPoints.countCallAndCheckDue(Kronos.currentTime());
     }
 
     @Override
-    public void stall(String call, String path, IntConsumer resumed) {
+    public void stallUntilPlannedCrash(String call, String path, IntConsumer resumed) {
         var host = guest.host();
         int incarnation = host.incarnation();
         Kronos.observe(new FileCallStalled(host.id(), call, visiblePath(path)));
@@ -312,9 +326,9 @@ public final class ProgramDisk implements Disk {
                     }
                 };
         Kronos.after(
-                crashPoints.stall(Kronos.currentTime()) - Kronos.currentTime(),
+                crashPoints.stallCall(Kronos.currentTime()) - Kronos.currentTime(),
                 Turn.TIMER.ofNobody(),
-                () -> post(resume));
+                () -> postCompletion(resume));
     }
 
     /// The program's name for a real path, or for the link of a descriptor in `/proc`.
@@ -336,7 +350,9 @@ public final class ProgramDisk implements Disk {
     /// A file in the page cache can be read even while the disk is failing.
     @Override
     public int beforeRead(Inode file, String path) {
-        return files.containsKey(file) || !isInRoot(path) || guest.host().storage().tryTransfer()
+        return unsyncedByInode.containsKey(file)
+                        || !isInRoot(path)
+                        || guest.host().storage().tryInstantTransfer()
                 ? 0
                 : -Errno.EIO;
     }
@@ -354,11 +370,11 @@ public final class ProgramDisk implements Disk {
     public void dropStaleMappings(long address, long length) {
         var below = mappingsByAddress.floorKey(address);
         mappingsByAddress
-                .subMap(mappedAt(address) == null ? address : below, address + length)
+                .subMap(mappingAt(address) == null ? address : below, address + length)
                 .clear();
     }
 
-    private Mapped mappedAt(long address) {
+    private Mapped mappingAt(long address) {
         var below = mappingsByAddress.floorEntry(address);
         return below != null && address - below.getKey() < below.getValue().mapping.length()
                 ? below.getValue()
@@ -366,7 +382,7 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void unmap(long address) {
+    public void unregisterMapping(long address) {
         var mapped = mappingsByAddress.remove(address);
         if (mapped != null) {
             mapped.file.unmap(Kronos.currentTime(), mapped.mapping);
@@ -380,13 +396,17 @@ public final class ProgramDisk implements Disk {
 
     @Override
     public void msync(long address, long length, IntConsumer stored) {
-        var mapped = mappedAt(address);
+        var mapped = mappingAt(address);
         if (mapped == null) {
-            flush(0, stored, transfer -> !transfer.hasFailed());
+            simulateFsync(0, stored, transfer -> !transfer.hasFailed());
         } else {
-            long from = mapped.mapping.from() + address - mappingsByAddress.floorKey(address);
+            long from = mapped.mapping.fileOffset() + address - mappingsByAddress.floorKey(address);
             mapped.description.syncPages(
-                    mapped.file, SyncMode.DATA, from, length, calls.fsync(mapped::name, stored));
+                    mapped.file,
+                    SyncMode.DATA,
+                    from,
+                    length,
+                    callObserver.recordFsyncStart(mapped::name, stored));
         }
     }
 
@@ -394,13 +414,15 @@ public final class ProgramDisk implements Disk {
     public void syncfs(IntConsumer stored) {
         long now = Kronos.currentTime();
         var syncs = new LinkedHashMap<UnsyncedWrites, Sync>();
-        files.values().forEach(file -> syncs.put(file, file.beginSync(now, 0, WHOLE_FILE)));
+        unsyncedByInode
+                .values()
+                .forEach(file -> syncs.put(file, file.beginSync(now, 0, WHOLE_FILE)));
         long bytes =
                 syncs.entrySet().stream()
                         .mapToLong(it -> it.getKey().bytesToWrite(it.getValue()))
                         .sum();
         var description = new Description();
-        flush(
+        simulateFsync(
                 bytes,
                 stored,
                 transfer -> {
@@ -408,14 +430,14 @@ public final class ProgramDisk implements Disk {
                     for (var each : syncs.entrySet()) {
                         hasSucceeded &=
                                 each.getKey().isDurable()
-                                        || description.finish(
+                                        || description.finishFsync(
                                                 each.getKey(),
                                                 SyncMode.FULL,
                                                 each.getValue(),
                                                 transfer);
                     }
                     if (hasSucceeded) {
-                        log.persistUntil(now + 1);
+                        metadataLog.persistUntil(now + 1);
                     }
                     return hasSucceeded;
                 });
@@ -423,16 +445,16 @@ public final class ProgramDisk implements Disk {
 
     /// Syncs one open file, and reports its writeback errors.
     private final class Description implements OpenFile {
-        private final WritebackErrors.Cursor cursor = errors.open();
+        private final WritebackErrors.Cursor cursor = writebackErrors.newCursor();
 
         @Override
-        public void map(Inode file, String path, long from, long length, long address) {
+        public void registerMapping(Inode file, String path, long from, long length, long address) {
             var history = unsyncedWrites(file, path);
             if (history != null) {
                 var mapping = history.map(path, from, length);
                 mappingsByAddress.put(
                         address, new Mapped(history, mapping, visiblePath(path), this));
-                writeback.watchMappings();
+                writeback.scheduleMappedWriteback();
             }
         }
 
@@ -444,24 +466,24 @@ public final class ProgramDisk implements Disk {
                 long from,
                 long length,
                 IntConsumer finished) {
-            var stored = calls.fsync(() -> visiblePath(path), finished);
-            var history = files.get(file);
+            var stored = callObserver.recordFsyncStart(() -> visiblePath(path), finished);
+            var history = unsyncedByInode.get(file);
             if (history != null) {
                 syncPages(history, mode, from, length, stored);
                 return;
             }
-            var real = Path.of(FileTree.canonical(path));
+            var real = Path.of(FileTree.canonicalPath(path));
             boolean isDirectory = real.startsWith(root) && Files.isDirectory(real);
-            Object inode = isDirectory ? directoryEntries.directory(real) : file;
-            long begun = log.nextSequence();
-            flush(
+            Object inode = isDirectory ? directoryEntries.directoryAt(real) : file;
+            long begun = metadataLog.nextSequence();
+            simulateFsync(
                     0,
                     stored,
                     transfer -> {
                         if (!isDirectory && cursor.checkAndAdvance(file) || transfer.hasFailed()) {
                             return false;
                         }
-                        log.onFsync(inode, isDirectory ? SyncMode.FULL : mode, begun);
+                        metadataLog.onFsync(inode, isDirectory ? SyncMode.FULL : mode, begun);
                         return true;
                     });
         }
@@ -470,28 +492,32 @@ public final class ProgramDisk implements Disk {
                 UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
             writeback.sweepIfDue();
             var sync = file.beginSync(Kronos.currentTime(), from, length);
-            flush(file.bytesToWrite(sync), stored, transfer -> finish(file, mode, sync, transfer));
+            simulateFsync(
+                    file.bytesToWrite(sync),
+                    stored,
+                    transfer -> finishFsync(file, mode, sync, transfer));
         }
 
         /// An fsync that reports an earlier error returns before it commits the journal or flushes
         /// the disk's cache, so it makes nothing durable.
-        private boolean finish(UnsyncedWrites file, SyncMode mode, Sync sync, Transfer transfer) {
+        private boolean finishFsync(
+                UnsyncedWrites file, SyncMode mode, Sync sync, Transfer transfer) {
             if (transfer.hasFailed()) {
                 if (file.bytesToWrite(sync) > 0) {
-                    errors.add(file.inode());
+                    writebackErrors.recordError(file.inode());
                 }
-                file.fail(sync);
+                file.failSync(sync);
             }
             if (cursor.checkAndAdvance(file.inode()) || transfer.hasFailed()) {
                 return false;
             }
             if (transfer.isCorrupt()) {
-                file.corrupt(sync, random);
+                file.flipBitInLastChange(sync, random);
             }
             // Blocks are allocated at writeback, after all other changes to the inode.
-            var effective = file.allocates(sync) ? SyncMode.FULL : mode;
-            file.complete(sync);
-            log.onFsync(file.inode(), effective, sync.sequence());
+            var effective = file.allocatesBlocks(sync) ? SyncMode.FULL : mode;
+            file.completeSync(sync);
+            metadataLog.onFsync(file.inode(), effective, sync.sequence());
             return true;
         }
     }
@@ -499,7 +525,7 @@ public final class ProgramDisk implements Disk {
     /// Takes the time of an fsync, applies its result, and tells the program.
     ///
     /// @param apply returns whether the fsync succeeds
-    private void flush(long bytes, IntConsumer stored, Predicate<Transfer> apply) {
+    private void simulateFsync(long bytes, IntConsumer stored, Predicate<Transfer> apply) {
         // Writes have reserved their space, so for a full disk this is no write.
         var transfer = new Transfer(false);
         int begun = cacheGeneration;
@@ -515,10 +541,10 @@ public final class ProgramDisk implements Disk {
                         transfer,
                         FSYNC_BASE_NANOS + FSYNC_NANOS_PER_BYTE * bytes,
                         Turn.DELIVERY.ofNobody(),
-                        () -> post(end));
+                        () -> postCompletion(end));
     }
 
-    private void post(Runnable end) {
+    private void postCompletion(Runnable end) {
         Simulation.current("a disk").post(new Stored(guest, end));
     }
 
@@ -548,29 +574,30 @@ public final class ProgramDisk implements Disk {
         }
     }
 
-    private void dropCache() {
-        files.values().forEach(UnsyncedWrites::close);
-        files.clear();
+    private void dropPageCache() {
+        unsyncedByInode.values().forEach(UnsyncedWrites::close);
+        unsyncedByInode.clear();
         mappingsByAddress.clear();
         directoryEntries.clear();
-        errors.clear();
+        writebackErrors.clear();
         cacheGeneration++;
     }
 
     /// Performs a clean shutdown, which writes back the dirty pages if the disk works.
     public void shutDownCleanly() {
-        files.values().forEach(writeback::write);
-        log.persistUntil(Long.MAX_VALUE);
-        var shutdown = log.powerOff(random, true).failure();
-        files.values()
+        unsyncedByInode.values().forEach(writeback::writeBack);
+        metadataLog.persistUntil(Long.MAX_VALUE);
+        var shutdown = metadataLog.powerOff(random, true).failure();
+        unsyncedByInode
+                .values()
                 .forEach(file -> file.applyPowerFailure(Kronos.currentTime(), shutdown, false));
-        dropCache();
+        dropPageCache();
     }
 
     /// Replaces the disk with a new one that has only the initial files.
     public void wipe() {
-        log.persistUntil(Long.MAX_VALUE);
-        dropCache();
+        metadataLog.persistUntil(Long.MAX_VALUE);
+        dropPageCache();
         holes.clear();
         reservedBlocks.clear();
         initialFiles.restore();
@@ -582,25 +609,28 @@ public final class ProgramDisk implements Disk {
         var host = guest.host().id().name();
         disks.beforeCrash(host, ++crashCount);
         writeback.writeBackExpired();
-        var outcome = log.powerOff(random, random.nextInt(4) == 0);
-        var unsynced = files.values().stream().filter(file -> !file.isDurable()).toList();
-        var paths = unsynced.isEmpty() ? Map.<Object, String>of() : directoryEntries.names();
+        var outcome = metadataLog.powerOff(random, random.nextInt(4) == 0);
+        var unsynced = unsyncedByInode.values().stream().filter(file -> !file.isDurable()).toList();
+        var paths =
+                unsynced.isEmpty() ? Map.<Object, String>of() : directoryEntries.namesByFileKey();
         var named = Set.copyOf(paths.keySet());
-        directoryEntries.undo(outcome.lost());
-        if (!unsynced.isEmpty() && !outcome.lost().isEmpty()) {
-            directoryEntries.names().forEach(paths::putIfAbsent);
+        directoryEntries.undo(outcome.lostChanges());
+        if (!unsynced.isEmpty() && !outcome.lostChanges().isEmpty()) {
+            directoryEntries.namesByFileKey().forEach(paths::putIfAbsent);
         }
         var discarded = new DiskLossCollector(unsynced.size());
         discarded.addDirectoryEntries(
-                outcome.lost().stream().flatMap(it -> it.report().stream()).toList());
+                outcome.lostChanges().stream()
+                        .flatMap(it -> it.changesToReportIfLost().stream())
+                        .toList());
         for (var file : unsynced) {
             var losses =
-                    file.applyPowerFailure(now, outcome.failure(), !named.contains(file.key()));
-            if (paths.containsKey(file.key())) {
-                discarded.add(paths.get(file.key()), losses);
+                    file.applyPowerFailure(now, outcome.failure(), !named.contains(file.fileKey()));
+            if (paths.containsKey(file.fileKey())) {
+                discarded.addFileLosses(paths.get(file.fileKey()), losses);
             }
         }
-        dropCache();
+        dropPageCache();
         disks.afterCrash(
                 new DiskLoss(
                         host,

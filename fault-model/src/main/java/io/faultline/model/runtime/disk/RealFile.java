@@ -15,8 +15,8 @@ final class RealFile {
     /// Not a channel, which would close when a thread that was interrupted writes to a stream.
     private final RandomAccessFile file;
 
-    /// Null until [#findHoles] is called.
-    private SparseFile holes;
+    /// Null until [#enableHoleSkipping] is called.
+    private SparseFile holeFinder;
 
     private interface Opener<T> {
         T open() throws IOException;
@@ -24,11 +24,11 @@ final class RealFile {
 
     /// @param path a path by which the file can be opened now
     RealFile(String path) {
-        file = open(Path.of(path), () -> new RandomAccessFile(path, "rw"));
+        file = openIgnoringPermissions(Path.of(path), () -> new RandomAccessFile(path, "rw"));
     }
 
     /// A program can write to an open file whatever its permissions are by now.
-    private static <T> T open(Path path, Opener<T> opener) {
+    private static <T> T openIgnoringPermissions(Path path, Opener<T> opener) {
         try {
             if (Files.isReadable(path) && Files.isWritable(path)) {
                 return opener.open();
@@ -45,18 +45,18 @@ final class RealFile {
         }
     }
 
-    /// Makes [#nextData] skip holes from now on.
+    /// Makes [#nextDataOffset] skip holes from now on.
     ///
     /// @param path a path by which the file can be opened now
-    void findHoles(String path) {
-        if (holes == null) {
-            holes = open(Path.of(path), () -> new SparseFile(path));
+    void enableHoleSkipping(String path) {
+        if (holeFinder == null) {
+            holeFinder = openIgnoringPermissions(Path.of(path), () -> new SparseFile(path));
         }
     }
 
     /// The first position at or after `from` that may hold anything but zeros.
-    long nextData(long from) {
-        return holes == null ? from : holes.nextData(from);
+    long nextDataOffset(long from) {
+        return holeFinder == null ? from : holeFinder.nextDataOffset(from);
     }
 
     long size() {
@@ -110,8 +110,8 @@ final class RealFile {
     }
 
     void close() {
-        if (holes != null) {
-            holes.close();
+        if (holeFinder != null) {
+            holeFinder.close();
         }
         try {
             file.close();

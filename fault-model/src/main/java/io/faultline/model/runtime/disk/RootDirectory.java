@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class RootDirectory implements HostFileSystem {
 
     private static final String ROOT = "/";
-    private static final String JDK = System.getProperty("java.home");
+    private static final String REAL_JAVA_HOME = System.getProperty("java.home");
     private static final String DOT_SUFFIX = "/.";
 
     /// `MAXSYMLINKS` of Linux.
@@ -49,28 +49,28 @@ public final class RootDirectory implements HostFileSystem {
     private Map<String, String> devices = Map.of();
 
     /// Without symbolic links in the root, resolving a name needs no system call.
-    private boolean mayHaveLinks;
+    private boolean mayHaveSymlinks;
 
     /// @param root the real directory
     public RootDirectory(String root, List<Path> classPath) {
-        this.root = FileTree.canonical(root);
+        this.root = FileTree.canonicalPath(root);
         this.libraries = new LibraryDirectory(classPath);
-        this.mayHaveLinks = mayHaveLinks(Path.of(this.root));
-        sharedDirectories.add(JDK);
+        this.mayHaveSymlinks = mayHaveSymlinks(Path.of(this.root));
+        sharedDirectories.add(REAL_JAVA_HOME);
         Stream.concat(classPath.stream().map(LibraryDirectory::realPath), JVM_CLASS_PATH.stream())
                 .filter(place -> !ClassPathJars.isJar(place))
-                .flatMap(place -> Stream.of(place, FileTree.canonical(place)))
+                .flatMap(place -> Stream.of(place, FileTree.canonicalPath(place)))
                 .distinct()
                 .forEach(sharedDirectories::add);
-        showApplication(List.of());
+        exposeApplicationDirectories(List.of());
     }
 
     /// Shows the other files of the directories that hold the class path.
-    void showApplication(List<Path> directories) {
+    void exposeApplicationDirectories(List<Path> directories) {
         application = new ApplicationDirectory(root, libraries, directories);
     }
 
-    private static boolean mayHaveLinks(Path root) {
+    private static boolean mayHaveSymlinks(Path root) {
         try (var tree = new FileTree(root)) {
             return tree.entries().values().stream().anyMatch(PosixFileAttributes::isSymbolicLink);
         } catch (IOException e) {
@@ -79,7 +79,7 @@ public final class RootDirectory implements HostFileSystem {
     }
 
     /// Shows a real file under a name, unless the root has its own.
-    void addDefault(String name, Path file) {
+    void addFallbackFile(String name, Path file) {
         if (!Files.exists(Path.of(entry(name)), LinkOption.NOFOLLOW_LINKS)) {
             defaultFiles.put(name, file.toString());
         }
@@ -93,36 +93,36 @@ public final class RootDirectory implements HostFileSystem {
                         "/dev/random", RANDOM_DEVICE,
                         "/dev/urandom", RANDOM_DEVICE,
                         "/dev/stdin", NULL_DEVICE,
-                        "/dev/stdout", OUT_DEVICE,
-                        "/dev/stderr", ERROR_DEVICE);
+                        "/dev/stdout", STDOUT_DEVICE,
+                        "/dev/stderr", STDERR_DEVICE);
     }
 
     @Override
     public void beforeSymlinkCreation() {
-        mayHaveLinks = true;
+        mayHaveSymlinks = true;
     }
 
     @Override
     public String real(String name) {
-        return resolve(name, true);
+        return resolveToRealPath(name, true);
     }
 
     @Override
     public String entry(String name) {
         return name.endsWith(DOT_SUFFIX)
-                ? resolve(name.substring(0, name.length() - DOT_SUFFIX.length()), true)
-                : resolve(name, false);
+                ? resolveToRealPath(name.substring(0, name.length() - DOT_SUFFIX.length()), true)
+                : resolveToRealPath(name, false);
     }
 
-    private String resolve(String name, boolean followsLast) {
-        var real = locate(normalise(name));
-        return mayHaveLinks && (isModifiable(real) || name.contains(".."))
-                ? walk(name, followsLast)
+    private String resolveToRealPath(String name, boolean followsLast) {
+        var real = mapToRealPath(normalise(name));
+        return mayHaveSymlinks && (isModifiable(real) || name.contains(".."))
+                ? resolveByComponent(name, followsLast)
                 : real;
     }
 
     /// Resolves one component after the other, as in `path_resolution(7)`.
-    private String walk(String name, boolean followsLast) {
+    private String resolveByComponent(String name, boolean followsLast) {
         var rest = new ArrayDeque<>(components(name));
         var reached = "";
         int links = 0;
@@ -132,7 +132,8 @@ public final class RootDirectory implements HostFileSystem {
                 reached = reached.substring(0, Math.max(0, reached.lastIndexOf('/')));
             } else if (!component.equals(".")) {
                 var next = reached + ROOT + component;
-                var target = followsLast || !rest.isEmpty() ? linkTarget(locate(next)) : null;
+                var target =
+                        followsLast || !rest.isEmpty() ? linkTarget(mapToRealPath(next)) : null;
                 if (target == null) {
                     reached = next;
                 } else if (++links > MAX_SYMLINKS) {
@@ -143,7 +144,7 @@ public final class RootDirectory implements HostFileSystem {
                 }
             }
         }
-        return locate(reached.isEmpty() ? ROOT : reached);
+        return mapToRealPath(reached.isEmpty() ? ROOT : reached);
     }
 
     private static List<String> components(String name) {
@@ -162,12 +163,12 @@ public final class RootDirectory implements HostFileSystem {
     }
 
     /// @param whole an absolute name without `.`, `..` and links
-    private String locate(String whole) {
+    private String mapToRealPath(String whole) {
         if (devices.containsKey(whole)) {
             return devices.get(whole);
         }
-        if (isBelow(List.of(JAVA_HOME), whole)) {
-            return JDK + whole.substring(JAVA_HOME.length());
+        if (isBelowAny(List.of(JAVA_HOME), whole)) {
+            return REAL_JAVA_HOME + whole.substring(JAVA_HOME.length());
         }
         var other =
                 defaultFiles.containsKey(whole)
@@ -177,7 +178,7 @@ public final class RootDirectory implements HostFileSystem {
         if (other != null) {
             return other;
         }
-        return isBelow(sharedDirectories, whole)
+        return isBelowAny(sharedDirectories, whole)
                         || libraries.hasJar(whole)
                         || JVM_JARS.contains(whole)
                 ? whole
@@ -191,8 +192,8 @@ public final class RootDirectory implements HostFileSystem {
                 return file.getKey();
             }
         }
-        if (isBelow(List.of(JDK), real) && !isModifiable(real)) {
-            return JAVA_HOME + real.substring(JDK.length());
+        if (isBelowAny(List.of(REAL_JAVA_HOME), real) && !isModifiable(real)) {
+            return JAVA_HOME + real.substring(REAL_JAVA_HOME.length());
         }
         return real.equals(root)
                 ? ROOT
@@ -206,7 +207,7 @@ public final class RootDirectory implements HostFileSystem {
         return real.equals(root) || real.startsWith(root + ROOT) || real.equals(SYMLINK_LOOP_PATH);
     }
 
-    private static boolean isBelow(List<String> places, String name) {
+    private static boolean isBelowAny(List<String> places, String name) {
         for (var place : places) {
             if (name.startsWith(place)
                     && (name.length() == place.length() || name.charAt(place.length()) == '/')) {

@@ -15,13 +15,13 @@ final class SparseFile implements AutoCloseable {
     private static final int SEEK_DATA = 3;
 
     private static final MethodHandle OPEN =
-            function(
+            downcallHandle(
                     "open",
                     FunctionDescriptor.of(
                             ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
                     Linker.Option.firstVariadicArg(2));
     private static final MethodHandle LSEEK =
-            function(
+            downcallHandle(
                     "lseek",
                     FunctionDescriptor.of(
                             ValueLayout.JAVA_LONG,
@@ -29,7 +29,8 @@ final class SparseFile implements AutoCloseable {
                             ValueLayout.JAVA_LONG,
                             ValueLayout.JAVA_INT));
     private static final MethodHandle CLOSE =
-            function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+            downcallHandle(
+                    "close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
 
     private final int descriptor;
 
@@ -44,7 +45,7 @@ final class SparseFile implements AutoCloseable {
     }
 
     @SuppressWarnings("restricted") // The JVMs in which programs run allow it.
-    private static MethodHandle function(
+    private static MethodHandle downcallHandle(
             String name, FunctionDescriptor type, Linker.Option... options) {
         var linker = Linker.nativeLinker();
         return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
@@ -59,7 +60,7 @@ final class SparseFile implements AutoCloseable {
     }
 
     /// The first offset with data at or after `from`; [Long#MAX_VALUE] if there is none.
-    long nextData(long from) {
+    long nextDataOffset(long from) {
         try {
             long found = (long) LSEEK.invokeExact(descriptor, from, SEEK_DATA);
             return found < 0 ? Long.MAX_VALUE : found;

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
+import static io.faultline.model.runtime.disk.MappedRegion.PAGE_SIZE;
 
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Map;
 sealed interface SurvivingSectors {
 
     /// A disk writes this many bytes atomically.
-    int SECTOR = 512;
+    int SECTOR_SIZE = 512;
 
     /// The order of the first change that the sector with a given byte has lost.
     long firstLostSequence(long position);
@@ -23,7 +23,7 @@ sealed interface SurvivingSectors {
     /// @param isDeleted whether the file had no name when the power failed
     static SurvivingSectors draw(
             List<FileChange> changes, PowerFailure failure, boolean isDeleted) {
-        if (failure.losesAll()) {
+        if (failure.losesAllUnsynced()) {
             return new InOrder(0, 0);
         }
         // The order of stores to different mapped pages is unknown.
@@ -31,8 +31,8 @@ sealed interface SurvivingSectors {
         Tearing tearing =
                 (change, page) ->
                         failure.model() == FileSystemModel.POSIX
-                                || !isDeleted && !change.allocates(page);
-        return isMapped || failure.oneIn(2)
+                                || !isDeleted && !change.allocatesBlock(page);
+        return isMapped || failure.drawOneIn(2)
                 ? AnyOrder.draw(changes, failure, tearing)
                 : InOrder.draw(changes, failure, tearing);
     }
@@ -41,7 +41,7 @@ sealed interface SurvivingSectors {
     /// after its data is complete, and stop writing back a file that is deleted.
     @FunctionalInterface
     interface Tearing {
-        boolean isPossible(FileChange change, long page);
+        boolean canTearPage(FileChange change, long page);
     }
 
     /// Writeback went in the order of the writes, and stopped in one of them.
@@ -53,15 +53,15 @@ sealed interface SurvivingSectors {
         static InOrder draw(List<FileChange> changes, PowerFailure failure, Tearing tearing) {
             int kept = failure.random().nextInt(changes.size() + 1);
             if (kept == changes.size()) {
-                return new InOrder(PowerFailure.NOTHING_LOST, 0);
+                return new InOrder(PowerFailure.NO_LOST_SEQUENCE, 0);
             }
             var torn = changes.get(kept);
-            long first = torn.from() / SECTOR;
-            long sectors = Math.ceilDiv(torn.to(), SECTOR) - first;
+            long first = torn.from() / SECTOR_SIZE;
+            long sectors = Math.ceilDiv(torn.to(), SECTOR_SIZE) - first;
             int stay = failure.random().nextInt((int) Math.min(sectors, Integer.MAX_VALUE));
-            long border = (first + stay) * SECTOR;
-            if (!tearing.isPossible(torn, border / PAGE)) {
-                border -= border % PAGE;
+            long border = (first + stay) * SECTOR_SIZE;
+            if (!tearing.canTearPage(torn, border / PAGE_SIZE)) {
+                border -= border % PAGE_SIZE;
             }
             return new InOrder(torn.sequence(), border > torn.from() ? border : 0);
         }
@@ -83,10 +83,10 @@ sealed interface SurvivingSectors {
     record AnyOrder(Map<Long, Page> pages, InOrder firstLostLengthChange)
             implements SurvivingSectors {
 
-        private static final int ALL_SECTORS = (1 << PAGE / SECTOR) - 1;
+        private static final int ALL_SECTORS_MASK = (1 << PAGE_SIZE / SECTOR_SIZE) - 1;
 
         private static final class Page {
-            private int changes;
+            private int changeCount;
             private long firstLostSequence;
 
             /// One bit for each sector that has the latest version nevertheless.
@@ -94,10 +94,12 @@ sealed interface SurvivingSectors {
         }
 
         static AnyOrder draw(List<FileChange> changes, PowerFailure failure, Tearing tearing) {
-            int rarity = failure.oneIn(4) ? 16 : 2;
+            int rarity = failure.drawOneIn(4) ? 16 : 2;
             var pages = new HashMap<Long, Page>();
             for (var change : changes) {
-                for (long number = change.from() / PAGE; number * PAGE < change.to(); number++) {
+                for (long number = change.from() / PAGE_SIZE;
+                        number * PAGE_SIZE < change.to();
+                        number++) {
                     var page =
                             pages.computeIfAbsent(
                                     number,
@@ -105,23 +107,24 @@ sealed interface SurvivingSectors {
                                             drawPage(
                                                     failure,
                                                     rarity,
-                                                    tearing.isPossible(change, it)));
-                    if (failure.oneIn(++page.changes)) { // Reservoir sampling.
+                                                    tearing.canTearPage(change, it)));
+                    if (failure.drawOneIn(++page.changeCount)) { // Reservoir sampling.
                         page.firstLostSequence = change.sequence();
                     }
                 }
             }
-            var growth = changes.stream().filter(FileChange::grows).toList();
+            var growth = changes.stream().filter(FileChange::extendsFile).toList();
             return new AnyOrder(
-                    pages, InOrder.draw(failure.oneIn(2) ? growth : List.of(), failure, tearing));
+                    pages,
+                    InOrder.draw(failure.drawOneIn(2) ? growth : List.of(), failure, tearing));
         }
 
         private static Page drawPage(PowerFailure failure, int rarity, boolean canTear) {
             var page = new Page();
-            if (!failure.oneIn(rarity)) {
-                page.upToDateSectorMask = ALL_SECTORS;
-            } else if (failure.oneIn(4)) {
-                int sectors = failure.random().nextInt(ALL_SECTORS);
+            if (!failure.drawOneIn(rarity)) {
+                page.upToDateSectorMask = ALL_SECTORS_MASK;
+            } else if (failure.drawOneIn(4)) {
+                int sectors = failure.random().nextInt(ALL_SECTORS_MASK);
                 page.upToDateSectorMask = canTear ? sectors : 0;
             }
             return page;
@@ -129,11 +132,11 @@ sealed interface SurvivingSectors {
 
         @Override
         public long firstLostSequence(long position) {
-            var page = pages.get(position / PAGE);
-            int sector = (int) (position % PAGE / SECTOR);
+            var page = pages.get(position / PAGE_SIZE);
+            int sector = (int) (position % PAGE_SIZE / SECTOR_SIZE);
             return (page.upToDateSectorMask >> sector & 1) == 0
                     ? page.firstLostSequence
-                    : PowerFailure.NOTHING_LOST;
+                    : PowerFailure.NO_LOST_SEQUENCE;
         }
     }
 }

@@ -45,9 +45,11 @@ final class TreeCopy {
         var source = new RealFile(from.toString());
         var copy = new RealFile(to.toString());
         try {
-            source.findHoles(from.toString());
+            source.enableHoleSkipping(from.toString());
             long size = source.size();
-            for (long at = source.nextData(0); at < size; at = source.nextData(at + BUFFER_SIZE)) {
+            for (long at = source.nextDataOffset(0);
+                    at < size;
+                    at = source.nextDataOffset(at + BUFFER_SIZE)) {
                 copy.write(source.read(at, BUFFER_SIZE), 0, at);
             }
             copy.setSize(size);

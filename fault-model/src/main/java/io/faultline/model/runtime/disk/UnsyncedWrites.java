@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
+import static io.faultline.model.runtime.disk.MappedRegion.PAGE_SIZE;
 
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.linux.Disk;
@@ -26,17 +26,17 @@ final class UnsyncedWrites {
 
     private final Inode inode;
     private final RealFile file;
-    private final Object key;
-    private final MetadataLog log;
+    private final Object fileKey;
+    private final MetadataLog metadataLog;
 
     /// The holes of all sparse files, which outlive this object.
     private final Map<Inode, Holes> holes;
 
-    private final List<FileChange> dirty = new ArrayList<>();
+    private final List<FileChange> dirtyChanges = new ArrayList<>();
 
     /// Changes whose fsync or writeback failed. Their pages count as clean, so nothing writes them
     /// back.
-    private final List<FileChange> failed = new ArrayList<>(0);
+    private final List<FileChange> failedChanges = new ArrayList<>(0);
 
     private final List<MappedRegion> mappings = new ArrayList<>(0);
 
@@ -55,11 +55,11 @@ final class UnsyncedWrites {
     }
 
     /// @param path by which it can be opened now
-    UnsyncedWrites(Inode inode, String path, MetadataLog log, Map<Inode, Holes> holes) {
+    UnsyncedWrites(Inode inode, String path, MetadataLog metadataLog, Map<Inode, Holes> holes) {
         this.inode = inode;
         this.file = new RealFile(path);
-        this.key = FileTree.fileKey(Path.of(path));
-        this.log = log;
+        this.fileKey = FileTree.fileKey(Path.of(path));
+        this.metadataLog = metadataLog;
         this.holes = holes;
     }
 
@@ -68,8 +68,8 @@ final class UnsyncedWrites {
     }
 
     /// Identifies the file in a [FileTree].
-    Object key() {
-        return key;
+    Object fileKey() {
+        return fileKey;
     }
 
     /// Saves what a call is about to replace.
@@ -78,18 +78,18 @@ final class UnsyncedWrites {
     /// @param length [Disk#WHOLE_FILE] if the call sets the length of the file to `from`
     void beginChange(long time, String path, long from, long length) {
         long size = file.size();
-        long to = end(from, length);
+        long to = saturatedEndOffset(from, length);
         collectMappedWrites(time, from, to);
         long end = Math.min(size, to);
         boolean skipsHoles = length == Disk.WHOLE_FILE && end - from > MAX_EXTENT_BYTES;
         if (skipsHoles) {
-            file.findHoles(path);
+            file.enableHoleSkipping(path);
         }
         var before = new ArrayList<Extent>(1);
-        long at = skipsHoles ? file.nextData(from) : from;
+        long at = skipsHoles ? file.nextDataOffset(from) : from;
         while (at < end) {
             before.add(new Extent(at, file.read(at, (int) Math.min(MAX_EXTENT_BYTES, end - at))));
-            at = skipsHoles ? file.nextData(at + MAX_EXTENT_BYTES) : at + MAX_EXTENT_BYTES;
+            at = skipsHoles ? file.nextDataOffset(at + MAX_EXTENT_BYTES) : at + MAX_EXTENT_BYTES;
         }
         pendingChange =
                 length == Disk.WHOLE_FILE
@@ -117,17 +117,17 @@ final class UnsyncedWrites {
 
     private Optional<Holes> holesIn(long from, long to) {
         return Optional.ofNullable(holes.get(inode))
-                .filter(it -> to > from && it.overlap(from, to))
-                .map(it -> it.within(from, to));
+                .filter(it -> to > from && it.overlapsRange(from, to))
+                .map(it -> it.copyOverlapping(from, to));
     }
 
-    private static long end(long from, long length) {
+    private static long saturatedEndOffset(long from, long length) {
         return length > Long.MAX_VALUE - from ? Long.MAX_VALUE : from + length;
     }
 
     /// How many bytes can be written at a position before a new block is needed.
     long allocatedBytesFrom(long position) {
-        long end = Math.ceilDiv(file.size(), PAGE) * PAGE;
+        long end = Math.ceilDiv(file.size(), PAGE_SIZE) * PAGE_SIZE;
         if (position >= end) {
             return 0;
         }
@@ -143,7 +143,7 @@ final class UnsyncedWrites {
         if (call.isResize() && call.from() != call.sizeBefore()) {
             resizeHoles(call.sizeBefore(), call.from());
             mappings.forEach(mapping -> mapping.onTruncate(call.from()));
-            add(call, log.addResize(call.time(), inode), NO_BYTES);
+            addChange(call, metadataLog.addResize(call.time(), inode), NO_BYTES);
         } else if (call.to() > call.from()) {
             if (call.from() > call.sizeBefore()) {
                 resizeHoles(call.sizeBefore(), call.from());
@@ -151,12 +151,12 @@ final class UnsyncedWrites {
             markDirty(call.from(), call.to());
             int quoted =
                     (int) Math.min(DiskLossCollector.MAX_QUOTED_BYTES, call.to() - call.from());
-            add(call, log.nextSequence(), file.read(call.from(), quoted));
+            addChange(call, metadataLog.nextSequence(), file.read(call.from(), quoted));
         }
     }
 
-    private void add(FileChange call, long order, byte[] head) {
-        dirty.add(
+    private void addChange(FileChange call, long order, byte[] head) {
+        dirtyChanges.add(
                 new FileChange(
                         call.kind(),
                         order,
@@ -176,29 +176,34 @@ final class UnsyncedWrites {
     }
 
     private void markDirty(long from, long to) {
-        log.touch(inode);
+        metadataLog.recordAttributeChange(inode);
         if (holes.containsKey(inode)) {
             holes.get(inode).onWrite(from, to);
         }
         mappings.forEach(mapping -> mapping.onWrite(from, to - from));
-        redirty(from, to);
+        redirtyFailedPages(from, to);
     }
 
     /// A page that is dirty again is written back whole, with the bytes of a failed fsync.
-    private void redirty(long from, long to) {
-        if (!failed.isEmpty()
-                && dirty.addAll(extract(failed, pageAlignedSync(from, to, Long.MAX_VALUE)))) {
-            dirty.sort(Comparator.comparingLong(FileChange::sequence));
+    private void redirtyFailedPages(long from, long to) {
+        if (!failedChanges.isEmpty()
+                && dirtyChanges.addAll(
+                        removeCoveredChanges(
+                                failedChanges, pageAlignedSync(from, to, Long.MAX_VALUE)))) {
+            dirtyChanges.sort(Comparator.comparingLong(FileChange::sequence));
         }
     }
 
     private static Sync pageAlignedSync(long from, long to, long order) {
-        long end = to > Long.MAX_VALUE - PAGE ? Long.MAX_VALUE : Math.ceilDiv(to, PAGE) * PAGE;
-        return new Sync(from / PAGE * PAGE, end, order);
+        long end =
+                to > Long.MAX_VALUE - PAGE_SIZE
+                        ? Long.MAX_VALUE
+                        : Math.ceilDiv(to, PAGE_SIZE) * PAGE_SIZE;
+        return new Sync(from / PAGE_SIZE * PAGE_SIZE, end, order);
     }
 
     /// Removes the parts of changes that a sync covers, and returns them.
-    private static List<FileChange> extract(List<FileChange> changes, Sync sync) {
+    private static List<FileChange> removeCoveredChanges(List<FileChange> changes, Sync sync) {
         var covered = new ArrayList<FileChange>();
         var rest = new ArrayList<FileChange>();
         for (var change : changes) {
@@ -231,10 +236,10 @@ final class UnsyncedWrites {
                         var filled = holesIn(at, end);
                         markDirty(at, end);
                         var replaced = List.of(new Extent(at, before));
-                        dirty.add(
+                        dirtyChanges.add(
                                 new FileChange(
                                         Kind.STORES,
-                                        log.nextSequence(),
+                                        metadataLog.nextSequence(),
                                         time,
                                         at,
                                         end,
@@ -248,60 +253,60 @@ final class UnsyncedWrites {
 
     /// Begins an fsync of a range of bytes.
     Sync beginSync(long time, long from, long length) {
-        collectMappedWrites(time, from, end(from, length));
-        return pageAlignedSync(from, end(from, length), log.nextSequence());
+        collectMappedWrites(time, from, saturatedEndOffset(from, length));
+        return pageAlignedSync(from, saturatedEndOffset(from, length), metadataLog.nextSequence());
     }
 
     /// How many bytes an fsync has to write. Setting the length of a file writes no data.
     long bytesToWrite(Sync sync) {
-        return dirty.stream()
+        return dirtyChanges.stream()
                 .filter(sync::covers)
                 .mapToLong(it -> Math.min(it.to(), sync.to) - Math.max(it.from(), sync.from))
                 .sum();
     }
 
     /// Whether an fsync has to write to new blocks.
-    boolean allocates(Sync sync) {
-        return dirty.stream().anyMatch(it -> sync.covers(it) && it.allocates());
+    boolean allocatesBlocks(Sync sync) {
+        return dirtyChanges.stream().anyMatch(it -> sync.covers(it) && it.allocatesBlock());
     }
 
     /// An fsync has succeeded.
-    void complete(Sync sync) {
-        syncLength(sync);
-        log.commit(lengthSyncedSequence);
-        extract(dirty, sync);
+    void completeSync(Sync sync) {
+        markLengthSynced(sync);
+        metadataLog.commitResize(lengthSyncedSequence);
+        removeCoveredChanges(dirtyChanges, sync);
         int resizes = 0;
-        while (resizes < dirty.size()
-                && dirty.get(resizes).isResize()
-                && dirty.get(resizes).sequence() <= sync.sequence) {
+        while (resizes < dirtyChanges.size()
+                && dirtyChanges.get(resizes).isResize()
+                && dirtyChanges.get(resizes).sequence() <= sync.sequence) {
             resizes++;
         }
         dropOldestChanges(resizes);
     }
 
-    private void syncLength(Sync sync) {
-        for (var change : dirty) {
+    private void markLengthSynced(Sync sync) {
+        for (var change : dirtyChanges) {
             if (change.isResize() && change.sequence() <= sync.sequence
-                    || change.grows() && sync.covers(change)) {
+                    || change.extendsFile() && sync.covers(change)) {
                 lengthSyncedSequence = Math.max(lengthSyncedSequence, change.sequence());
             }
         }
     }
 
     /// An fsync or a writeback has failed, and Linux has marked its pages clean all the same.
-    void fail(Sync sync) {
-        syncLength(sync);
-        failed.addAll(extract(dirty, sync));
-        for (var later : List.copyOf(dirty)) {
+    void failSync(Sync sync) {
+        markLengthSynced(sync);
+        failedChanges.addAll(removeCoveredChanges(dirtyChanges, sync));
+        for (var later : List.copyOf(dirtyChanges)) {
             if (!later.isResize() && later.sequence() > sync.sequence) {
-                redirty(later.from(), later.to());
+                redirtyFailedPages(later.from(), later.to());
             }
         }
     }
 
     /// The time of the oldest change to its dirty pages; [Long#MAX_VALUE] if there are none.
     long dirtySince() {
-        return dirty.stream()
+        return dirtyChanges.stream()
                 .filter(it -> !it.isResize())
                 .mapToLong(FileChange::time)
                 .findFirst()
@@ -311,7 +316,7 @@ final class UnsyncedWrites {
     /// Changes from before a time are on the disk, since the operating system has stored them.
     void persistUntil(long time) {
         int count = 0;
-        while (count < dirty.size() && dirty.get(count).time() < time) {
+        while (count < dirtyChanges.size() && dirtyChanges.get(count).time() < time) {
             count++;
         }
         dropOldestChanges(count);
@@ -319,10 +324,11 @@ final class UnsyncedWrites {
 
     /// The oldest changes are durable.
     private void dropOldestChanges(int count) {
-        var durable = dirty.subList(0, count);
+        var durable = dirtyChanges.subList(0, count);
         for (var change : durable) {
             if (change.isResize()) {
-                extract(failed, new Sync(change.from(), Long.MAX_VALUE, change.sequence()));
+                removeCoveredChanges(
+                        failedChanges, new Sync(change.from(), Long.MAX_VALUE, change.sequence()));
             }
         }
         durable.clear();
@@ -334,18 +340,18 @@ final class UnsyncedWrites {
 
     /// Whether a power failure cannot change the file.
     boolean isDurable() {
-        return dirty.isEmpty() && failed.isEmpty() && mappings.isEmpty();
+        return dirtyChanges.isEmpty() && failedChanges.isEmpty() && mappings.isEmpty();
     }
 
     /// @param path by which it can be opened now
     MappedRegion map(String path, long from, long length) {
-        file.findHoles(path);
+        file.enableHoleSkipping(path);
         mappings.add(new MappedRegion(file, from, length));
         return mappings.getLast();
     }
 
     void unmap(long time, MappedRegion mapping) {
-        collectMappedWrites(time, mapping.from(), mapping.from() + mapping.length());
+        collectMappedWrites(time, mapping.fileOffset(), mapping.fileOffset() + mapping.length());
         mappings.remove(mapping);
     }
 
@@ -356,7 +362,13 @@ final class UnsyncedWrites {
         collectMappedWrites(time, 0, Long.MAX_VALUE);
         long size = file.size();
         var losses =
-                new FileRollback(file, dirty, failed, lengthSyncedSequence, failure, isDeleted)
+                new FileRollback(
+                                file,
+                                dirtyChanges,
+                                failedChanges,
+                                lengthSyncedSequence,
+                                failure,
+                                isDeleted)
                         .run();
         if (file.size() < size) {
             resizeHoles(size, file.size());
@@ -366,37 +378,37 @@ final class UnsyncedWrites {
                         it.change().isResize() && it.change().from() < it.change().sizeBefore())) {
             holes.remove(inode); // Data is back where holes may have been made since.
         } else {
-            losses.forEach(this::reopenHoles);
+            losses.forEach(this::restoreHolesOfLostWrite);
         }
         return losses;
     }
 
     /// A new block whose first write is lost was never allocated.
-    private void reopenHoles(FileRollback.Loss loss) {
+    private void restoreHolesOfLostWrite(FileRollback.Loss loss) {
         var change = loss.change();
         long size = file.size();
         for (var lost : loss.lost()) {
-            for (long page = lost.offset() / PAGE;
-                    page * PAGE < Math.min(size, lost.end());
+            for (long page = lost.offset() / PAGE_SIZE;
+                    page * PAGE_SIZE < Math.min(size, lost.end());
                     page++) {
-                if (change.allocates(page)
-                        && lost.offset() <= Math.max(page * PAGE, change.from())) {
-                    holes.computeIfAbsent(inode, _ -> new Holes()).add(page);
+                if (change.allocatesBlock(page)
+                        && lost.offset() <= Math.max(page * PAGE_SIZE, change.from())) {
+                    holes.computeIfAbsent(inode, _ -> new Holes()).addHoleBlock(page);
                 }
             }
         }
     }
 
     /// Flips one bit in the last change that an fsync covers.
-    void corrupt(Sync sync, RandomStream random) {
-        var last = dirty.reversed().stream().filter(sync::covers).findFirst();
+    void flipBitInLastChange(Sync sync, RandomStream random) {
+        var last = dirtyChanges.reversed().stream().filter(sync::covers).findFirst();
         if (last.isEmpty()) {
             return;
         }
         long from = last.get().from();
         long length = Math.min(last.get().to(), file.size()) - from;
         if (length > 0) {
-            long where = from + random.nextInt((int) Math.min(length, PAGE));
+            long where = from + random.nextInt((int) Math.min(length, PAGE_SIZE));
             var one = file.read(where, 1);
             one[0] ^= (byte) (1 << random.nextInt(Byte.SIZE));
             file.write(one, 0, where);

@@ -28,8 +28,8 @@ final class Writeback {
     private final WritebackErrors errors;
     private final Consumer<Runnable> postEvent;
     private long lastSweepAt;
-    private boolean watchesMappings;
-    private boolean watchesExpiry;
+    private boolean isMappedWritebackScheduled;
+    private boolean isExpiryScheduled;
 
     /// @param files a live view of the page cache
     /// @param postEvent posts an event that runs its argument
@@ -57,7 +57,7 @@ final class Writeback {
         log.persistUntil(expired);
         for (var file : files) {
             if (host.storage().isFailing() && file.dirtySince() < expired) {
-                write(file);
+                writeBack(file);
             }
             file.persistUntil(expired);
         }
@@ -72,8 +72,8 @@ final class Writeback {
     /// Catches up, and wakes at each further expiry for as long as the disk is failing.
     private void sweepAndScheduleExpiry() {
         writeBackExpired();
-        if (!watchesExpiry) {
-            watchesExpiry = true;
+        if (!isExpiryScheduled) {
+            isExpiryScheduled = true;
             long oldest =
                     files.stream()
                             .mapToLong(UnsyncedWrites::dirtySince)
@@ -81,46 +81,46 @@ final class Writeback {
             Kronos.after(
                     oldest + DIRTY_EXPIRY_NANOS + 1 - lastSweepAt,
                     Turn.TIMER.ofNobody(),
-                    () -> postEvent.accept(this::wake));
+                    () -> postEvent.accept(this::onExpiryTimer));
         }
     }
 
-    private void wake() {
-        watchesExpiry = false;
+    private void onExpiryTimer() {
+        isExpiryScheduled = false;
         if (host.storage().isFailing()) {
             sweepAndScheduleExpiry();
         }
     }
 
     /// Stores to mapped pages make no call, so this looks for them for as long as there are any.
-    void watchMappings() {
-        if (!watchesMappings) {
-            watchesMappings = true;
+    void scheduleMappedWriteback() {
+        if (!isMappedWritebackScheduled) {
+            isMappedWritebackScheduled = true;
             host.clock()
                     .timer(
                             DIRTY_EXPIRY_NANOS,
                             Turn.TIMER.ofNobody(),
-                            () -> postEvent.accept(this::writeMapped));
+                            () -> postEvent.accept(this::writeBackMappedFiles));
         }
     }
 
-    private void writeMapped() {
+    private void writeBackMappedFiles() {
         var mapped = files.stream().filter(UnsyncedWrites::isMapped).toList();
-        mapped.forEach(this::write);
-        watchesMappings = false;
+        mapped.forEach(this::writeBack);
+        isMappedWritebackScheduled = false;
         if (!mapped.isEmpty()) {
-            watchMappings();
+            scheduleMappedWriteback();
         }
     }
 
     /// Writes all dirty pages of a file. If that fails, they are clean all the same.
-    void write(UnsyncedWrites file) {
+    void writeBack(UnsyncedWrites file) {
         var sync = file.beginSync(Kronos.currentTime(), 0, Disk.WHOLE_FILE);
-        if (file.bytesToWrite(sync) == 0 || host.storage().tryTransfer()) {
-            file.complete(sync);
+        if (file.bytesToWrite(sync) == 0 || host.storage().tryInstantTransfer()) {
+            file.completeSync(sync);
         } else {
-            file.fail(sync);
-            errors.add(file.inode());
+            file.failSync(sync);
+            errors.recordError(file.inode());
         }
     }
 }

@@ -13,39 +13,39 @@ final class WritebackErrors {
     private static final long UNREPORTED = Long.MAX_VALUE;
 
     /// The number of the first report of each file's latest error; looked up, never iterated.
-    private final Map<Inode, Long> firstReports = new HashMap<>();
+    private final Map<Inode, Long> firstReportByInode = new HashMap<>();
 
-    private long reports;
+    private long reportCount;
 
     /// The position of one open file description in the sequence of reports.
     final class Cursor {
-        private long position = reports;
+        private long position = reportCount;
 
         /// Returns whether there is an error to report, and moves past it.
         boolean checkAndAdvance(Inode file) {
-            if (position >= firstReports.getOrDefault(file, 0L)) {
+            if (position >= firstReportByInode.getOrDefault(file, 0L)) {
                 return false;
             }
-            position = ++reports;
-            firstReports.merge(file, position, Math::min);
+            position = ++reportCount;
+            firstReportByInode.merge(file, position, Math::min);
             return true;
         }
     }
 
-    Cursor open() {
+    Cursor newCursor() {
         return new Cursor();
     }
 
-    void add(Inode file) {
-        firstReports.put(file, UNREPORTED);
+    void recordError(Inode file) {
+        firstReportByInode.put(file, UNREPORTED);
     }
 
     /// A new file has the number of a deleted one.
     void forget(Object inode) {
-        firstReports.remove(inode);
+        firstReportByInode.remove(inode);
     }
 
     void clear() {
-        firstReports.clear();
+        firstReportByInode.clear();
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.IntConsumer;
 public class HealthProber {
 
     /// A program that has run for this long restarts with the first delay again, as in Kubernetes.
-    private static final long BACKOFF_RESET = Duration.ofMinutes(10).toNanos();
+    private static final long BACKOFF_RESET_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final String host;
     private final HealthCheck check;
@@ -32,14 +32,14 @@ public class HealthProber {
     private final RandomStream jitter;
     private State state = State.STOPPED;
     private long startedAt;
-    private int failures;
-    private int restarts;
+    private int consecutiveFailures;
+    private int restartCount;
 
     /// The number of the probe that runs or is due. Events of earlier ones are ignored.
     private int probeNumber;
 
-    private Optional<HttpProbe> request = Optional.empty();
-    private Optional<Runnable> killCommand = Optional.empty();
+    private Optional<HttpProbe> pendingHttpProbe = Optional.empty();
+    private Optional<Runnable> probeCommandKiller = Optional.empty();
 
     private enum State {
         STOPPED,
@@ -57,7 +57,7 @@ public class HealthProber {
         /// @return kills the command
         Runnable execute(List<String> command, IntConsumer exited);
 
-        void becameHealthy();
+        void onHealthy();
 
         /// Stops the program, and starts it again after a delay.
         void restart(String reason, Duration delay);
@@ -81,7 +81,7 @@ public class HealthProber {
     public void start() {
         state = State.STARTING;
         startedAt = Kronos.currentTime();
-        failures = 0;
+        consecutiveFailures = 0;
         scheduleProbe();
     }
 
@@ -108,10 +108,10 @@ public class HealthProber {
 
     @NonEvent
     private void abandonProbe() {
-        request.ifPresent(HttpProbe::close);
-        request = Optional.empty();
-        killCommand.ifPresent(Runnable::run);
-        killCommand = Optional.empty();
+        pendingHttpProbe.ifPresent(HttpProbe::close);
+        pendingHttpProbe = Optional.empty();
+        probeCommandKiller.ifPresent(Runnable::run);
+        probeCommandKiller = Optional.empty();
     }
 
     @Event
@@ -122,7 +122,7 @@ public class HealthProber {
         abandonProbe();
         switch (check.probe()) {
             case HealthCheck.Http http ->
-                    request =
+                    pendingHttpProbe =
                             Optional.of(
                                     new HttpProbe(
                                             network,
@@ -130,16 +130,19 @@ public class HealthProber {
                                             () -> this.advance(),
                                             failure -> this.endProbe(number, failure)));
             case HealthCheck.Command(var arguments) ->
-                    killCommand =
+                    probeCommandKiller =
                             Optional.of(
                                     target.execute(
                                             arguments,
-                                            code -> this.endProbe(number, failure(code))));
+                                            code ->
+                                                    this.endProbe(
+                                                            number,
+                                                            failureReasonForExitCode(code))));
         }
         Kronos.after(check.timeout().toNanos(), Turn.TIMER.ofNobody(), () -> this.timeOut(number));
     }
 
-    private static Optional<String> failure(int code) {
+    private static Optional<String> failureReasonForExitCode(int code) {
         return switch (code) {
             case 0 -> Optional.empty();
             case 127 -> Optional.of("its command was not found (exit code 127)");
@@ -149,7 +152,7 @@ public class HealthProber {
 
     @Event
     void advance() {
-        request.ifPresent(HttpProbe::advance);
+        pendingHttpProbe.ifPresent(HttpProbe::sendAndReceive);
     }
 
     @Event
@@ -163,25 +166,25 @@ public class HealthProber {
     @Event
     void endProbe(int number, Optional<String> failure) {
         if (number == probeNumber) {
-            killCommand = Optional.empty();
+            probeCommandKiller = Optional.empty();
             failure.ifPresentOrElse(this::fail, this::pass);
         }
     }
 
     @NonEvent
     private void pass() {
-        failures = 0;
+        consecutiveFailures = 0;
         if (state != State.HEALTHY) {
             state = State.HEALTHY;
             Kronos.observe(new ProgramHealthy());
-            target.becameHealthy();
+            target.onHealthy();
         }
         scheduleProbe();
     }
 
     @NonEvent
     private void fail(String reason) {
-        if (!isInStartPeriod() && ++failures == check.retries()) {
+        if (!isInStartPeriod() && ++consecutiveFailures == check.retries()) {
             state = State.UNHEALTHY;
             Kronos.observe(new ProgramUnhealthy(reason));
             check.restart().ifPresent(backoff -> restart(reason, backoff));
@@ -191,8 +194,9 @@ public class HealthProber {
 
     @NonEvent
     private void restart(String reason, Backoff backoff) {
-        restarts = Kronos.currentTime() - startedAt < BACKOFF_RESET ? restarts + 1 : 1;
-        target.restart(reason, backoff.jitter().vary(backoff.after(restarts), jitter));
+        restartCount =
+                Kronos.currentTime() - startedAt < BACKOFF_RESET_NANOS ? restartCount + 1 : 1;
+        target.restart(reason, backoff.jitter().vary(backoff.after(restartCount), jitter));
     }
 
     @Override

@@ -16,34 +16,34 @@ final class HttpProbe {
     private static final int CHUNK_SIZE = 4096;
 
     /// The length of `HTTP/1.1 200`.
-    private static final int STATUS_END = 12;
+    private static final int STATUS_CODE_END = 12;
 
-    private static final int STATUS_START = 9;
+    private static final int STATUS_CODE_START = 9;
 
     private final TcpCalls socket;
     private final HealthCheck.Http request;
-    private final Consumer<Optional<String>> result;
-    private final StringBuilder status = new StringBuilder();
-    private boolean isSent;
+    private final Consumer<Optional<String>> onResult;
+    private final StringBuilder statusLine = new StringBuilder();
+    private boolean isRequestSent;
     private boolean isClosed;
 
-    /// @param later has [#advance] called in a later event
-    /// @param result receives why the probe has failed, if it has
+    /// @param later has [#sendAndReceive] called in a later event
+    /// @param onResult receives why the probe has failed, if it has
     HttpProbe(
             Sockets network,
             HealthCheck.Http request,
             Runnable later,
-            Consumer<Optional<String>> result) {
+            Consumer<Optional<String>> onResult) {
         this.request = request;
-        this.result = result;
+        this.onResult = onResult;
         socket = network.tcp();
         socket.addReadinessListener(later);
         socket.connect(Address.LOOPBACK, request.port());
     }
 
     /// Sends and reads whatever it can.
-    void advance() {
-        if (isClosed || !isSent && !send()) {
+    void sendAndReceive() {
+        if (isClosed || !isRequestSent && !trySendRequest()) {
             return;
         }
         var bytes = new byte[CHUNK_SIZE];
@@ -56,7 +56,7 @@ final class HttpProbe {
         }
     }
 
-    private boolean send() {
+    private boolean trySendRequest() {
         int state = socket.connectResult();
         if (state == 0) {
             var bytes =
@@ -64,38 +64,39 @@ final class HttpProbe {
                             .formatted(request.path(), request.port())
                             .getBytes(StandardCharsets.UTF_8);
             socket.write(bytes, 0, bytes.length);
-            isSent = true;
+            isRequestSent = true;
         } else if (state != -Errno.EAGAIN) {
             fail("could not connect to port " + request.port());
         }
-        return isSent;
+        return isRequestSent;
     }
 
     private void readStatus(byte[] bytes, int count) {
-        int missing = STATUS_END - status.length();
-        status.append(new String(bytes, 0, Math.min(count, missing), StandardCharsets.ISO_8859_1));
-        if (missing == 0 || status.length() < STATUS_END) {
+        int missing = STATUS_CODE_END - statusLine.length();
+        statusLine.append(
+                new String(bytes, 0, Math.min(count, missing), StandardCharsets.ISO_8859_1));
+        if (missing == 0 || statusLine.length() < STATUS_CODE_END) {
             return;
         }
-        var code = status.substring(STATUS_START);
-        if (status.indexOf("HTTP/") != 0) {
-            result.accept(failure("got a response that is not HTTP"));
+        var code = statusLine.substring(STATUS_CODE_START);
+        if (statusLine.indexOf("HTTP/") != 0) {
+            onResult.accept(failureMessage("got a response that is not HTTP"));
         } else {
-            result.accept(
+            onResult.accept(
                     code.startsWith("2") || code.startsWith("3")
                             ? Optional.empty()
-                            : failure("got status " + code));
+                            : failureMessage("got status " + code));
         }
     }
 
     private void fail(String why) {
         close();
-        if (status.length() < STATUS_END) {
-            result.accept(failure(why));
+        if (statusLine.length() < STATUS_CODE_END) {
+            onResult.accept(failureMessage(why));
         }
     }
 
-    private Optional<String> failure(String why) {
+    private Optional<String> failureMessage(String why) {
         return Optional.of("GET " + request.path() + " " + why);
     }
 

@@ -29,26 +29,26 @@ final class AgentInstrumentation implements Instrumentation {
     private static final String JAR_DIRECTORY = "/usr/share/java";
 
     private final AgentSpec spec;
-    private final ProcessAgents process;
+    private final ProcessAgents processAgents;
     private final BootstrapLoader bootstrap;
-    private final Consumer<URL> classPath;
-    private final Agents.Internals jdk;
+    private final Consumer<URL> classPathAppender;
+    private final Agents.Internals jdkInternals;
     private final List<ClassFileTransformer> plainTransformers = new ArrayList<>();
     private final List<ClassFileTransformer> retransformingTransformers = new ArrayList<>();
 
     AgentInstrumentation(
             AgentSpec spec,
-            ProcessAgents process,
+            ProcessAgents processAgents,
             BootstrapLoader bootstrap,
-            Consumer<URL> classPath)
+            Consumer<URL> classPathAppender)
             throws ReflectiveOperationException {
         this.spec = spec;
-        this.process = process;
+        this.processAgents = processAgents;
         this.bootstrap = bootstrap;
-        this.classPath = classPath;
-        this.jdk = Agents.Internals.create();
+        this.classPathAppender = classPathAppender;
+        this.jdkInternals = Agents.Internals.create();
         for (var jar : spec.bootClassPath()) {
-            bootstrap.append(url(Path.of(JAR_DIRECTORY).resolve(jar).toString()));
+            bootstrap.appendJar(url(Path.of(JAR_DIRECTORY).resolve(jar).toString()));
         }
     }
 
@@ -67,7 +67,7 @@ final class AgentInstrumentation implements Instrumentation {
     @Override
     public void addTransformer(ClassFileTransformer transformer, boolean canRetransform) {
         if (canRetransform) {
-            require(spec.canRetransform(), "Can-Retransform-Classes");
+            requireCapability(spec.canRetransform(), "Can-Retransform-Classes");
         }
         transformers(canRetransform).add(Objects.requireNonNull(transformer));
     }
@@ -90,9 +90,9 @@ final class AgentInstrumentation implements Instrumentation {
 
     @Override
     public void retransformClasses(Class<?>... classes) throws UnmodifiableClassException {
-        require(spec.canRetransform(), "Can-Retransform-Classes");
+        requireCapability(spec.canRetransform(), "Can-Retransform-Classes");
         if (classes.length > 0) {
-            throw unmodifiable(classes[0]);
+            throw unmodifiableClassError(classes[0]);
         }
     }
 
@@ -103,20 +103,20 @@ final class AgentInstrumentation implements Instrumentation {
 
     @Override
     public void redefineClasses(ClassDefinition... definitions) throws UnmodifiableClassException {
-        require(spec.canRedefine(), "Can-Redefine-Classes");
+        requireCapability(spec.canRedefine(), "Can-Redefine-Classes");
         if (definitions.length > 0) {
-            throw unmodifiable(definitions[0].getDefinitionClass());
+            throw unmodifiableClassError(definitions[0].getDefinitionClass());
         }
     }
 
-    private static void require(boolean capability, String attribute) {
+    private static void requireCapability(boolean capability, String attribute) {
         if (!capability) {
             throw new UnsupportedOperationException(
                     "the agent's manifest must have " + attribute + ": true");
         }
     }
 
-    private static UnmodifiableClassException unmodifiable(Class<?> type) {
+    private static UnmodifiableClassException unmodifiableClassError(Class<?> type) {
         return new UnmodifiableClassException(
                 type.getName()
                         + " cannot be modified: in Faultline, an agent transforms application"
@@ -132,31 +132,31 @@ final class AgentInstrumentation implements Instrumentation {
 
     @Override
     public Class<?>[] getAllLoadedClasses() {
-        return process.classes().toArray(Class<?>[]::new);
+        return processAgents.loadedClasses().toArray(Class<?>[]::new);
     }
 
     /// The classes that the loader has defined.
     @Override
     public Class<?>[] getInitiatedClasses(ClassLoader loader) {
         var defining = loader == null ? bootstrap : loader;
-        return process.classes().stream()
+        return processAgents.loadedClasses().stream()
                 .filter(type -> defining.equals(type.getClassLoader()))
                 .toArray(Class<?>[]::new);
     }
 
     @Override
     public long getObjectSize(Object object) {
-        return jdk.sizeOf(object);
+        return jdkInternals.sizeOf(object);
     }
 
     @Override
     public void appendToBootstrapClassLoaderSearch(JarFile jar) {
-        bootstrap.append(url(jar.getName()));
+        bootstrap.appendJar(url(jar.getName()));
     }
 
     @Override
     public void appendToSystemClassLoaderSearch(JarFile jar) {
-        classPath.accept(url(jar.getName()));
+        classPathAppender.accept(url(jar.getName()));
     }
 
     @Override
@@ -186,23 +186,26 @@ final class AgentInstrumentation implements Instrumentation {
                         reads.stream(),
                         Stream.concat(exports.values().stream(), opens.values().stream())
                                 .flatMap(Set::stream));
-        if (isShared(module)
+        if (isSharedByProcesses(module)
                 && (!uses.isEmpty()
                         || !provides.isEmpty()
-                        || others.anyMatch(AgentInstrumentation::isShared))) {
+                        || others.anyMatch(AgentInstrumentation::isSharedByProcesses))) {
             throw new UnmodifiableModuleException(
                     module
                             + " is shared by all programs, so it can only be opened to the"
                             + " application's modules; remove the agent");
         }
-        reads.forEach(other -> jdk.addReads(module, other));
-        exports.forEach((name, to) -> to.forEach(it -> jdk.grant(module, name, it, false)));
-        opens.forEach((name, to) -> to.forEach(it -> jdk.grant(module, name, it, true)));
-        uses.forEach(service -> jdk.addUses(module, service));
-        provides.forEach((service, all) -> all.forEach(it -> jdk.addProvides(module, service, it)));
+        reads.forEach(other -> jdkInternals.addReads(module, other));
+        exports.forEach(
+                (name, to) -> to.forEach(it -> jdkInternals.exportOrOpen(module, name, it, false)));
+        opens.forEach(
+                (name, to) -> to.forEach(it -> jdkInternals.exportOrOpen(module, name, it, true)));
+        uses.forEach(service -> jdkInternals.addUses(module, service));
+        provides.forEach(
+                (service, all) -> all.forEach(it -> jdkInternals.addProvides(module, service, it)));
     }
 
-    private static boolean isShared(Module module) {
+    private static boolean isSharedByProcesses(Module module) {
         var loader = module.getClassLoader();
         return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
     }

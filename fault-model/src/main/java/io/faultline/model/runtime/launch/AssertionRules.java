@@ -12,7 +12,7 @@ public record AssertionRules(boolean byDefault, Map<String, Boolean> scopes) {
 
     public static final AssertionRules DISABLED = new AssertionRules(false, Map.of());
 
-    private static final String PACKAGE = "...";
+    private static final String PACKAGE_SUFFIX = "...";
 
     public AssertionRules {
         scopes = Collections.unmodifiableMap(new TreeMap<>(scopes));
@@ -24,7 +24,7 @@ public record AssertionRules(boolean byDefault, Map<String, Boolean> scopes) {
     }
 
     /// These rules after `-ea:scope` or `-da:scope`.
-    AssertionRules with(String scope, boolean isEnabled) {
+    AssertionRules withScope(String scope, boolean isEnabled) {
         var all = new TreeMap<>(scopes);
         all.put(scope, isEnabled);
         return new AssertionRules(byDefault, all);
@@ -40,10 +40,10 @@ public record AssertionRules(boolean byDefault, Map<String, Boolean> scopes) {
         int nested = className.indexOf('$', dot + 2);
         var rule = scopes.get(nested < 0 ? className : className.substring(0, nested));
         if (rule == null && dot < 0) {
-            rule = scopes.get(PACKAGE);
+            rule = scopes.get(PACKAGE_SUFFIX);
         }
         for (; rule == null && dot > 0; dot = className.lastIndexOf('.', dot - 1)) {
-            rule = scopes.get(className.substring(0, dot) + PACKAGE);
+            rule = scopes.get(className.substring(0, dot) + PACKAGE_SUFFIX);
         }
         return rule == null ? byDefault : rule;
     }

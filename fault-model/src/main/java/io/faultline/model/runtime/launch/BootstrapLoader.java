@@ -18,7 +18,7 @@ final class BootstrapLoader extends URLClassLoader implements Agents.Bootstrap {
     }
 
     /// Opens a jar at once, since agents delete temporary ones after they have added them.
-    void append(URL jar) {
+    void appendJar(URL jar) {
         addURL(jar);
         findResource("no such entry");
     }
@@ -32,7 +32,7 @@ final class BootstrapLoader extends URLClassLoader implements Agents.Bootstrap {
     }
 
     @Override
-    public Class<?> find(String name) {
+    public Class<?> findInAddedJars(String name) {
         if (name.startsWith("java.")) {
             return null;
         }

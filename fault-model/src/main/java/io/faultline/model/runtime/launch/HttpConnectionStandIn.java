@@ -28,10 +28,11 @@ final class HttpConnectionStandIn {
     /// Agents select the class by its package.
     static final String NAME = PACKAGE + ".TransformedHttpURLConnection";
 
-    private static final ClassDesc PARENT = ClassDesc.of(PACKAGE, "HttpURLConnection");
-    private static final ClassDesc HANDLER = ClassDesc.of(PACKAGE, "Handler");
+    private static final ClassDesc JDK_CONNECTION_CLASS =
+            ClassDesc.of(PACKAGE, "HttpURLConnection");
+    private static final ClassDesc JDK_HANDLER_CLASS = ClassDesc.of(PACKAGE, "Handler");
 
-    private static final MethodType CONSTRUCTOR =
+    private static final MethodType CONSTRUCTOR_TYPE =
             MethodType.methodType(void.class, URL.class, Proxy.class, URLStreamHandler.class);
 
     private HttpConnectionStandIn() {}
@@ -44,15 +45,15 @@ final class HttpConnectionStandIn {
                         type -> {
                             type.withVersion(ClassFile.JAVA_8_VERSION, 0)
                                     .withFlags(ClassFile.ACC_PUBLIC | ClassFile.ACC_SUPER)
-                                    .withSuperclass(PARENT);
+                                    .withSuperclass(JDK_CONNECTION_CLASS);
                             addConstructor(type);
-                            override(type, "connect", CD_void);
-                            override(type, "getResponseCode", CD_int);
-                            override(
+                            addDelegatingOverride(type, "connect", CD_void);
+                            addDelegatingOverride(type, "getResponseCode", CD_int);
+                            addDelegatingOverride(
                                     type,
                                     "getInputStream",
                                     ClassDesc.of(InputStream.class.getName()));
-                            override(
+                            addDelegatingOverride(
                                     type,
                                     "getOutputStream",
                                     ClassDesc.of(OutputStream.class.getName()));
@@ -60,7 +61,7 @@ final class HttpConnectionStandIn {
     }
 
     private static void addConstructor(ClassBuilder type) {
-        var own = CONSTRUCTOR.describeConstable().orElseThrow();
+        var own = CONSTRUCTOR_TYPE.describeConstable().orElseThrow();
         type.withMethodBody(
                 INIT_NAME,
                 own,
@@ -70,13 +71,15 @@ final class HttpConnectionStandIn {
                                 .aload(1)
                                 .aload(2)
                                 .aload(3)
-                                .checkcast(HANDLER)
+                                .checkcast(JDK_HANDLER_CLASS)
                                 .invokespecial(
-                                        PARENT, INIT_NAME, own.changeParameterType(2, HANDLER))
+                                        JDK_CONNECTION_CLASS,
+                                        INIT_NAME,
+                                        own.changeParameterType(2, JDK_HANDLER_CLASS))
                                 .return_());
     }
 
-    private static void override(ClassBuilder type, String name, ClassDesc result) {
+    private static void addDelegatingOverride(ClassBuilder type, String name, ClassDesc result) {
         var method = MethodTypeDesc.of(result);
         type.withMethodBody(
                 name,
@@ -84,11 +87,11 @@ final class HttpConnectionStandIn {
                 ClassFile.ACC_PUBLIC,
                 code ->
                         code.aload(0)
-                                .invokespecial(PARENT, name, method)
+                                .invokespecial(JDK_CONNECTION_CLASS, name, method)
                                 .return_(TypeKind.from(result)));
     }
 
-    static MethodHandle constructor(Class<?> standIn) throws ReflectiveOperationException {
-        return MethodHandles.publicLookup().findConstructor(standIn, CONSTRUCTOR);
+    static MethodHandle findConstructor(Class<?> standIn) throws ReflectiveOperationException {
+        return MethodHandles.publicLookup().findConstructor(standIn, CONSTRUCTOR_TYPE);
     }
 }

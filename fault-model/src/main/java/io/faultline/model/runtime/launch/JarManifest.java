@@ -40,8 +40,10 @@ public final class JarManifest {
     /// Adds what `java -jar` takes from the manifest. Like `java`, it skips unknown packages.
     public JvmOptions addTo(JvmOptions options) {
         var packages = new ArrayList<>(options.packages());
-        Stream.concat(packages("Add-Exports", false), packages("Add-Opens", true))
-                .filter(JvmOptionParser::exists)
+        Stream.concat(
+                        parsePackageAccesses("Add-Exports", false),
+                        parsePackageAccesses("Add-Opens", true))
+                .filter(JvmOptionParser::packageExists)
                 .forEach(packages::add);
         return RecordCopier.in(options, "packages", packages);
     }
@@ -49,8 +51,8 @@ public final class JarManifest {
     /// The agent that this manifest describes.
     ///
     /// @throws IllegalArgumentException if it describes none
-    public AgentSpec agent(JvmOptions.Agent option) {
-        return agent("Premain-Class", "premain", option.argument())
+    public AgentSpec toAgentSpec(JvmOptions.Agent option) {
+        return toAgentSpec("Premain-Class", "premain", option.argument())
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "the agent '%s' must have Premain-Class in its manifest"
@@ -59,10 +61,10 @@ public final class JarManifest {
 
     /// The agent that `java -jar` starts before `main`.
     public Optional<AgentSpec> launcherAgent() {
-        return agent("Launcher-Agent-Class", "agentmain", "");
+        return toAgentSpec("Launcher-Agent-Class", "agentmain", "");
     }
 
-    private Optional<AgentSpec> agent(String attribute, String method, String argument) {
+    private Optional<AgentSpec> toAgentSpec(String attribute, String method, String argument) {
         var bootClassPath =
                 Stream.of(get("Boot-Class-Path").split(" ")).filter(it -> !it.isEmpty()).toList();
         return Optional.of(get(attribute))
@@ -77,7 +79,7 @@ public final class JarManifest {
                                 bootClassPath));
     }
 
-    private Stream<PackageAccess> packages(String attribute, boolean isOpen) {
+    private Stream<PackageAccess> parsePackageAccesses(String attribute, boolean isOpen) {
         return Stream.of(get(attribute).split(" "))
                 .map(entry -> entry.split("/"))
                 .filter(names -> names.length == 2)

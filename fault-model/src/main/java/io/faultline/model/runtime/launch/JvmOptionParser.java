@@ -29,7 +29,7 @@ final class JvmOptionParser {
                     "--enable-native-access");
 
     /// The options that describe what holds for every program.
-    private static final Set<String> ALWAYS_ON =
+    private static final Set<String> ALWAYS_ON_OPTIONS =
             Set.of(
                     "-server",
                     "-Dfile.encoding=UTF-8",
@@ -46,7 +46,7 @@ final class JvmOptionParser {
     private static final List<String> OPTIONS_WITH_FREE_TEXT =
             List.of("-D", "-XX:On", "-javaagent:");
 
-    private static final Set<String> ALL_MODULES =
+    private static final Set<String> MODULE_WILDCARDS =
             Set.of("java.se", "ALL-DEFAULT", "ALL-SYSTEM", "ALL-MODULE-PATH");
 
     private static final String SHARED_JVM_REASON = "all programs share one JVM";
@@ -54,7 +54,7 @@ final class JvmOptionParser {
     /// A text for the options that begin in one of several ways.
     private record Rule(String text, String... prefixes) {
 
-        static String find(List<Rule> rules, String option) {
+        static String findTextFor(List<Rule> rules, String option) {
             return rules.stream()
                     .filter(rule -> Stream.of(rule.prefixes).anyMatch(option::startsWith))
                     .map(Rule::text)
@@ -63,7 +63,7 @@ final class JvmOptionParser {
         }
     }
 
-    private static final List<Rule> REMEDIES =
+    private static final List<Rule> UNSUPPORTED_OPTION_REMEDIES =
             List.of(
                     new Rule(
                             "list the options of the file in jvmOptions",
@@ -152,9 +152,9 @@ final class JvmOptionParser {
 
     private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
-    private final List<PackageAccess> packages = new ArrayList<>();
+    private final List<PackageAccess> packageAccesses = new ArrayList<>();
     private final List<Agent> agents = new ArrayList<>();
-    private final List<Ignored> ignored = new ArrayList<>();
+    private final List<Ignored> ignoredOptions = new ArrayList<>();
     private AssertionRules assertions;
 
     JvmOptionParser(boolean enableAssertions) {
@@ -172,35 +172,38 @@ final class JvmOptionParser {
                 option = parts[0] + "=" + (parts.length == 1 ? rest.next() : parts[1]);
             }
             arguments.add(option);
-            read(option);
+            parseOption(option);
         }
         return new JvmOptions(
                 List.copyOf(arguments),
                 Collections.unmodifiableMap(properties),
-                List.copyOf(packages),
+                List.copyOf(packageAccesses),
                 assertions,
                 List.copyOf(agents),
-                List.copyOf(ignored));
+                List.copyOf(ignoredOptions));
     }
 
-    private void read(String option) {
-        var remedy = Rule.find(REMEDIES, option);
+    private void parseOption(String option) {
+        var remedy = Rule.findTextFor(UNSUPPORTED_OPTION_REMEDIES, option);
         if (remedy != null) {
-            throw refusal(option, remedy);
+            throw unsupportedOptionError(option, remedy);
         }
         if (OPTIONS_WITH_FREE_TEXT.stream().noneMatch(option::startsWith)
                 && option.matches("(?s).*\\s-.*")) {
             throw new IllegalArgumentException(
                     "each item must be one JVM option; got '%s'".formatted(option));
         }
-        var reason = ALWAYS_ON.contains(option) ? null : Rule.find(IGNORE_REASONS, option);
+        var reason =
+                ALWAYS_ON_OPTIONS.contains(option)
+                        ? null
+                        : Rule.findTextFor(IGNORE_REASONS, option);
         if (reason != null) {
-            ignored.add(new Ignored(option, reason));
+            ignoredOptions.add(new Ignored(option, reason));
         }
         if (option.startsWith("-D")) {
             parseProperty(option);
-        } else if (reason == null && !ALWAYS_ON.contains(option)) {
-            apply(option);
+        } else if (reason == null && !ALWAYS_ON_OPTIONS.contains(option)) {
+            applySupportedOption(option);
         }
     }
 
@@ -214,7 +217,7 @@ final class JvmOptionParser {
         properties.put(parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
-    private void apply(String option) {
+    private void applySupportedOption(String option) {
         var parts = option.split(option.startsWith("--") ? "=" : ":", 2);
         var value = parts.length == 1 ? "" : parts[1];
         switch (parts[0]) {
@@ -226,7 +229,7 @@ final class JvmOptionParser {
             case "-da", "-disableassertions" -> assertions(value, false);
             case "-javaagent" -> parseAgent(option, value);
             default ->
-                    throw refusal(
+                    throw unsupportedOptionError(
                             option,
                             option.startsWith("-")
                                     ? "remove it, or use --add-opens, --add-exports, -D, -ea, -da"
@@ -240,7 +243,7 @@ final class JvmOptionParser {
         assertions =
                 scope.isEmpty()
                         ? assertions.withDefault(isEnabled)
-                        : assertions.with(scope, isEnabled);
+                        : assertions.withScope(scope, isEnabled);
     }
 
     private void parseAgent(String option, String value) {
@@ -261,12 +264,12 @@ final class JvmOptionParser {
                             .formatted(option, option.split("=")[0], ALL_UNNAMED));
         }
         var access = new PackageAccess(names[0], names[1], isOpen);
-        if (!exists(access)) {
-            ignored.add(new Ignored(option, "the JDK has no such package"));
+        if (!packageExists(access)) {
+            ignoredOptions.add(new Ignored(option, "the JDK has no such package"));
         } else if (List.of(sides[1].split(",")).contains(ALL_UNNAMED)) {
-            packages.add(access);
+            packageAccesses.add(access);
         } else {
-            ignored.add(
+            ignoredOptions.add(
                     new Ignored(
                             option,
                             "programs run on the class path, so the target must be "
@@ -274,7 +277,7 @@ final class JvmOptionParser {
         }
     }
 
-    static boolean exists(PackageAccess access) {
+    static boolean packageExists(PackageAccess access) {
         return ModuleLayer.boot()
                 .findModule(access.module())
                 .filter(module -> module.getPackages().contains(access.name()))
@@ -285,17 +288,18 @@ final class JvmOptionParser {
     private void addModules(String option, String names) {
         var missing =
                 Stream.of(names.split(","))
-                        .filter(name -> !ALL_MODULES.contains(name))
+                        .filter(name -> !MODULE_WILDCARDS.contains(name))
                         .filter(name -> ModuleLayer.boot().findModule(name).isEmpty())
                         .toList();
         for (var name : missing) {
             if (!name.startsWith("jdk.incubator.")
                     && ModuleFinder.ofSystem().find(name).isEmpty()) {
-                throw refusal(option, "the JDK has no module '%s', so remove it".formatted(name));
+                throw unsupportedOptionError(
+                        option, "the JDK has no module '%s', so remove it".formatted(name));
             }
         }
         if (!missing.isEmpty()) {
-            ignored.add(
+            ignoredOptions.add(
                     new Ignored(
                             option,
                             "programs have only the JDK's default modules, and run without "
@@ -303,7 +307,7 @@ final class JvmOptionParser {
         }
     }
 
-    private static IllegalArgumentException refusal(String option, String remedy) {
+    private static IllegalArgumentException unsupportedOptionError(String option, String remedy) {
         return new IllegalArgumentException(
                 "the JVM option '%s' is not supported; %s".formatted(option, remedy));
     }

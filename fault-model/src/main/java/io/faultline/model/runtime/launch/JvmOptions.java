@@ -51,7 +51,7 @@ public record JvmOptions(
     /// Splits the value of `JAVA_TOOL_OPTIONS` at white space outside of quotes, as the JVM does.
     ///
     /// @throws IllegalArgumentException if a quote is not closed
-    public static List<String> split(String text) {
+    public static List<String> splitIntoWords(String text) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();
         char quote = 0;

@@ -23,10 +23,12 @@ final class LoadClassStandIn {
 
     static final String NAME = "io.faultline.agent.TransformedClassLoader";
 
-    private static final String METHOD = "loadClass";
-    private static final ClassDesc LOADER = ClassDesc.of(ClassLoader.class.getName());
-    private static final MethodTypeDesc TYPE = MethodTypeDesc.of(CD_Class, CD_String, CD_boolean);
-    private static final MethodTypeDesc STATIC_TYPE = TYPE.insertParameterTypes(0, LOADER);
+    private static final String METHOD_NAME = "loadClass";
+    private static final ClassDesc CLASS_LOADER = ClassDesc.of(ClassLoader.class.getName());
+    private static final MethodTypeDesc LOAD_CLASS_TYPE =
+            MethodTypeDesc.of(CD_Class, CD_String, CD_boolean);
+    private static final MethodTypeDesc STATIC_LOAD_CLASS_TYPE =
+            LOAD_CLASS_TYPE.insertParameterTypes(0, CLASS_LOADER);
 
     private static final ClassFile CLASS_FILE =
             ClassFile.of(
@@ -43,10 +45,10 @@ final class LoadClassStandIn {
                 type ->
                         type.withVersion(ClassFile.JAVA_8_VERSION, 0)
                                 .withFlags(ClassFile.ACC_PUBLIC)
-                                .withSuperclass(LOADER)
+                                .withSuperclass(CLASS_LOADER)
                                 .withMethodBody(
-                                        METHOD,
-                                        TYPE,
+                                        METHOD_NAME,
+                                        LOAD_CLASS_TYPE,
                                         ClassFile.ACC_PROTECTED,
                                         code ->
                                                 code.aload(0)
@@ -55,7 +57,7 @@ final class LoadClassStandIn {
                                                         .invokestatic(
                                                                 jdk,
                                                                 "loadClassUntransformed",
-                                                                STATIC_TYPE)
+                                                                STATIC_LOAD_CLASS_TYPE)
                                                         .areturn()));
     }
 
@@ -65,11 +67,11 @@ final class LoadClassStandIn {
                 CLASS_FILE.parse(transformed),
                 (to, element) -> {
                     if (element instanceof MethodModel method
-                            && method.methodName().equalsString(METHOD)
-                            && method.methodTypeSymbol().equals(TYPE)) {
+                            && method.methodName().equalsString(METHOD_NAME)
+                            && method.methodTypeSymbol().equals(LOAD_CLASS_TYPE)) {
                         to.withMethodBody(
-                                METHOD,
-                                STATIC_TYPE,
+                                METHOD_NAME,
+                                STATIC_LOAD_CLASS_TYPE,
                                 ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
                                 code -> method.code().orElseThrow().forEach(code));
                     } else {
@@ -78,11 +80,11 @@ final class LoadClassStandIn {
                 });
     }
 
-    static MethodHandle method(Class<?> standIn) throws ReflectiveOperationException {
+    static MethodHandle findLoadClassHandle(Class<?> standIn) throws ReflectiveOperationException {
         return MethodHandles.publicLookup()
                 .findStatic(
                         standIn,
-                        METHOD,
+                        METHOD_NAME,
                         MethodType.methodType(
                                 Class.class, ClassLoader.class, String.class, boolean.class));
     }

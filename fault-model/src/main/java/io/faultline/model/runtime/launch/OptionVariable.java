@@ -11,14 +11,14 @@ import java.util.List;
 /// @param supported the words of the options that [JvmOptions#parse] accepts
 public record OptionVariable(List<String> supported, List<Ignored> unsupported) {
 
-    public static OptionVariable of(String text) {
+    public static OptionVariable parse(String text) {
         var variable = new OptionVariable(new ArrayList<>(), new ArrayList<>());
         try {
-            var words = JvmOptions.split(text);
+            var words = JvmOptions.splitIntoWords(text);
             for (var rest = words.iterator(); rest.hasNext(); ) {
                 var word = rest.next();
                 boolean hasValue = JvmOptions.needsValue(word) && rest.hasNext();
-                variable.add(hasValue ? List.of(word, rest.next()) : List.of(word));
+                variable.classifyOption(hasValue ? List.of(word, rest.next()) : List.of(word));
             }
         } catch (IllegalArgumentException e) {
             variable.unsupported.add(new Ignored(text, e.getMessage()));
@@ -26,7 +26,7 @@ public record OptionVariable(List<String> supported, List<Ignored> unsupported) 
         return variable;
     }
 
-    private void add(List<String> option) {
+    private void classifyOption(List<String> option) {
         try {
             JvmOptions.parse(option, false);
             supported.addAll(option);

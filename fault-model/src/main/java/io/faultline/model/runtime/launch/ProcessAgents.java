@@ -24,15 +24,15 @@ import java.util.function.Consumer;
 public final class ProcessAgents implements Agents {
 
     private final List<AgentSpec> specs;
-    private final BootstrapLoader bootstrap = new BootstrapLoader();
+    private final BootstrapLoader bootstrapLoader = new BootstrapLoader();
     private final List<AgentInstrumentation> startedAgents = new CopyOnWriteArrayList<>();
-    private final List<Class<?>> classes = new ArrayList<>();
+    private final List<Class<?>> loadedClasses = new ArrayList<>();
 
     /// As in the JVM, a class that a transformer loads is not transformed.
     private final List<Thread> transformingThreads = new ArrayList<>();
 
-    private MethodHandle loadClass;
-    private MethodHandle httpConnection;
+    private MethodHandle instrumentedLoadClass;
+    private MethodHandle httpConnectionConstructor;
 
     ProcessAgents(List<AgentSpec> specs) {
         this.specs = specs;
@@ -48,19 +48,20 @@ public final class ProcessAgents implements Agents {
                         Kronos.observe(new AgentStarted(spec.className()));
                         return null;
                     });
-            var instrumentation = new AgentInstrumentation(spec, this, bootstrap, classPath);
+            var instrumentation = new AgentInstrumentation(spec, this, bootstrapLoader, classPath);
             startedAgents.add(instrumentation);
-            var entry = entryPoint(Class.forName(spec.className(), true, loader), spec.method());
+            var entry =
+                    findEntryPoint(Class.forName(spec.className(), true, loader), spec.method());
             var arguments = new Object[] {spec.argument(), instrumentation};
             entry.setAccessible(true);
             entry.invoke(null, Arrays.copyOf(arguments, entry.getParameterCount()));
         }
-        if (!bootstrap.isEmpty()) {
+        if (!bootstrapLoader.isEmpty()) {
             transformStandIns();
         }
     }
 
-    private static Method entryPoint(Class<?> agent, String name) throws NoSuchMethodException {
+    private static Method findEntryPoint(Class<?> agent, String name) throws NoSuchMethodException {
         try {
             return agent.getDeclaredMethod(name, String.class, Instrumentation.class);
         } catch (NoSuchMethodException _) {
@@ -70,37 +71,41 @@ public final class ProcessAgents implements Agents {
 
     /// Only an agent with classes on the bootstrap class path can instrument those of the JDK.
     private void transformStandIns() throws ReflectiveOperationException {
-        var loading = transformed(LoadClassStandIn.NAME, LoadClassStandIn.generateClassFile());
+        var loading =
+                transformIfChanged(LoadClassStandIn.NAME, LoadClassStandIn.generateClassFile());
         if (loading.isPresent()) {
             var bytes = LoadClassStandIn.makeStatic(loading.get());
-            loadClass = LoadClassStandIn.method(define(LoadClassStandIn.NAME, bytes));
+            instrumentedLoadClass =
+                    LoadClassStandIn.findLoadClassHandle(
+                            defineWithoutTransforming(LoadClassStandIn.NAME, bytes));
         }
         var http =
-                transformed(HttpConnectionStandIn.NAME, HttpConnectionStandIn.generateClassFile());
+                transformIfChanged(
+                        HttpConnectionStandIn.NAME, HttpConnectionStandIn.generateClassFile());
         if (http.isPresent()) {
             Agents.Internals.create()
-                    .grant(
+                    .exportOrOpen(
                             URL.class.getModule(),
                             HttpConnectionStandIn.PACKAGE,
-                            bootstrap.getUnnamedModule(),
+                            bootstrapLoader.getUnnamedModule(),
                             false);
-            httpConnection =
-                    HttpConnectionStandIn.constructor(
-                            define(HttpConnectionStandIn.NAME, http.get()));
+            httpConnectionConstructor =
+                    HttpConnectionStandIn.findConstructor(
+                            defineWithoutTransforming(HttpConnectionStandIn.NAME, http.get()));
         }
     }
 
     /// Returns nothing if no transformer changes the class.
-    private Optional<byte[]> transformed(String name, byte[] original) {
-        return Optional.of(transform(bootstrap, name, null, original))
+    private Optional<byte[]> transformIfChanged(String name, byte[] original) {
+        return Optional.of(transform(bootstrapLoader, name, null, original))
                 .filter(result -> !Arrays.equals(result, original));
     }
 
     /// Defines a class without transforming it again.
-    private Class<?> define(String name, byte[] bytes) {
+    private Class<?> defineWithoutTransforming(String name, byte[] bytes) {
         transformingThreads.add(Thread.currentThread());
         try {
-            return bootstrap.define(name, bytes);
+            return bootstrapLoader.define(name, bytes);
         } finally {
             transformingThreads.remove(Thread.currentThread());
         }
@@ -121,7 +126,7 @@ public final class ProcessAgents implements Agents {
                             : name.replace('.', '/');
             var result = bytes;
             for (var transformer : transformers()) {
-                result = apply(transformer, loader, internal, domain, result);
+                result = applyTransformer(transformer, loader, internal, domain, result);
             }
             return result;
         } finally {
@@ -142,7 +147,7 @@ public final class ProcessAgents implements Agents {
     }
 
     /// `ClassFileTransformer` specifies that an exception has the same effect as returning null.
-    private byte[] apply(
+    private byte[] applyTransformer(
             ClassFileTransformer transformer,
             ClassLoader loader,
             String name,
@@ -152,7 +157,7 @@ public final class ProcessAgents implements Agents {
             var result =
                     transformer.transform(
                             loader.getUnnamedModule(),
-                            bootstrap.equals(loader) ? null : loader,
+                            bootstrapLoader.equals(loader) ? null : loader,
                             name,
                             null,
                             domain,
@@ -165,28 +170,28 @@ public final class ProcessAgents implements Agents {
 
     @Override
     public void onClassDefined(Class<?> type) {
-        classes.add(type);
+        loadedClasses.add(type);
     }
 
     /// The classes of the process, by name: the order of loading depends on the JVM.
-    List<Class<?>> classes() {
-        var sorted = new ArrayList<>(classes);
+    List<Class<?>> loadedClasses() {
+        var sorted = new ArrayList<>(loadedClasses);
         sorted.sort(Comparator.comparing(Class::getName));
         return sorted;
     }
 
     @Override
-    public Bootstrap bootstrap() {
-        return bootstrap;
+    public Bootstrap bootstrapLoader() {
+        return bootstrapLoader;
     }
 
     @Override
     public MethodHandle transformedLoadClass() {
-        return loadClass;
+        return instrumentedLoadClass;
     }
 
     @Override
-    public MethodHandle transformedHttpConnection() {
-        return httpConnection;
+    public MethodHandle transformedHttpConnectionConstructor() {
+        return httpConnectionConstructor;
     }
 }

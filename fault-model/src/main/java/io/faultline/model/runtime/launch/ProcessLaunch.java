@@ -57,7 +57,7 @@ public final class ProcessLaunch implements Launch {
     }
 
     @Override
-    public long startDateOffset() {
-        return startDate.secondsAfterDefault();
+    public long startDateOffsetSeconds() {
+        return startDate.secondsAfterDefaultDate();
     }
 }

@@ -27,7 +27,7 @@ public final class StartDate {
         return epochNanos;
     }
 
-    long secondsAfterDefault() {
+    long secondsAfterDefaultDate() {
         return TimeUnit.NANOSECONDS.toSeconds(epochNanos - Platform.DEFAULT_START_EPOCH_NANOS);
     }
 }

@@ -14,7 +14,7 @@ final class AcceptQueue implements PortTable.Holder {
     private final Address localAddress;
     private final SocketOptionValues options;
     private final Runnable onChange;
-    private final ArrayDeque<TcpConnection> waiting = new ArrayDeque<>();
+    private final ArrayDeque<TcpConnection> pendingConnections = new ArrayDeque<>();
     private int backlog;
     private boolean isClosed;
 
@@ -42,25 +42,25 @@ final class AcceptQueue implements PortTable.Holder {
 
     /// Whether the queue is full. New handshakes are then ignored, and their clients retransmit.
     boolean isFull() {
-        return waiting.size() > backlog;
+        return pendingConnections.size() > backlog;
     }
 
     int size() {
-        return waiting.size();
+        return pendingConnections.size();
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return pendingConnections.isEmpty();
     }
 
     void add(TcpConnection connection) {
-        waiting.add(connection);
+        pendingConnections.add(connection);
         onChange.run();
     }
 
     /// Removes the oldest connection; null if there is none.
-    TcpConnection next() {
-        return waiting.poll();
+    TcpConnection poll() {
+        return pendingConnections.poll();
     }
 
     boolean isClosed() {
@@ -69,8 +69,8 @@ final class AcceptQueue implements PortTable.Holder {
 
     void close() {
         isClosed = true;
-        waiting.forEach(TcpConnection::reset);
-        waiting.clear();
+        pendingConnections.forEach(TcpConnection::reset);
+        pendingConnections.clear();
     }
 
     @Override

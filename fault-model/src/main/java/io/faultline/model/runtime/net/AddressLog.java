@@ -24,7 +24,7 @@ final class AddressLog {
     private static final int MAX_TARGETS = 100_000;
 
     /// @param isLoopback whether the address is one of the loopback interface
-    private record Port(Node node, boolean isLoopback, int number, boolean isTcp) {}
+    private record Port(Node node, boolean isLoopback, int portNumber, boolean isTcp) {}
 
     private static final class Attempts {
 
@@ -60,12 +60,12 @@ final class AddressLog {
 
     /// A connection begins, or a datagram is sent.
     void tried(Node node, Address remote, boolean isTcp) {
-        countAttempt(node, target(node, remote, isTcp));
+        countAttempt(node, targetKey(node, remote, isTcp));
     }
 
     /// A host has answered a connection's first packet, or has received a datagram.
     void reached(Node node, Address local, boolean isTcp) {
-        reached.add(target(node, local, isTcp));
+        reached.add(targetKey(node, local, isTcp));
     }
 
     void recordListener(Node node, Address local, boolean isTcp) {
@@ -76,7 +76,7 @@ final class AddressLog {
         }
     }
 
-    private Object target(Node node, Address address, boolean isTcp) {
+    private Object targetKey(Node node, Address address, boolean isTcp) {
         boolean isLoopback = Address.isLoopback(address.host());
         var holder = isLoopback ? Optional.of(node) : names.nodeWithAddress(address.host());
         return holder.isPresent()
@@ -93,21 +93,21 @@ final class AddressLog {
     /// In the order of their first attempts.
     ///
     /// @param nodes all hosts of the run
-    List<UnreachedAddress> unreached(List<Node> nodes) {
+    List<UnreachedAddress> unreachedAddresses(List<Node> nodes) {
         var found = new ArrayList<UnreachedAddress>();
         tried.forEach((target, attempts) -> {
-            if (!reached.contains(target) && !isHarmless(target, attempts.node)) {
+            if (!reached.contains(target) && !isHarmlessIfUnreached(target, attempts.node)) {
                 found.add(
                         new UnreachedAddress(
                                 attempts.node.id().name(),
-                                text(target),
-                                reason(target),
+                                formatTarget(target),
+                                unreachedReason(target),
                                 attempts.firstAttemptAt,
                                 attempts.traceIndex,
                                 attempts.count,
-                                listeners(target, nodes),
+                                hostsListeningOnSamePort(target, nodes),
                                 target instanceof Port port && port.isLoopback && port.isTcp
-                                        ? Optional.of(port.number)
+                                        ? Optional.of(port.portNumber)
                                         : Optional.empty()));
             }
         });
@@ -116,13 +116,13 @@ final class AddressLog {
 
     /// A server may probe its own port before it listens, and may reply to a datagram whose sender
     /// has given up.
-    private boolean isHarmless(Object target, Node node) {
+    private boolean isHarmlessIfUnreached(Object target, Node node) {
         return target instanceof Port port
                 && listeningPorts.contains(port)
                 && (port.node == node || !port.isTcp);
     }
 
-    private static String text(Object target) {
+    private static String formatTarget(Object target) {
         return switch (target) {
             case Port(var node, var isLoopback, var number, var isTcp) ->
                     (isLoopback ? "localhost" : node.id().name())
@@ -135,7 +135,7 @@ final class AddressLog {
         };
     }
 
-    private Reason reason(Object target) {
+    private Reason unreachedReason(Object target) {
         if (!(target instanceof Port port)) {
             return Reason.NO_SUCH_HOST;
         }
@@ -143,19 +143,23 @@ final class AddressLog {
             return Reason.UNAVAILABLE;
         }
         return listeningPorts.contains(
-                        new Port(port.node, !port.isLoopback, port.number, port.isTcp))
+                        new Port(port.node, !port.isLoopback, port.portNumber, port.isTcp))
                 ? Reason.OTHER_INTERFACE
                 : Reason.NO_LISTENER;
     }
 
-    private List<String> listeners(Object target, List<Node> nodes) {
+    private List<String> hostsListeningOnSamePort(Object target, List<Node> nodes) {
         return nodes.stream()
                 .filter(node ->
                         switch (target) {
                             case Port port ->
                                     node != port.node
                                             && listeningPorts.contains(
-                                                    new Port(node, false, port.number, port.isTcp));
+                                                    new Port(
+                                                            node,
+                                                            false,
+                                                            port.portNumber,
+                                                            port.isTcp));
                             case Foreign(var address, var isTcp) ->
                                     listeningPorts.contains(
                                             new Port(node, false, address.port(), isTcp));

@@ -21,14 +21,15 @@ public record Alias(
         @Setting("how long the name server takes to learn that the role has moved; default: 5s")
                 Optional<Duration> lag) {
 
-    private static final Duration LAG = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_LAG = Duration.ofSeconds(5);
     private static final int MAX_NAME_LENGTH = 253;
 
     /// The last label is no number, so that the name cannot be taken for an address.
-    private static final Pattern NAME = Pattern.compile("([\\w-]{1,63}\\.)*(?!\\d+$)[\\w-]{1,63}");
+    private static final Pattern VALID_NAME =
+            Pattern.compile("([\\w-]{1,63}\\.)*(?!\\d+$)[\\w-]{1,63}");
 
     public Alias {
-        if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
+        if (name.length() > MAX_NAME_LENGTH || !VALID_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "an alias must be a DNS name of letters, digits, dashes, underscores and dots, as in api.payments.example; got '%s'"
                             .formatted(name));
@@ -47,6 +48,6 @@ public record Alias(
     }
 
     long lagNanos() {
-        return lag.orElse(LAG).toNanos();
+        return lag.orElse(DEFAULT_LAG).toNanos();
     }
 }

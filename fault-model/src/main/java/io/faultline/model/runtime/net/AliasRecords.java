@@ -34,29 +34,29 @@ class AliasRecords {
     private final List<Node> crashedRoleHolders = new ArrayList<>();
 
     /// The host that the name leads to once the lag has passed; null before any has had the role.
-    private Node announced;
+    private Node latestRoleHolder;
 
-    private List<Node> published;
+    private List<Node> publishedHosts;
     private int queryCount;
 
     AliasRecords(Alias alias, List<Node> hosts, BiPredicate<Node, String> hasRole) {
         this.alias = alias;
         this.hosts = hosts;
         this.hasRole = hasRole;
-        published = alias.role().isPresent() ? List.of(hosts.getFirst()) : hosts;
+        publishedHosts = alias.role().isPresent() ? List.of(hosts.getFirst()) : hosts;
     }
 
     Alias alias() {
         return alias;
     }
 
-    List<Node> published() {
-        return published;
+    List<Node> publishedHosts() {
+        return publishedHosts;
     }
 
     /// The hosts for one query. Each answer begins with the next one, as in round-robin DNS.
-    List<Node> answer() {
-        var answer = new ArrayList<>(published);
+    List<Node> nextRoundRobinAnswer() {
+        var answer = new ArrayList<>(publishedHosts);
         Collections.rotate(answer, -queryCount);
         queryCount = (queryCount + 1) % hosts.size();
         return answer;
@@ -79,18 +79,18 @@ class AliasRecords {
                 roleHolders.add(crashedRoleHolders.remove(host) ? roleHolders.size() : 0, host);
             }
         }
-        if (!roleHolders.isEmpty() && roleHolders.getFirst() != announced) {
+        if (!roleHolders.isEmpty() && roleHolders.getFirst() != latestRoleHolder) {
             var next = roleHolders.getFirst();
-            long lag = announced == null ? 0 : alias.lagNanos();
-            announced = next;
+            long lag = latestRoleHolder == null ? 0 : alias.lagNanos();
+            latestRoleHolder = next;
             Kronos.after(lag, Turn.DELIVERY.ofNobody(), () -> this.publish(next));
         }
     }
 
     @Event
     void publish(Node host) {
-        if (!published.contains(host)) {
-            published = List.of(host);
+        if (!publishedHosts.contains(host)) {
+            publishedHosts = List.of(host);
             Kronos.observe(new AliasMoved(alias.name(), host.id()));
         }
     }

@@ -12,64 +12,64 @@ final class AttemptTimer {
     /// A message that the caller follows with `close` this soon expects no response.
     private static final long ONE_WAY_CLOSE_NANOS = 1_000_000;
 
-    private static final int NONE = -1;
+    private static final int NO_ATTEMPT = -1;
 
     private final AttemptSeries series;
     private int pendingAttempt;
-    private int abandonedAttempt = NONE;
+    private int abandonedAttempt = NO_ATTEMPT;
     private long sentAt = Kronos.currentTime();
     private long handshakeNanos;
 
     /// The handshake begins.
     AttemptTimer(AttemptSeries series) {
         this.series = series;
-        pendingAttempt = series.begin(sentAt);
+        pendingAttempt = series.beginAttempt(sentAt);
     }
 
     void onConnect() {
         handshakeNanos = Kronos.currentTime() - sentAt;
-        discard();
+        discardAttempt();
     }
 
     void onWrite() {
-        if (pendingAttempt == NONE) {
+        if (pendingAttempt == NO_ATTEMPT) {
             sentAt = Kronos.currentTime();
-            pendingAttempt = series.begin(sentAt - handshakeNanos);
+            pendingAttempt = series.beginAttempt(sentAt - handshakeNanos);
             handshakeNanos = 0;
         }
     }
 
     void onReceive() {
-        if (abandonedAttempt != NONE) {
+        if (abandonedAttempt != NO_ATTEMPT) {
             series.recordLateResponse(abandonedAttempt, Kronos.currentTime());
-            abandonedAttempt = NONE;
+            abandonedAttempt = NO_ATTEMPT;
         }
-        end(Outcome.ANSWERED);
+        endAttempt(Outcome.ANSWERED);
     }
 
     void onFailure() {
-        end(Outcome.FAILED);
+        endAttempt(Outcome.FAILED);
     }
 
     void onClose() {
-        if (pendingAttempt != NONE && Kronos.currentTime() - sentAt < ONE_WAY_CLOSE_NANOS) {
-            discard();
+        if (pendingAttempt != NO_ATTEMPT && Kronos.currentTime() - sentAt < ONE_WAY_CLOSE_NANOS) {
+            discardAttempt();
         }
         abandonedAttempt = pendingAttempt;
-        end(Outcome.ABANDONED);
+        endAttempt(Outcome.ABANDONED);
     }
 
-    private void discard() {
-        if (pendingAttempt != NONE) {
+    private void discardAttempt() {
+        if (pendingAttempt != NO_ATTEMPT) {
             series.discard(pendingAttempt);
-            pendingAttempt = NONE;
+            pendingAttempt = NO_ATTEMPT;
         }
     }
 
-    private void end(Outcome outcome) {
-        if (pendingAttempt != NONE) {
-            series.end(pendingAttempt, Kronos.currentTime(), outcome);
-            pendingAttempt = NONE;
+    private void endAttempt(Outcome outcome) {
+        if (pendingAttempt != NO_ATTEMPT) {
+            series.endAttempt(pendingAttempt, Kronos.currentTime(), outcome);
+            pendingAttempt = NO_ATTEMPT;
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 final class ByteQueue {
 
     private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
-    private int position;
+    private int offsetInFirstChunk;
     private int size;
 
     int size() {
@@ -28,14 +28,14 @@ final class ByteQueue {
         int read = 0;
         while (read < length && size > 0) {
             var chunk = chunks.getFirst();
-            int count = Math.min(length - read, chunk.length - position);
-            System.arraycopy(chunk, position, to, offset + read, count);
+            int count = Math.min(length - read, chunk.length - offsetInFirstChunk);
+            System.arraycopy(chunk, offsetInFirstChunk, to, offset + read, count);
             read += count;
             size -= count;
-            position += count;
-            if (position == chunk.length) {
+            offsetInFirstChunk += count;
+            if (offsetInFirstChunk == chunk.length) {
                 chunks.removeFirst();
-                position = 0;
+                offsetInFirstChunk = 0;
             }
         }
         return read;
@@ -43,7 +43,7 @@ final class ByteQueue {
 
     /// Removes exactly `count` bytes.
     byte[] take(int count) {
-        if (position == 0 && chunks.getFirst().length == count) {
+        if (offsetInFirstChunk == 0 && chunks.getFirst().length == count) {
             size -= count;
             return chunks.removeFirst();
         }

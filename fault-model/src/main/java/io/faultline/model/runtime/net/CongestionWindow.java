@@ -7,18 +7,18 @@ final class CongestionWindow {
     private static final int INITIAL_SEGMENTS = 10;
 
     private final int segmentSize;
-    private long bytes;
+    private long sizeInBytes;
     private long slowStartThreshold = Long.MAX_VALUE;
     private long recoveryPoint;
 
     /// @param segmentSize the maximum number of bytes in a segment
     CongestionWindow(int segmentSize) {
         this.segmentSize = segmentSize;
-        this.bytes = (long) INITIAL_SEGMENTS * segmentSize;
+        this.sizeInBytes = (long) INITIAL_SEGMENTS * segmentSize;
     }
 
-    long bytes() {
-        return bytes;
+    long sizeInBytes() {
+        return sizeInBytes;
     }
 
     /// Grows the window for newly acknowledged data.
@@ -26,10 +26,10 @@ final class CongestionWindow {
     /// @param until the acknowledged sequence number
     /// @param count the number of newly acknowledged bytes
     void onAck(long until, long count) {
-        if (bytes < slowStartThreshold) {
-            bytes += Math.min(count, segmentSize);
+        if (sizeInBytes < slowStartThreshold) {
+            sizeInBytes += Math.min(count, segmentSize);
         } else if (until > recoveryPoint) {
-            bytes += Math.max(1, (long) segmentSize * segmentSize / bytes);
+            sizeInBytes += Math.max(1, (long) segmentSize * segmentSize / sizeInBytes);
         }
     }
 
@@ -41,7 +41,7 @@ final class CongestionWindow {
     void onLoss(long place, long inFlight, long sent) {
         if (place >= recoveryPoint) {
             halve(inFlight);
-            bytes = slowStartThreshold;
+            sizeInBytes = slowStartThreshold;
             recoveryPoint = sent;
         }
     }
@@ -49,7 +49,7 @@ final class CongestionWindow {
     /// Returns to slow start after a retransmission timeout.
     void onTimeout(long inFlight, long sent) {
         halve(inFlight);
-        bytes = segmentSize;
+        sizeInBytes = segmentSize;
         recoveryPoint = sent;
     }
 

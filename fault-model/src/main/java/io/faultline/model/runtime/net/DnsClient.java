@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 /// programs' lookups.
 public final class DnsClient {
 
-    private final List<Runnable> failures = new ArrayList<>();
-    private final List<LongSupplier> delays = new ArrayList<>();
+    private final List<Runnable> activeFailures = new ArrayList<>();
+    private final List<LongSupplier> activeDelays = new ArrayList<>();
 
     DnsClient() {
         // Each network stack has one.
@@ -19,9 +19,9 @@ public final class DnsClient {
     ///
     /// @param noticed runs for each query that fails
     /// @return ends the failure
-    public Runnable fail(Runnable noticed) {
-        failures.add(noticed);
-        return () -> failures.remove(noticed);
+    public Runnable injectFailure(Runnable noticed) {
+        activeFailures.add(noticed);
+        return () -> activeFailures.remove(noticed);
     }
 
     /// Makes queries slower.
@@ -29,7 +29,7 @@ public final class DnsClient {
     /// @param nanos samples the delay of one query
     /// @param noticed runs for each query that is delayed
     /// @return ends the delay
-    public Runnable delay(LongSupplier nanos, Runnable noticed) {
+    public Runnable injectDelay(LongSupplier nanos, Runnable noticed) {
         LongSupplier delay =
                 () -> {
                     long sampled = nanos.getAsLong();
@@ -38,16 +38,16 @@ public final class DnsClient {
                     }
                     return sampled;
                 };
-        delays.add(delay);
-        return () -> delays.remove(delay);
+        activeDelays.add(delay);
+        return () -> activeDelays.remove(delay);
     }
 
     long beginQuery() {
-        return delays.stream().mapToLong(LongSupplier::getAsLong).sum();
+        return activeDelays.stream().mapToLong(LongSupplier::getAsLong).sum();
     }
 
     boolean endQuery() {
-        failures.forEach(Runnable::run);
-        return failures.isEmpty();
+        activeFailures.forEach(Runnable::run);
+        return activeFailures.isEmpty();
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 /// Parses a DNS query with one question, and encodes responses to it (RFC 1035; EDNS, RFC 6891).
 final class DnsQuery {
 
-    static final int A = 1;
-    static final int PTR = 12;
+    static final int TYPE_A = 1;
+    static final int TYPE_PTR = 12;
 
     /// Both a type and a class.
     static final int ANY = 255;
@@ -21,17 +21,17 @@ final class DnsQuery {
     static final int MAX_ADDRESSES = 14;
 
     private static final int CLASS_IN = 1;
-    private static final int OPT = 41;
+    private static final int TYPE_OPT = 41;
     private static final int HEADER_SIZE = 12;
     private static final int MAX_LABEL_LENGTH = 63;
     private static final int MAX_NAME_LENGTH = 255;
 
     /// Marks the first byte of a compressed name.
-    private static final int POINTER = 0xC0;
+    private static final int COMPRESSION_POINTER_BITS = 0xC0;
 
     // The flags of the header.
-    private static final int RESPONSE = 0x8000;
-    private static final int OPCODE = 0x7800;
+    private static final int RESPONSE_FLAG = 0x8000;
+    private static final int OPCODE_MASK = 0x7800;
     private static final int AUTHORITATIVE = 0x400;
     private static final int RECURSION_DESIRED = 0x100;
     private static final int RECURSION_AVAILABLE = 0x80;
@@ -40,7 +40,7 @@ final class DnsQuery {
     private static final int EDNS_PAYLOAD_SIZE = 1232;
 
     /// The sizes of an answer without its data, and of an `OPT` record without options.
-    private static final int ANSWER_SIZE = 12;
+    private static final int ANSWER_HEADER_SIZE = 12;
 
     private static final int OPT_SIZE = 11;
 
@@ -78,7 +78,7 @@ final class DnsQuery {
         message = ByteBuffer.wrap(bytes).position(HEADER_SIZE);
         flags = message.getChar(2);
         try {
-            status = read();
+            status = parseAndValidate();
         } catch (BufferUnderflowException | IllegalArgumentException _) {
             status = ResponseCode.FORMERR;
         }
@@ -86,12 +86,13 @@ final class DnsQuery {
 
     /// Empty if the datagram gets no response: it has no header, or is a response itself.
     static Optional<DnsQuery> parse(byte[] bytes) {
-        return bytes.length < HEADER_SIZE || (ByteBuffer.wrap(bytes).getChar(2) & RESPONSE) != 0
+        return bytes.length < HEADER_SIZE
+                        || (ByteBuffer.wrap(bytes).getChar(2) & RESPONSE_FLAG) != 0
                 ? Optional.empty()
                 : Optional.of(new DnsQuery(bytes));
     }
 
-    private ResponseCode read() {
+    private ResponseCode parseAndValidate() {
         if (message.getChar(4) != 1) {
             return ResponseCode.FORMERR;
         }
@@ -107,12 +108,12 @@ final class DnsQuery {
             int ttl = message.getInt();
             int length = message.getChar();
             message.position(message.position() + length);
-            if (recordType == OPT) {
+            if (recordType == TYPE_OPT) {
                 usesEdns = true;
                 version = ttl >> 16 & 0xFF;
             }
         }
-        if ((flags & OPCODE) != 0) {
+        if ((flags & OPCODE_MASK) != 0) {
             return ResponseCode.NOTIMP;
         }
         if (version != 0) {
@@ -128,7 +129,7 @@ final class DnsQuery {
         var labels = new ArrayList<String>();
         int start = message.position();
         for (int length = message.get() & 0xFF; length > 0; length = message.get() & 0xFF) {
-            if (mayBeCompressed && length >= POINTER) {
+            if (mayBeCompressed && length >= COMPRESSION_POINTER_BITS) {
                 message.get();
                 break;
             }
@@ -144,7 +145,7 @@ final class DnsQuery {
     }
 
     /// The wire form of a name; empty if it has none.
-    static Optional<byte[]> encode(String name) {
+    static Optional<byte[]> encodeName(String name) {
         var bytes = new ByteArrayOutputStream();
         for (var label : name.split("\\.", -1)) {
             if (label.isEmpty() || label.length() > MAX_LABEL_LENGTH) {
@@ -167,20 +168,20 @@ final class DnsQuery {
         return name;
     }
 
-    boolean asksFor(int recordType) {
+    boolean asksForType(int recordType) {
         return type == recordType || type == ANY;
     }
 
-    byte[] response(ResponseCode code, List<Answer> answers) {
-        int answerSize = answers.stream().mapToInt(it -> ANSWER_SIZE + it.data.length).sum();
+    byte[] encodeResponse(ResponseCode code, List<Answer> answers) {
+        int answerSize = answers.stream().mapToInt(it -> ANSWER_HEADER_SIZE + it.data.length).sum();
         var out =
                 ByteBuffer.allocate(
                         HEADER_SIZE + questionSize + answerSize + (usesEdns ? OPT_SIZE : 0));
-        int repeated = flags & (OPCODE | RECURSION_DESIRED);
+        int repeated = flags & (OPCODE_MASK | RECURSION_DESIRED);
         out.putChar(message.getChar(0));
         out.putChar(
                 (char)
-                        (RESPONSE
+                        (RESPONSE_FLAG
                                 | AUTHORITATIVE
                                 | RECURSION_AVAILABLE
                                 | repeated
@@ -189,12 +190,12 @@ final class DnsQuery {
         out.putChar((char) 0).putChar((char) (usesEdns ? 1 : 0));
         out.put(message.array(), HEADER_SIZE, questionSize);
         for (var answer : answers) {
-            out.put((byte) POINTER).put((byte) HEADER_SIZE);
+            out.put((byte) COMPRESSION_POINTER_BITS).put((byte) HEADER_SIZE);
             out.putChar((char) answer.type).putChar((char) CLASS_IN).putInt(answer.ttlSeconds);
             out.putChar((char) answer.data.length).put(answer.data);
         }
         if (usesEdns) {
-            out.put((byte) 0).putChar((char) OPT).putChar((char) EDNS_PAYLOAD_SIZE);
+            out.put((byte) 0).putChar((char) TYPE_OPT).putChar((char) EDNS_PAYLOAD_SIZE);
             out.putInt(code.number >> 4 << 24).putChar((char) 0);
         }
         return out.array();

@@ -26,7 +26,7 @@ public record Flow(Address local, Address remote) {
     }
 
     /// Whether either end has a port; true if none is given.
-    public boolean uses(Optional<Integer> port) {
+    public boolean usesPort(Optional<Integer> port) {
         return port.map(number -> local.port() == number || remote.port() == number).orElse(true);
     }
 }

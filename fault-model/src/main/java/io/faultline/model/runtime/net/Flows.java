@@ -20,9 +20,9 @@ public final class Flows {
     }
 
     /// The connections that a program has open, in a fixed order.
-    public List<Flow> established() {
+    public List<Flow> establishedFlows() {
         return stack.connections().stream()
-                .filter(it -> it.isInUse() && isExternal(it))
+                .filter(it -> it.isOpenAndNotOrphaned() && leadsToAnotherHost(it))
                 .map(TcpConnection::flow)
                 .toList();
     }
@@ -37,19 +37,19 @@ public final class Flows {
     /// Calls a watcher for each connection that is established from now on.
     ///
     /// @return removes the watcher
-    public Runnable watch(Consumer<Flow> watcher) {
+    public Runnable watchNewConnections(Consumer<Flow> watcher) {
         watchers.add(watcher);
         return () -> watchers.remove(watcher);
     }
 
     void onEstablished(TcpConnection connection) {
-        if (isExternal(connection)) {
-            stack.observeOpened(connection.flow());
+        if (leadsToAnotherHost(connection)) {
+            stack.recordConnectionOpened(connection.flow());
             watchers.forEach(watcher -> watcher.accept(connection.flow()));
         }
     }
 
-    private boolean isExternal(TcpConnection connection) {
+    private boolean leadsToAnotherHost(TcpConnection connection) {
         return !stack.isLocalAddress(connection.remote().host());
     }
 
@@ -59,8 +59,8 @@ public final class Flows {
     }
 
     /// Records which connection a fault has hit.
-    public void observeDisrupted(Flow flow, String fault) {
-        stack.peer(flow)
+    public void recordDisruptedFlow(Flow flow, String fault) {
+        stack.remoteNodeOf(flow)
                 .ifPresent(peer ->
                         Kronos.observe(
                                 new ConnectionDisrupted(

@@ -28,7 +28,7 @@ final class NameServer {
     private static final int ROLE_TTL_SECONDS = 5;
 
     /// In nanoseconds; it keeps a client that repeats queries without a pause from stopping time.
-    private static final long LATENCY = 100_000;
+    private static final long LATENCY_NANOS = 100_000;
 
     private static final Pattern REVERSE_LOOKUP_NAME =
             Pattern.compile(
@@ -45,66 +45,68 @@ final class NameServer {
         this.faults = faults;
     }
 
-    static boolean receives(Datagram datagram) {
+    static boolean isAddressedToServer(Datagram datagram) {
         return datagram.to() == ADDRESS && datagram.toPort() == PORT;
     }
 
     /// Starts a query, and returns the time until its response, in nanoseconds.
     long beginQuery() {
-        return LATENCY + faults.beginQuery();
+        return LATENCY_NANOS + faults.beginQuery();
     }
 
     /// Ends a query; empty if the datagram is none.
     Optional<Datagram> endQuery(Datagram request) {
         return DnsQuery.parse(request.bytes())
-                .map(this::response)
+                .map(this::buildResponse)
                 .map(it -> new Datagram(ADDRESS, PORT, request.from(), request.fromPort(), it));
     }
 
-    private byte[] response(DnsQuery query) {
+    private byte[] buildResponse(DnsQuery query) {
         if (query.status() != ResponseCode.NOERROR) {
-            return query.response(query.status(), List.of());
+            return query.encodeResponse(query.status(), List.of());
         }
         if (!faults.endQuery()) {
-            return query.response(ResponseCode.SERVFAIL, List.of());
+            return query.encodeResponse(ResponseCode.SERVFAIL, List.of());
         }
-        var alias = names.alias(query.name());
+        var alias = names.findAlias(query.name());
         if (alias.isPresent()) {
-            return query.response(
+            return query.encodeResponse(
                     ResponseCode.NOERROR,
-                    query.asksFor(DnsQuery.A) ? addresses(alias.get()) : List.of());
+                    query.asksForType(DnsQuery.TYPE_A) ? aRecordsForAlias(alias.get()) : List.of());
         }
-        var record = address(query.name()).or(() -> pointer(query.name()));
+        var record = aRecordFor(query.name()).or(() -> ptrRecordFor(query.name()));
         boolean exists = record.isPresent() || query.name().isEmpty();
         if (!exists && !query.name().toLowerCase(Locale.ROOT).endsWith(".arpa")) {
             onUnresolved.accept(query.name());
         }
-        return query.response(
+        return query.encodeResponse(
                 exists ? ResponseCode.NOERROR : ResponseCode.NXDOMAIN,
-                record.filter(it -> query.asksFor(it.type())).stream().toList());
+                record.filter(it -> query.asksForType(it.type())).stream().toList());
     }
 
-    private Optional<Answer> address(String name) {
-        int address = names.lookup(name);
+    private Optional<Answer> aRecordFor(String name) {
+        int address = names.lookupAddress(name);
         return address == Sockets.UNKNOWN_HOST
                 ? Optional.empty()
-                : Optional.of(answer(address, TTL_SECONDS));
+                : Optional.of(aRecord(address, TTL_SECONDS));
     }
 
-    private List<Answer> addresses(AliasRecords records) {
+    private List<Answer> aRecordsForAlias(AliasRecords records) {
         int ttl = records.alias().role().isPresent() ? ROLE_TTL_SECONDS : TTL_SECONDS;
-        return records.answer().stream()
+        return records.nextRoundRobinAnswer().stream()
                 .limit(DnsQuery.MAX_ADDRESSES)
-                .map(host -> answer(names.address(host), ttl))
+                .map(host -> aRecord(names.addressOf(host), ttl))
                 .toList();
     }
 
-    private static Answer answer(int address, int ttlSeconds) {
+    private static Answer aRecord(int address, int ttlSeconds) {
         return new Answer(
-                DnsQuery.A, ttlSeconds, ByteBuffer.allocate(Integer.BYTES).putInt(address).array());
+                DnsQuery.TYPE_A,
+                ttlSeconds,
+                ByteBuffer.allocate(Integer.BYTES).putInt(address).array());
     }
 
-    private Optional<Answer> pointer(String name) {
+    private Optional<Answer> ptrRecordFor(String name) {
         var reverse = REVERSE_LOOKUP_NAME.matcher(name);
         if (!reverse.matches()) {
             return Optional.empty();
@@ -117,8 +119,8 @@ final class NameServer {
             }
             address = address << Byte.SIZE | octet;
         }
-        return Optional.ofNullable(names.name(address))
-                .flatMap(DnsQuery::encode)
-                .map(it -> new Answer(DnsQuery.PTR, TTL_SECONDS, it));
+        return Optional.ofNullable(names.reverseLookup(address))
+                .flatMap(DnsQuery::encodeName)
+                .map(it -> new Answer(DnsQuery.TYPE_PTR, TTL_SECONDS, it));
     }
 }

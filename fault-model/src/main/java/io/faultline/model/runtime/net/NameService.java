@@ -27,18 +27,18 @@ public final class NameService {
 
     private static final String LOCALHOST = "localhost";
     private static final int FIRST_ADDRESS = 10 << 24 | 1;
-    private static final int FIRST_REASSIGNED = FIRST_ADDRESS | 1 << 16;
+    private static final int FIRST_REASSIGNED_ADDRESS = FIRST_ADDRESS | 1 << 16;
 
     private final List<Node> nodes;
     private final Network network;
     private final Map<String, Node> nodesByName = new HashMap<>(); // looked up, never iterated
     private final Map<Integer, NetworkStack> stacks = new HashMap<>(); // by node index
 
-    /// The nodes that got the addresses from [#FIRST_REASSIGNED] on.
-    private final List<Node> reassigned = new ArrayList<>();
+    /// The nodes that got the addresses from [#FIRST_REASSIGNED_ADDRESS] on.
+    private final List<Node> reassignedNodes = new ArrayList<>();
 
     private final AddressLog addressLog = new AddressLog(this);
-    private final Map<List<NodeId>, AttemptSeries> attempts = new LinkedHashMap<>();
+    private final Map<List<NodeId>, AttemptSeries> attemptSeries = new LinkedHashMap<>();
     private final Map<String, AliasRecords> aliases = new LinkedHashMap<>();
     private List<Bytes> observedSizes = List.of();
     private boolean observesConnections;
@@ -61,13 +61,13 @@ public final class NameService {
     /// Returns the network stack of a node.
     public NetworkStack stack(Node node) {
         return stacks.computeIfAbsent(
-                node.index(), _ -> new NetworkStack(node, network, this, address(node)));
+                node.index(), _ -> new NetworkStack(node, network, this, addressOf(node)));
     }
 
     /// Adds an alias, before the run starts.
     ///
     /// @param hasRole whether a node has a role now
-    public void add(Alias alias, List<Node> hosts, BiPredicate<Node, String> hasRole) {
+    public void addAlias(Alias alias, List<Node> hosts, BiPredicate<Node, String> hasRole) {
         var records = new AliasRecords(alias, hosts, hasRole);
         aliases.put(alias.name(), records);
         if (alias.role().isPresent()) {
@@ -80,51 +80,52 @@ public final class NameService {
     }
 
     /// The records of an alias, which may be written with a final dot.
-    Optional<AliasRecords> alias(String name) {
+    Optional<AliasRecords> findAlias(String name) {
         var relative = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
         return Optional.ofNullable(aliases.get(relative.toLowerCase(Locale.ROOT)));
     }
 
     /// The addresses of an alias for one query; empty if the name is no alias.
     int[] lookupAlias(String name) {
-        return alias(name).map(AliasRecords::answer).orElse(List.of()).stream()
-                .mapToInt(this::address)
+        return findAlias(name).map(AliasRecords::nextRoundRobinAnswer).orElse(List.of()).stream()
+                .mapToInt(this::addressOf)
                 .toArray();
     }
 
     /// The address for one connection to a forwarded port.
     Address resolve(ForwardedPort port) {
-        int[] aliased = lookupAlias(port.target());
+        int[] aliased = lookupAlias(port.targetHost());
         return new Address(
-                aliased.length > 0 ? aliased[0] : lookup(port.target()), port.targetPort());
+                aliased.length > 0 ? aliased[0] : lookupAddress(port.targetHost()),
+                port.targetPort());
     }
 
     /// Gives a node that has just booted a new address. No node gets its old one.
-    public void reassign(Node node) {
-        reassigned.add(node);
-        stack(node).setAddress(address(node));
-        Kronos.observe(new AddressChanged(node.id(), Address.format(address(node))));
+    public void assignNewAddress(Node node) {
+        reassignedNodes.add(node);
+        stack(node).setAddress(addressOf(node));
+        Kronos.observe(new AddressChanged(node.id(), Address.format(addressOf(node))));
     }
 
-    int address(Node node) {
-        int latest = reassigned.lastIndexOf(node);
-        return latest < 0 ? FIRST_ADDRESS + node.index() : FIRST_REASSIGNED + latest;
+    int addressOf(Node node) {
+        int latest = reassignedNodes.lastIndexOf(node);
+        return latest < 0 ? FIRST_ADDRESS + node.index() : FIRST_REASSIGNED_ADDRESS + latest;
     }
 
     /// The node that has or had an address.
     Optional<Node> nodeWithAddress(int address) {
-        boolean isInitial = address < FIRST_REASSIGNED;
-        var holders = isInitial ? nodes : reassigned;
-        int index = address - (isInitial ? FIRST_ADDRESS : FIRST_REASSIGNED);
+        boolean isInitial = address < FIRST_REASSIGNED_ADDRESS;
+        var holders = isInitial ? nodes : reassignedNodes;
+        int index = address - (isInitial ? FIRST_ADDRESS : FIRST_REASSIGNED_ADDRESS);
         return index < 0 || index >= holders.size()
                 ? Optional.empty()
                 : Optional.of(holders.get(index));
     }
 
     /// Whether a node has given up an address.
-    boolean isVacant(int address) {
-        return !reassigned.isEmpty()
-                && nodeWithAddress(address).filter(node -> address(node) != address).isPresent();
+    boolean isAbandonedAddress(int address) {
+        return !reassignedNodes.isEmpty()
+                && nodeWithAddress(address).filter(node -> addressOf(node) != address).isPresent();
     }
 
     /// Requests a trace event whenever a program has received one of these amounts of data without
@@ -153,18 +154,18 @@ public final class NameService {
     }
 
     /// The names and addresses that hosts have tried and never reached.
-    public List<UnreachedAddress> unreached() {
-        return addressLog.unreached(nodes);
+    public List<UnreachedAddress> unreachedAddresses() {
+        return addressLog.unreachedAddresses(nodes);
     }
 
-    AttemptSeries attempts(NodeId from, NodeId to) {
-        return attempts.computeIfAbsent(
+    AttemptSeries attemptSeries(NodeId from, NodeId to) {
+        return attemptSeries.computeIfAbsent(
                 List.of(from, to), _ -> new AttemptSeries(from.name(), to.name()));
     }
 
     /// The attempts of each host that has connected to another, in order of the first connection.
-    public List<AttemptSeries> attempts() {
-        return List.copyOf(attempts.values());
+    public List<AttemptSeries> attemptSeries() {
+        return List.copyOf(attemptSeries.values());
     }
 
     /// The stacks of all nodes, in order.
@@ -174,21 +175,23 @@ public final class NameService {
 
     /// The stack that has an address; null if there is none.
     NetworkStack stackAt(int address) {
-        return isVacant(address) ? null : nodeWithAddress(address).map(this::stack).orElse(null);
+        return isAbandonedAddress(address)
+                ? null
+                : nodeWithAddress(address).map(this::stack).orElse(null);
     }
 
     /// The address of a host, or [io.faultline.linux.Sockets#UNKNOWN_HOST]. Case is ignored (RFC
     /// 4343).
-    int lookup(String name) {
+    int lookupAddress(String name) {
         if (name.equalsIgnoreCase(LOCALHOST)) {
             return Address.LOOPBACK;
         }
         var node = nodesByName.getOrDefault(name, nodesByName.get(name.toLowerCase(Locale.ROOT)));
-        return node == null ? NetworkStack.UNKNOWN_HOST : address(node);
+        return node == null ? NetworkStack.UNKNOWN_HOST : addressOf(node);
     }
 
     /// The name of an address; null if it has none.
-    String name(int address) {
+    String reverseLookup(int address) {
         if (Address.isLoopback(address)) {
             return LOCALHOST;
         }

@@ -74,12 +74,12 @@ public class NetworkStack implements Endpoint, Sockets {
     private final SortedMap<Integer, List<AcceptQueue>> listeners = new TreeMap<>();
     private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // never iterated
     private final Map<Integer, ForwardedPort> forwardedPorts = new HashMap<>(); // never iterated
-    private final PacketSummary arrivals;
+    private final PacketSummary receivedPacketSummary;
     private final Flows flows = new Flows(this);
     private final DnsClient dns = new DnsClient();
     private final NameServer nameServer;
     private int address;
-    private Optional<Consumer<ServedRequest>> requests = Optional.empty();
+    private Optional<Consumer<ServedRequest>> requestListener = Optional.empty();
 
     /// The kernel as a network host: it stays up when the node's processes are killed.
     private static final class OperatingSystem extends ColocatedEndpoint {
@@ -107,7 +107,7 @@ public class NetworkStack implements Endpoint, Sockets {
         this.nameServer =
                 new NameServer(names, dns, name -> names.addressLog().recordUnresolved(node, name));
         this.address = address;
-        this.arrivals = new PacketSummary(node.id());
+        this.receivedPacketSummary = new PacketSummary(node.id());
         var chance = Kronos.random("ports/" + node);
         this.tcpPorts = new PortTable(chance.nextInt(Short.MAX_VALUE));
         this.udpPorts = new PortTable(chance.nextInt(Short.MAX_VALUE));
@@ -128,7 +128,7 @@ public class NetworkStack implements Endpoint, Sockets {
     @Override
     @NonEvent
     public int lookup(String name) {
-        return names.lookup(name);
+        return names.lookupAddress(name);
     }
 
     @Override
@@ -146,7 +146,7 @@ public class NetworkStack implements Endpoint, Sockets {
     @Override
     @NonEvent
     public String name(int address) {
-        return names.name(address);
+        return names.reverseLookup(address);
     }
 
     @Override
@@ -188,7 +188,7 @@ public class NetworkStack implements Endpoint, Sockets {
     /// Reports each request that a program reads from a connection that it accepts from now on.
     @NonEvent
     public void watchRequests(Consumer<ServedRequest> watcher) {
-        requests = Optional.of(watcher);
+        requestListener = Optional.of(watcher);
     }
 
     /// Leads the TCP connections to a port of the loopback interface to another host.
@@ -198,28 +198,28 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Whether an address is, or as a wildcard includes, a forwarded port.
-    boolean isForwarded(Address local) {
+    boolean isForwardedPort(Address local) {
         return (local.host() == Address.ANY || Address.isLoopback(local.host()))
                 && forwardedPorts.containsKey(local.port());
     }
 
     /// Where a new connection to an address goes.
-    Address destination(Address wanted) {
-        return isForwarded(wanted) ? names.resolve(forwardedPorts.get(wanted.port())) : wanted;
+    Address resolveDestination(Address wanted) {
+        return isForwardedPort(wanted) ? names.resolve(forwardedPorts.get(wanted.port())) : wanted;
     }
 
     /// False from the moment at which a fault crashes or kills the node.
-    boolean runsPrograms() {
+    boolean canRunPrograms() {
         return node.isUp();
     }
 
     Optional<RequestReader> requestReader() {
-        return requests.map(RequestReader::of);
+        return requestListener.map(RequestReader::of);
     }
 
     /// Where the attempts on a connection are recorded; empty if it does not lead to another host.
-    Optional<AttemptSeries> attempts(Flow flow) {
-        return peer(flow).map(peer -> names.attempts(node.id(), peer));
+    Optional<AttemptSeries> attemptSeriesFor(Flow flow) {
+        return remoteNodeOf(flow).map(peer -> names.attemptSeries(node.id(), peer));
     }
 
     /// The TCP ports on which programs are listening, in ascending order.
@@ -266,8 +266,8 @@ public class NetworkStack implements Endpoint, Sockets {
     // Services for sockets.
 
     /// Whether a host has given up an address, so that ARP finds no owner for it.
-    boolean isVacant(int host) {
-        return names.isVacant(host);
+    boolean isAbandonedAddress(int host) {
+        return names.isAbandonedAddress(host);
     }
 
     /// Whether an address is local to this host.
@@ -276,7 +276,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// The source address for packets to a destination.
-    int sourceFor(int to) {
+    int sourceAddressFor(int to) {
         return Address.isLoopback(to) ? Address.LOOPBACK : address;
     }
 
@@ -293,7 +293,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Whether the system may choose a port for a new connection.
-    boolean mayConnect(int port, Address remote) {
+    boolean isPortUsableForConnection(int port, Address remote) {
         return tcpPorts.hasOnlyConnections(port) && !isConnected(port, remote);
     }
 
@@ -306,7 +306,7 @@ public class NetworkStack implements Endpoint, Sockets {
         tcpPorts.bind(connection.localAddress().port(), connection);
     }
 
-    void forget(TcpConnection connection) {
+    void removeConnection(TcpConnection connection) {
         if (connections.remove(connectionKey(connection), connection)) {
             tcpPorts.release(connection.localAddress().port(), connection);
         }
@@ -373,11 +373,11 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Records a connection failure in the trace.
-    void observe(TcpConnection connection, int error) {
+    void recordConnectionFailure(TcpConnection connection, int error) {
         if (error == Errno.ECONNREFUSED && connection.remote().port() == ECHO_PORT) {
             return; // For isReachable, this is success.
         }
-        peer(connection.flow())
+        remoteNodeOf(connection.flow())
                 .ifPresent(peer ->
                         Kronos.observe(
                                 new ConnectionFailed(
@@ -392,9 +392,9 @@ public class NetworkStack implements Endpoint, Sockets {
                                         })));
     }
 
-    void observeOpened(Flow flow) {
+    void recordConnectionOpened(Flow flow) {
         if (names.observesConnections()) {
-            peer(flow)
+            remoteNodeOf(flow)
                     .ifPresent(it ->
                             Kronos.observe(new ConnectionOpened(node.id(), it, serverPort(flow))));
         }
@@ -404,7 +404,7 @@ public class NetworkStack implements Endpoint, Sockets {
     void observeReceivedWithoutReply(TcpConnection connection, long before, long now) {
         for (var size : names.observedSizes()) {
             if (before < size.count() && size.count() <= now) {
-                peer(connection.flow())
+                remoteNodeOf(connection.flow())
                         .ifPresent(peer ->
                                 Kronos.observe(
                                         new BytesReceived(
@@ -417,7 +417,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// The remote node of a connection; empty if it is this node or unknown.
-    Optional<NodeId> peer(Flow flow) {
+    Optional<NodeId> remoteNodeOf(Flow flow) {
         return names.nodeWithAddress(flow.remote().host())
                 .filter(peer -> peer != node)
                 .map(Node::id);
@@ -487,11 +487,14 @@ public class NetworkStack implements Endpoint, Sockets {
 
     @Override
     public void receive(Envelope envelope) {
-        if (envelope.message() instanceof SocketMessage message && isVacant(message.to())) {
+        if (envelope.message() instanceof SocketMessage message
+                && isAbandonedAddress(message.to())) {
             return; // The address has changed while the packet was in transit.
         }
         if (network.arrives(envelope)) {
-            if (envelope.from() != host && network.observesMessages() && arrivals.add(envelope)) {
+            if (envelope.from() != host
+                    && network.observesMessages()
+                    && receivedPacketSummary.countPacket(envelope)) {
                 Kronos.after(
                         SECOND - Kronos.currentTime() % SECOND,
                         Turn.SAMPLING.ofNobody(),
@@ -509,7 +512,7 @@ public class NetworkStack implements Endpoint, Sockets {
     /// Records the packet summary at the end of a second.
     @Event
     void observeArrivals() {
-        arrivals.observe();
+        receivedPacketSummary.writeToTrace();
     }
 
     private void deliver(Segment segment) {
@@ -524,15 +527,15 @@ public class NetworkStack implements Endpoint, Sockets {
             connection.receive(segment);
             return;
         }
-        var listener = listener(segment);
+        var listener = findListener(segment);
         if (listener == null || segment.flag() != Flag.SYN || segment.acknowledges()) {
-            refuse(segment);
+            replyWithReset(segment);
         } else if (!listener.isFull()) {
             accept(segment, listener);
         }
     }
 
-    private AcceptQueue listener(Segment segment) {
+    private AcceptQueue findListener(Segment segment) {
         AcceptQueue found = null;
         var candidates = listeners.getOrDefault(segment.toPort(), List.of());
         for (var listener : candidates) {
@@ -559,11 +562,11 @@ public class NetworkStack implements Endpoint, Sockets {
                         new SocketOptionValues(listener.options()));
         add(connection);
         names.addressLog().reached(node, connection.localAddress(), true);
-        connection.accept(syn, listener);
+        connection.acceptSyn(syn, listener);
     }
 
     /// Responds with a reset to a segment that belongs to no connection.
-    void refuse(Segment segment) {
+    void replyWithReset(Segment segment) {
         if (segment.flag() != Flag.RST) {
             send(
                     new Segment(
@@ -572,7 +575,7 @@ public class NetworkStack implements Endpoint, Sockets {
                             segment.from(),
                             segment.fromPort(),
                             Math.max(0, segment.acknowledged()),
-                            segment.end(),
+                            segment.endSequence(),
                             NO_SACK_BLOCKS,
                             0,
                             Flag.RST,

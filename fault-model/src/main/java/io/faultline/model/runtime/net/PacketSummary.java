@@ -16,16 +16,16 @@ import java.util.TreeMap;
 final class PacketSummary {
 
     private final NodeId node;
-    private final SortedMap<Way, Sum> sums = new TreeMap<>(Way.ORDER);
+    private final SortedMap<Way, Sum> totalsByKindAndSender = new TreeMap<>(Way.ORDER);
 
-    private record Way(MessageKind kind, int index, NodeId from) {
+    private record Way(MessageKind kind, int senderIndex, NodeId from) {
         private static final Comparator<Way> ORDER =
-                Comparator.comparing(Way::kind).thenComparingInt(Way::index);
+                Comparator.comparing(Way::kind).thenComparingInt(Way::senderIndex);
     }
 
     private static final class Sum {
-        private int count;
-        private long nanos;
+        private int packetCount;
+        private long totalLatencyNanos;
     }
 
     PacketSummary(NodeId node) {
@@ -33,25 +33,25 @@ final class PacketSummary {
     }
 
     /// Counts a packet, and returns whether it is the first since the last summary.
-    boolean add(Envelope envelope) {
-        boolean isFirst = sums.isEmpty();
+    boolean countPacket(Envelope envelope) {
+        boolean isFirst = totalsByKindAndSender.isEmpty();
         var from = envelope.from();
         var way = new Way(envelope.message().kind(), from.index(), from.id());
-        var sum = sums.computeIfAbsent(way, _ -> new Sum());
-        sum.count++;
-        sum.nanos += Kronos.currentTime() - envelope.sentAt();
+        var sum = totalsByKindAndSender.computeIfAbsent(way, _ -> new Sum());
+        sum.packetCount++;
+        sum.totalLatencyNanos += Kronos.currentTime() - envelope.sentAt();
         return isFirst;
     }
 
-    void observe() {
-        sums.forEach((way, sum) ->
+    void writeToTrace() {
+        totalsByKindAndSender.forEach((way, sum) ->
                 Kronos.observe(
                         new MessagesArrived(
                                 way.kind(),
                                 way.from(),
                                 node,
-                                sum.count,
-                                Duration.ofNanos(sum.nanos / sum.count))));
-        sums.clear();
+                                sum.packetCount,
+                                Duration.ofNanos(sum.totalLatencyNanos / sum.packetCount))));
+        totalsByKindAndSender.clear();
     }
 }

@@ -14,15 +14,16 @@ import java.util.function.IntPredicate;
 final class PortTable {
 
     /// The result when no port is free.
-    static final int NONE = 0;
+    static final int NO_FREE_PORT = 0;
 
     /// The ephemeral port range: Linux's `ip_local_port_range`.
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     private static final int EPHEMERAL_PORT_COUNT = 28_232;
 
-    private final Map<Integer, List<Holder>> holders = new HashMap<>(); // looked up, never iterated
-    private int next;
+    private final Map<Integer, List<Holder>> holdersByPort =
+            new HashMap<>(); // looked up, never iterated
+    private int nextEphemeralOffset;
 
     /// A socket, listener or connection that occupies a port.
     interface Holder {
@@ -56,14 +57,15 @@ final class PortTable {
 
     /// @param start the offset of the first ephemeral port to allocate
     PortTable(int start) {
-        this.next = Math.floorMod(start, EPHEMERAL_PORT_COUNT);
+        this.nextEphemeralOffset = Math.floorMod(start, EPHEMERAL_PORT_COUNT);
     }
 
     /// Whether a holder may bind a port.
-    boolean isFree(int port, Holder wantedBy) {
-        for (var holder : holders.getOrDefault(port, List.of())) {
+    boolean mayBind(int port, Holder wantedBy) {
+        for (var holder : holdersByPort.getOrDefault(port, List.of())) {
             if (holder != wantedBy
-                    && overlap(holder.localAddress().host(), wantedBy.localAddress().host())
+                    && addressesOverlap(
+                            holder.localAddress().host(), wantedBy.localAddress().host())
                     && !(holder.reusesAddress()
                             && wantedBy.reusesAddress()
                             && !holder.isListening())
@@ -89,17 +91,17 @@ final class PortTable {
         return group.get(Math.floorMod(host + port, group.size()));
     }
 
-    private static boolean overlap(int one, int other) {
+    private static boolean addressesOverlap(int one, int other) {
         return one == other || one == Address.ANY || other == Address.ANY;
     }
 
     boolean isUnused(int port) {
-        return !holders.containsKey(port);
+        return !holdersByPort.containsKey(port);
     }
 
     /// Whether a port is unused, or used only by connections.
     boolean hasOnlyConnections(int port) {
-        return holders.getOrDefault(port, List.of()).stream().noneMatch(Holder::reservesPort);
+        return holdersByPort.getOrDefault(port, List.of()).stream().noneMatch(Holder::reservesPort);
     }
 
     /// Allocates the next ephemeral port.
@@ -107,27 +109,27 @@ final class PortTable {
     /// @param suits whether a port is acceptable
     int allocateEphemeral(IntPredicate suits) {
         for (int tried = 0; tried < EPHEMERAL_PORT_COUNT; tried++) {
-            int port = FIRST_EPHEMERAL_PORT + next;
-            next = (next + 1) % EPHEMERAL_PORT_COUNT;
+            int port = FIRST_EPHEMERAL_PORT + nextEphemeralOffset;
+            nextEphemeralOffset = (nextEphemeralOffset + 1) % EPHEMERAL_PORT_COUNT;
             if (suits.test(port)) {
                 return port;
             }
         }
-        return NONE;
+        return NO_FREE_PORT;
     }
 
     void bind(int port, Holder by) {
-        holders.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(by);
+        holdersByPort.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(by);
     }
 
     void release(int port, Holder by) {
-        var those = holders.get(port);
+        var those = holdersByPort.get(port);
         if (those != null && those.remove(by) && those.isEmpty()) {
-            holders.remove(port);
+            holdersByPort.remove(port);
         }
     }
 
     void clear() {
-        holders.clear();
+        holdersByPort.clear();
     }
 }

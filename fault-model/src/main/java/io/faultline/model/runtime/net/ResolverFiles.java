@@ -30,7 +30,7 @@ public final class ResolverFiles {
     /// [NameServer].
     ///
     /// @param root the real directory with the program's files
-    public static Map<String, String> generate(NetworkStack stack, Path root) {
+    public static Map<String, String> generateContents(NetworkStack stack, Path root) {
         boolean reachesServer =
                 read(root, RESOLV_CONF).map(it -> NAME_SERVER_LINE.matcher(it).find()).orElse(true);
         var hosts = new StringBuilder("127.0.0.1 localhost\n");
@@ -39,9 +39,9 @@ public final class ResolverFiles {
         }
         if (!reachesServer) {
             for (var records : stack.names().aliases()) {
-                for (var host : records.published()) {
+                for (var host : records.publishedHosts()) {
                     hosts.append(
-                            Address.format(stack.names().address(host))
+                            Address.format(stack.names().addressOf(host))
                                     + " "
                                     + records.alias().name()
                                     + "\n");
@@ -53,7 +53,7 @@ public final class ResolverFiles {
     }
 
     /// The text of the program's own `/etc/hosts`; empty if it has none.
-    public static String ownHosts(Path root) {
+    public static String readProgramHostsFile(Path root) {
         return read(root, HOSTS).orElse("");
     }
 

@@ -12,7 +12,7 @@ final class RetransmissionTimeout {
 
     private long smoothedRtt = UNKNOWN;
     private long rttVariation;
-    private int losses;
+    private int consecutiveTimeouts;
 
     /// Adds a round-trip sample from a segment that was not retransmitted.
     void addSample(long roundTrip) {
@@ -27,20 +27,20 @@ final class RetransmissionTimeout {
 
     /// Doubles the timeout after it has expired.
     void backOff() {
-        losses++;
+        consecutiveTimeouts++;
     }
 
     /// Resets the backoff.
     void resetBackoff() {
-        losses = 0;
+        consecutiveTimeouts = 0;
     }
 
-    int backoffs() {
-        return losses;
+    int backoffCount() {
+        return consecutiveTimeouts;
     }
 
     /// The smoothed round-trip time; 0 before the first sample.
-    long roundTrip() {
+    long smoothedRoundTripNanos() {
         return Math.max(0, smoothedRtt);
     }
 
@@ -49,6 +49,8 @@ final class RetransmissionTimeout {
                 smoothedRtt == UNKNOWN
                         ? INITIAL_NANOS
                         : smoothedRtt + Math.max(MIN_NANOS, 4 * rttVariation);
-        return base >= MAX_NANOS >> Math.min(losses, 40) ? MAX_NANOS : base << losses;
+        return base >= MAX_NANOS >> Math.min(consecutiveTimeouts, 40)
+                ? MAX_NANOS
+                : base << consecutiveTimeouts;
     }
 }

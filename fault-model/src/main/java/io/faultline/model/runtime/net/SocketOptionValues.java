@@ -46,7 +46,7 @@ final class SocketOptionValues {
     ///
     /// @return [Errno#ENOPROTOOPT], negated, for an unknown option
     int get(int level, int number) {
-        return switch (SocketOption.TABLE.find(SocketOption.key(level, number)).orElse(null)) {
+        return switch (SocketOption.TABLE.find(SocketOption.tableKey(level, number)).orElse(null)) {
             case null -> -Errno.ENOPROTOOPT;
             case SocketOption it when it == SocketOption.SO_SNDBUF && !isEnabled(it) ->
                     (int) MIN_AUTO_SEND_BUFFER / 2;
@@ -60,7 +60,7 @@ final class SocketOptionValues {
     ///
     /// @return 0, the same error as [#get] for an unknown option, or [Errno#EINVAL], negated
     int set(int level, int number, int value) {
-        var option = SocketOption.TABLE.find(SocketOption.key(level, number)).orElse(null);
+        var option = SocketOption.TABLE.find(SocketOption.tableKey(level, number)).orElse(null);
         if (option == null) {
             return -Errno.ENOPROTOOPT;
         }

@@ -39,7 +39,7 @@ final class TcpConnection implements PortTable.Holder {
     private static final int QUICK_ACK_SEGMENTS = 16;
 
     /// The least time between two responses to invalid segments: `tcp_invalid_ratelimit`.
-    private static final long INVALID_RATE_LIMIT = 500_000_000;
+    private static final long INVALID_SEGMENT_RESPONSE_INTERVAL = 500_000_000;
 
     private static final long SECOND = 1_000_000_000;
     private static final long MILLISECOND = 1_000_000;
@@ -68,20 +68,20 @@ final class TcpConnection implements PortTable.Holder {
     private State state;
 
     /// Present at the end that has opened a connection to another host.
-    private Optional<AttemptTimer> attempts = Optional.empty();
+    private Optional<AttemptTimer> attemptTimer = Optional.empty();
 
     private boolean isOrphan;
     private boolean isActiveCloser;
-    private int error;
+    private int pendingError;
 
     private long timerAt = NEVER;
-    private long acknowledgeAt = NEVER;
-    private long forgetAt = NEVER;
+    private long delayedAckDeadline = NEVER;
+    private long finTimeoutDeadline = NEVER;
     private long nextChallengeAckAt;
-    private long lastHeard;
-    private long lastSent;
-    private long lastProbe;
-    private int probes;
+    private long lastReceivedAt;
+    private long lastSentAt;
+    private long lastProbeAt;
+    private int unansweredProbes;
     private int receivedSegments;
     private long lastDataAt;
     private long unacknowledgedBytes;
@@ -97,7 +97,7 @@ final class TcpConnection implements PortTable.Holder {
         this.maxSegmentSize = stack.maxSegmentSize(remote);
         this.sender = new TcpSender(this, Kronos.currentTime(), maxSegmentSize);
         this.receiver = new TcpReceiver(options);
-        this.lastHeard = Kronos.currentTime();
+        this.lastReceivedAt = Kronos.currentTime();
     }
 
     @Override
@@ -115,7 +115,7 @@ final class TcpConnection implements PortTable.Holder {
 
     /// When it last sent or received a segment.
     long lastPacketTime() {
-        return Math.max(lastSent, lastHeard);
+        return Math.max(lastSentAt, lastReceivedAt);
     }
 
     @Override
@@ -130,17 +130,17 @@ final class TcpConnection implements PortTable.Holder {
 
     void connect() {
         state = State.CONNECTING;
-        attempts = stack.attempts(flow()).map(AttemptTimer::new);
-        sender.open();
+        attemptTimer = stack.attemptSeriesFor(flow()).map(AttemptTimer::new);
+        sender.sendSyn();
     }
 
     /// Responds to a SYN that arrived for a listener.
-    void accept(Segment syn, AcceptQueue listener) {
+    void acceptSyn(Segment syn, AcceptQueue listener) {
         this.listener = listener;
         state = State.ACCEPTING;
-        receiver.begin(syn.end());
+        receiver.setInitialSequence(syn.endSequence());
         sender.onAck(sender.nextSequence(), syn.beyond(), syn.window());
-        sender.open();
+        sender.sendSyn();
     }
 
     boolean isOpen() {
@@ -148,7 +148,7 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     /// Whether it is open, and the program has not closed its socket.
-    boolean isInUse() {
+    boolean isOpenAndNotOrphaned() {
         return isOpen() && !isOrphan;
     }
 
@@ -213,14 +213,14 @@ final class TcpConnection implements PortTable.Holder {
         return sender.isFinAcknowledged() ? TcpInfo.State.FIN_WAIT2 : TcpInfo.State.FIN_WAIT1;
     }
 
-    int error() {
-        return error;
+    int pendingError() {
+        return pendingError;
     }
 
     /// Returns and clears the pending error.
     int takeError() {
-        int taken = error;
-        error = 0;
+        int taken = pendingError;
+        pendingError = 0;
         return taken;
     }
 
@@ -229,10 +229,10 @@ final class TcpConnection implements PortTable.Holder {
         int read = receiver.read(to, offset, length);
         if (state == State.OPEN
                 && (receiver.isWindowUpdateDue()
-                        || acknowledgeAt != NEVER
+                        || delayedAckDeadline != NEVER
                                 && !isPingPongMode
                                 && receiver.available() == 0)) {
-            acknowledge();
+            sendAck();
         }
         return read;
     }
@@ -247,10 +247,10 @@ final class TcpConnection implements PortTable.Holder {
             isPingPongMode = true;
         }
         bytesSinceLastWrite = 0;
-        attempts.ifPresent(AttemptTimer::onWrite);
+        attemptTimer.ifPresent(AttemptTimer::onWrite);
         var bytes = new byte[count];
         System.arraycopy(from, offset, bytes, 0, count);
-        sender.add(bytes);
+        sender.enqueue(bytes);
         return count;
     }
 
@@ -259,12 +259,12 @@ final class TcpConnection implements PortTable.Holder {
         if (sender.bufferedBytes() >= sendBufferSize()) {
             return 0;
         }
-        sender.addUrgent(value);
+        sender.enqueueUrgent(value);
         return 1;
     }
 
     /// Whether the peer has acknowledged all data and the FIN, or never will.
-    boolean isFlushed() {
+    boolean isDoneSending() {
         return isClosed() || sender.isFinAcknowledged();
     }
 
@@ -276,8 +276,8 @@ final class TcpConnection implements PortTable.Holder {
     /// Sets `TCP_QUICKACK`. As on Linux, the next exchange of data may reset it.
     void setQuickAck(boolean atOnce) {
         isPingPongMode = !atOnce;
-        if (atOnce && state == State.OPEN && acknowledgeAt != NEVER) {
-            acknowledge();
+        if (atOnce && state == State.OPEN && delayedAckDeadline != NEVER) {
+            sendAck();
         }
     }
 
@@ -300,7 +300,8 @@ final class TcpConnection implements PortTable.Holder {
     void close(boolean atOnce) {
         onChange = () -> {};
         isOrphan = true;
-        attempts.ifPresent(stack.runsPrograms() ? AttemptTimer::onClose : AttemptTimer::onFailure);
+        attemptTimer.ifPresent(
+                stack.canRunPrograms() ? AttemptTimer::onClose : AttemptTimer::onFailure);
         if (isClosed()) {
             return;
         }
@@ -332,10 +333,10 @@ final class TcpConnection implements PortTable.Holder {
         if (state == State.OVER) {
             return;
         }
-        lastHeard = Kronos.currentTime();
-        probes = 0;
+        lastReceivedAt = Kronos.currentTime();
+        unansweredProbes = 0;
         if (segment.flag() == Flag.RST) {
-            if (isExpected(segment)) {
+            if (isAcceptableReset(segment)) {
                 receiveReset();
             }
             return;
@@ -351,7 +352,7 @@ final class TcpConnection implements PortTable.Holder {
             sendChallengeAck(); // A peer that has forgotten this connection finds out (RFC 5961).
             return;
         }
-        if (state == State.ACCEPTING && !establish(segment)) {
+        if (state == State.ACCEPTING && !tryCompleteHandshake(segment)) {
             return;
         }
         receiveData(segment);
@@ -369,7 +370,7 @@ final class TcpConnection implements PortTable.Holder {
         closeIfBothEnded();
     }
 
-    private boolean isExpected(Segment reset) {
+    private boolean isAcceptableReset(Segment reset) {
         return state == State.CONNECTING
                 ? reset.acknowledged() == sender.nextSequence()
                 : reset.sequence() >= receiver.nextSequence()
@@ -387,14 +388,14 @@ final class TcpConnection implements PortTable.Holder {
 
     private void receiveInSynSent(Segment segment) {
         if (segment.acknowledges() && segment.acknowledged() != sender.nextSequence()) {
-            stack.refuse(segment); // It is from a connection before this one.
+            stack.replyWithReset(segment); // It is from a connection before this one.
         } else if (segment.flag() == Flag.SYN) {
-            receiver.begin(segment.end());
+            receiver.setInitialSequence(segment.endSequence());
             if (segment.acknowledges()) {
                 state = State.OPEN;
-                attempts.ifPresent(AttemptTimer::onConnect);
+                attemptTimer.ifPresent(AttemptTimer::onConnect);
                 sender.onAck(segment.acknowledged(), segment.beyond(), segment.window());
-                acknowledge();
+                sendAck();
                 onChange.run();
                 stack.flows().onEstablished(this);
             } else { // Both ends have begun at once.
@@ -405,7 +406,7 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     /// Completes the handshake if the segment acknowledges this end's SYN.
-    private boolean establish(Segment segment) {
+    private boolean tryCompleteHandshake(Segment segment) {
         if (segment.acknowledged() != sender.nextSequence()
                 || listener != null && listener.isFull()) {
             return false;
@@ -425,39 +426,41 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     private void receiveData(Segment segment) {
-        if (segment.end() == segment.sequence()) {
+        if (segment.endSequence() == segment.sequence()) {
             if (segment.sequence() < receiver.nextSequence()) {
                 sendChallengeAck(); // A probe, or the late duplicate of an acknowledgement.
             }
             return;
         }
-        if (segment.end() > receiver.nextSequence()
+        if (segment.endSequence() > receiver.nextSequence()
                 && segment.sequence() <= receiver.nextSequence()) {
-            attempts.ifPresent(
+            attemptTimer.ifPresent(
                     segment.bytes().length > 0 ? AttemptTimer::onReceive : AttemptTimer::onFailure);
         }
-        if (isOrphan && segment.bytes().length > 0 && segment.end() > receiver.nextSequence()) {
+        if (isOrphan
+                && segment.bytes().length > 0
+                && segment.endSequence() > receiver.nextSequence()) {
             reset(); // No program will ever read it.
             return;
         }
-        boolean hadGap = receiver.hasGap();
+        boolean hadGap = receiver.hasOutOfOrderSegments();
         long before = receiver.nextSequence();
         boolean isNext = receiver.receive(segment);
         long inRow = bytesSinceLastWrite + receiver.nextSequence() - before;
         stack.observeReceivedWithoutReply(this, bytesSinceLastWrite, inRow);
         bytesSinceLastWrite = inRow;
         receivedSegments++;
-        lastDataAt = lastHeard;
+        lastDataAt = lastReceivedAt;
         unacknowledgedBytes += segment.bytes().length;
         if (!isNext
                 || hadGap
                 || segment.flag() == Flag.FIN
                 || unacknowledgedBytes > maxSegmentSize
                 || !isPingPongMode && receivedSegments <= QUICK_ACK_SEGMENTS) {
-            acknowledge();
-        } else if (acknowledgeAt == NEVER) {
-            acknowledgeAt = Kronos.currentTime() + DELAYED_ACK_TIMEOUT;
-            scheduleTimer(acknowledgeAt);
+            sendAck();
+        } else if (delayedAckDeadline == NEVER) {
+            delayedAckDeadline = Kronos.currentTime() + DELAYED_ACK_TIMEOUT;
+            scheduleTimer(delayedAckDeadline);
         }
         if (isNext) {
             onChange.run();
@@ -473,23 +476,23 @@ final class TcpConnection implements PortTable.Holder {
         if (receiver.hasReceivedFin()) {
             if (isActiveCloser) {
                 state = State.TIME_WAIT;
-                forgetAt = Kronos.currentTime() + FIN_TIMEOUT;
-                scheduleTimer(forgetAt);
+                finTimeoutDeadline = Kronos.currentTime() + FIN_TIMEOUT;
+                scheduleTimer(finTimeoutDeadline);
                 onChange.run();
             } else {
                 markClosed();
             }
-        } else if (isOrphan && forgetAt == NEVER) {
-            forgetAt = Kronos.currentTime() + FIN_TIMEOUT;
-            scheduleTimer(forgetAt);
+        } else if (isOrphan && finTimeoutDeadline == NEVER) {
+            finTimeoutDeadline = Kronos.currentTime() + FIN_TIMEOUT;
+            scheduleTimer(finTimeoutDeadline);
         }
     }
 
     private void fail(int error) {
-        this.error = error;
-        attempts.ifPresent(AttemptTimer::onFailure);
+        this.pendingError = error;
+        attemptTimer.ifPresent(AttemptTimer::onFailure);
         if (!isOrphan) {
-            stack.observe(this, error);
+            stack.recordConnectionFailure(this, error);
         }
         markClosed();
     }
@@ -497,7 +500,7 @@ final class TcpConnection implements PortTable.Holder {
     /// Closes the connection. The program can still read the data that has arrived.
     void markClosed() {
         state = State.OVER;
-        stack.forget(this);
+        stack.removeConnection(this);
         onChange.run();
     }
 
@@ -518,12 +521,12 @@ final class TcpConnection implements PortTable.Holder {
                         flag,
                         bytes,
                         course));
-        lastSent = Kronos.currentTime();
+        lastSentAt = Kronos.currentTime();
         unacknowledgedBytes = 0;
-        acknowledgeAt = NEVER;
+        delayedAckDeadline = NEVER;
     }
 
-    private void acknowledge() {
+    private void sendAck() {
         send(sender.nextSequence(), Flag.NONE, NO_BYTES);
     }
 
@@ -532,13 +535,13 @@ final class TcpConnection implements PortTable.Holder {
     private void sendChallengeAck() {
         long now = Kronos.currentTime();
         if (now >= nextChallengeAckAt) {
-            nextChallengeAckAt = now + INVALID_RATE_LIMIT;
-            acknowledge();
+            nextChallengeAckAt = now + INVALID_SEGMENT_RESPONSE_INTERVAL;
+            sendAck();
         }
     }
 
     /// Sends a keepalive or zero-window probe, which has an already acknowledged sequence number.
-    void probe() {
+    void sendProbe() {
         send(sender.firstUnacknowledged() - 1, Flag.NONE, NO_BYTES);
     }
 
@@ -551,7 +554,7 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     /// Applies changed socket options.
-    void optionsChanged() {
+    void onOptionsChanged() {
         if (state == State.OPEN) {
             scheduleTimer(nextKeepaliveAt());
             sender.transmit();
@@ -568,9 +571,9 @@ final class TcpConnection implements PortTable.Holder {
         }
         return Math.max(
                 Kronos.currentTime(),
-                probes == 0
-                        ? lastHeard + SECOND * options.get(SocketOption.TCP_KEEPIDLE)
-                        : lastProbe + SECOND * options.get(SocketOption.TCP_KEEPINTVL));
+                unansweredProbes == 0
+                        ? lastReceivedAt + SECOND * options.get(SocketOption.TCP_KEEPIDLE)
+                        : lastProbeAt + SECOND * options.get(SocketOption.TCP_KEEPINTVL));
     }
 
     /// Handles the timers that are due.
@@ -579,51 +582,51 @@ final class TcpConnection implements PortTable.Holder {
             return;
         }
         timerAt = NEVER;
-        if (forgetAt <= time) {
+        if (finTimeoutDeadline <= time) {
             markClosed();
             return;
         }
         if (sender.retransmitAt() <= time
                 && !sender.onRetransmissionTimeout(retransmissionLimitNanos())) {
-            timeOut();
+            failWithTimeout();
             return;
         }
-        if (acknowledgeAt <= time) {
+        if (delayedAckDeadline <= time) {
             isPingPongMode = false;
-            acknowledge();
+            sendAck();
         }
         if (nextKeepaliveAt() <= time) {
             // With a user timeout, that replaces the number of probes (`tcp_keepalive_timer`).
-            if (userTimeout() == NEVER
-                    ? probes >= options.get(SocketOption.TCP_KEEPCNT)
-                    : probes > 0 && time - lastHeard >= userTimeout()) {
-                timeOut();
+            if (userTimeoutNanos() == NEVER
+                    ? unansweredProbes >= options.get(SocketOption.TCP_KEEPCNT)
+                    : unansweredProbes > 0 && time - lastReceivedAt >= userTimeoutNanos()) {
+                failWithTimeout();
                 return;
             }
-            probes++;
-            lastProbe = time;
-            probe();
+            unansweredProbes++;
+            lastProbeAt = time;
+            sendProbe();
         }
         scheduleTimer(
                 Math.min(
-                        Math.min(sender.retransmitAt(), acknowledgeAt),
-                        Math.min(forgetAt, nextKeepaliveAt())));
+                        Math.min(sender.retransmitAt(), delayedAckDeadline),
+                        Math.min(finTimeoutDeadline, nextKeepaliveAt())));
     }
 
     /// Linux reports the last routing error instead of the timeout (`sk_err_soft`).
-    private void timeOut() {
-        fail(stack.isVacant(remote.host()) ? EHOSTUNREACH : ETIMEDOUT);
+    private void failWithTimeout() {
+        fail(stack.isAbandonedAddress(remote.host()) ? EHOSTUNREACH : ETIMEDOUT);
     }
 
     /// `TCP_USER_TIMEOUT` in nanoseconds; [Long#MAX_VALUE] if it is not set.
-    long userTimeout() {
+    long userTimeoutNanos() {
         return options.isEnabled(SocketOption.TCP_USER_TIMEOUT) && state != State.ACCEPTING
                 ? MILLISECOND * options.get(SocketOption.TCP_USER_TIMEOUT)
                 : NEVER;
     }
 
     /// The time that the SYN and its `TCP_SYNCNT` retries take: 127 s by default.
-    private long connectTimeout() {
+    private long connectTimeoutNanos() {
         long total = 0;
         long timeout = RetransmissionTimeout.INITIAL_NANOS;
         for (int retries = 0; retries <= options.get(SocketOption.TCP_SYNCNT); retries++) {
@@ -635,11 +638,12 @@ final class TcpConnection implements PortTable.Holder {
 
     private long retransmissionLimitNanos() {
         return switch (state) {
-            case CONNECTING -> stack.isVacant(remote.host()) ? ARP_TIMEOUT : connectTimeout();
+            case CONNECTING ->
+                    stack.isAbandonedAddress(remote.host()) ? ARP_TIMEOUT : connectTimeoutNanos();
             case ACCEPTING -> SYN_ACK_TIMEOUT;
             default ->
-                    userTimeout() != NEVER
-                            ? userTimeout()
+                    userTimeoutNanos() != NEVER
+                            ? userTimeoutNanos()
                             : isOrphan
                                     ? TcpSender.ORPHAN_RETRANSMISSION_LIMIT_NANOS
                                     : TcpSender.RETRANSMISSION_LIMIT_NANOS;

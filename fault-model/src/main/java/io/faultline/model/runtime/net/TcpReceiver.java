@@ -26,13 +26,13 @@ final class TcpReceiver {
     private final SocketOptionValues options;
     private final boolean isAutoTuned;
     private int bufferSize;
-    private int readSinceGrowth;
+    private int bytesReadSinceBufferGrew;
     private long nextSequence = NO_SEQUENCE;
     private long advertisedWindowEnd;
     private long finSequence = NO_SEQUENCE;
 
     /// The number of unread bytes before the latest urgent byte; negative if none is unread.
-    private int urgentMark = -1;
+    private int bytesBeforeUrgentMark = -1;
 
     TcpReceiver(SocketOptionValues options) {
         this.options = options;
@@ -41,7 +41,7 @@ final class TcpReceiver {
     }
 
     /// Sets the first sequence number of the peer's data.
-    void begin(long first) {
+    void setInitialSequence(long first) {
         nextSequence = first;
         advertisedWindowEnd = first;
     }
@@ -53,8 +53,8 @@ final class TcpReceiver {
 
     /// How many bytes the program can read.
     int available() {
-        return urgentMark > 0 && !options.isEnabled(SocketOption.SO_OOBINLINE)
-                ? urgentMark
+        return bytesBeforeUrgentMark > 0 && !options.isEnabled(SocketOption.SO_OOBINLINE)
+                ? bytesBeforeUrgentMark
                 : readableBytes.size();
     }
 
@@ -64,7 +64,7 @@ final class TcpReceiver {
     }
 
     /// Whether any segments have arrived out of order.
-    boolean hasGap() {
+    boolean hasOutOfOrderSegments() {
         return !outOfOrderSegments.isEmpty();
     }
 
@@ -73,13 +73,13 @@ final class TcpReceiver {
         return outOfOrderSegments.isEmpty()
                 ? NO_SACK_BLOCKS
                 : outOfOrderSegments.values().stream()
-                        .flatMapToLong(part -> LongStream.of(part.sequence(), part.end()))
+                        .flatMapToLong(part -> LongStream.of(part.sequence(), part.endSequence()))
                         .toArray();
     }
 
     /// Accepts a segment, and returns whether it advanced the expected sequence number.
     boolean receive(Segment segment) {
-        if (segment.end() <= nextSequence) {
+        if (segment.endSequence() <= nextSequence) {
             return false;
         }
         if (segment.sequence() > nextSequence) {
@@ -89,7 +89,7 @@ final class TcpReceiver {
         append(segment);
         while (!outOfOrderSegments.isEmpty() && outOfOrderSegments.firstKey() <= nextSequence) {
             var waited = outOfOrderSegments.pollFirstEntry().getValue();
-            if (waited.end() > nextSequence) {
+            if (waited.endSequence() > nextSequence) {
                 append(waited);
             }
         }
@@ -98,27 +98,27 @@ final class TcpReceiver {
 
     private void append(Segment segment) {
         Invariants.check(
-                segment.sequence() <= nextSequence && nextSequence < segment.end(),
+                segment.sequence() <= nextSequence && nextSequence < segment.endSequence(),
                 "TCP delivers bytes in order, once and without gaps");
         int known = (int) (nextSequence - segment.sequence());
         var bytes = segment.bytes();
         readableBytes.add(
                 known == 0 ? bytes : java.util.Arrays.copyOfRange(bytes, known, bytes.length));
         if (segment.flag() == Flag.FIN) {
-            finSequence = segment.end() - 1;
+            finSequence = segment.endSequence() - 1;
         }
         if (segment.flag() == Flag.URG) {
-            urgentMark =
+            bytesBeforeUrgentMark =
                     readableBytes.size() - 1; // As on Linux, an earlier one becomes ordinary data.
-            passUrgentMark();
+            skipUrgentByteIfNext();
         }
-        nextSequence = segment.end();
+        nextSequence = segment.endSequence();
     }
 
     /// Discards the urgent byte when it is next, unless the program wants it inline.
-    private void passUrgentMark() {
-        if (urgentMark == 0) {
-            urgentMark = -1;
+    private void skipUrgentByteIfNext() {
+        if (bytesBeforeUrgentMark == 0) {
+            bytesBeforeUrgentMark = -1;
             if (!options.isEnabled(SocketOption.SO_OOBINLINE)) {
                 readableBytes.take(1);
             }
@@ -128,15 +128,19 @@ final class TcpReceiver {
     int read(byte[] to, int offset, int length) {
         int read =
                 readableBytes.read(
-                        to, offset, urgentMark > 0 ? Math.min(length, urgentMark) : length);
-        if (urgentMark > 0) {
-            urgentMark -= read;
-            passUrgentMark();
+                        to,
+                        offset,
+                        bytesBeforeUrgentMark > 0
+                                ? Math.min(length, bytesBeforeUrgentMark)
+                                : length);
+        if (bytesBeforeUrgentMark > 0) {
+            bytesBeforeUrgentMark -= read;
+            skipUrgentByteIfNext();
         }
-        readSinceGrowth += read;
-        if (isAutoTuned && readSinceGrowth >= bufferSize && bufferSize < MAX_BUFFER_SIZE) {
+        bytesReadSinceBufferGrew += read;
+        if (isAutoTuned && bytesReadSinceBufferGrew >= bufferSize && bufferSize < MAX_BUFFER_SIZE) {
             bufferSize = Math.min(2 * bufferSize, MAX_BUFFER_SIZE);
-            readSinceGrowth = 0;
+            bytesReadSinceBufferGrew = 0;
         }
         return read;
     }

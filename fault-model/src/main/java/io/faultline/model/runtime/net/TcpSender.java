@@ -22,17 +22,17 @@ final class TcpSender {
 
     private final TcpConnection connection;
     private final int maxSegmentSize;
-    private final ByteQueue unsent = new ByteQueue();
+    private final ByteQueue unsentBytes = new ByteQueue();
     private final ArrayDeque<Flight> unacknowledgedSegments = new ArrayDeque<>();
-    private final RetransmissionTimeout timeout = new RetransmissionTimeout();
-    private final CongestionWindow congestion;
+    private final RetransmissionTimeout retransmissionTimeout = new RetransmissionTimeout();
+    private final CongestionWindow congestionWindow;
 
     private long firstUnacknowledged;
     private long nextSequence;
-    private long windowEnd;
+    private long peerWindowEnd;
     private long lastSmallSegmentEnd;
     private long urgentEnd = NEVER;
-    private long inFlight;
+    private long bytesInFlight;
     private long transmissionCount;
     private long lastDeliveredTransmission;
     private long minRtt = NEVER;
@@ -40,7 +40,7 @@ final class TcpSender {
     private long silentSince = NEVER;
 
     /// When the peer last acknowledged something new, or the wait for that began.
-    private long stalledSince = NEVER;
+    private long lastProgressAt = NEVER;
 
     private long retransmitAt = NEVER;
     private boolean isFinQueued;
@@ -49,25 +49,25 @@ final class TcpSender {
     /// A segment that is not yet cumulatively acknowledged. Its number is its position among all
     /// transmissions, including retransmissions.
     private static final class Flight {
-        private final long from;
-        private final long to;
+        private final long startSequence;
+        private final long endSequence;
         private final Flag flag;
-        private final byte[] bytes;
+        private final byte[] payload;
         private long sentAt;
         private long transmissionNumber;
         private boolean isRetransmitted;
         private boolean isLost;
         private boolean hasArrived;
 
-        Flight(long from, long to, Flag flag, byte[] bytes) {
-            this.from = from;
-            this.to = to;
+        Flight(long startSequence, long endSequence, Flag flag, byte[] payload) {
+            this.startSequence = startSequence;
+            this.endSequence = endSequence;
             this.flag = flag;
-            this.bytes = bytes;
+            this.payload = payload;
         }
 
         long size() {
-            return to - from;
+            return endSequence - startSequence;
         }
     }
 
@@ -77,10 +77,10 @@ final class TcpSender {
         this.connection = connection;
         this.firstUnacknowledged = first;
         this.nextSequence = first;
-        this.windowEnd = first + 1;
+        this.peerWindowEnd = first + 1;
         this.lastSmallSegmentEnd = first;
         this.maxSegmentSize = maxSegmentSize;
-        this.congestion = new CongestionWindow(maxSegmentSize);
+        this.congestionWindow = new CongestionWindow(maxSegmentSize);
     }
 
     /// The next sequence number to send.
@@ -95,24 +95,24 @@ final class TcpSender {
 
     /// The number of bytes that are unsent or unacknowledged.
     long bufferedBytes() {
-        return unsent.size() + nextSequence - firstUnacknowledged;
+        return unsentBytes.size() + nextSequence - firstUnacknowledged;
     }
 
     /// The auto-tuned size of the send buffer.
     long autoTunedBufferSize() {
-        return 2 * congestion.bytes();
+        return 2 * congestionWindow.sizeInBytes();
     }
 
     TcpInfo info(TcpInfo.State state) {
         return new TcpInfo(
                 state,
-                timeout.backoffs(),
-                timeout.nanos(),
-                timeout.roundTrip(),
+                retransmissionTimeout.backoffCount(),
+                retransmissionTimeout.nanos(),
+                retransmissionTimeout.smoothedRoundTripNanos(),
                 maxSegmentSize,
-                congestion.bytes(),
+                congestionWindow.sizeInBytes(),
                 bufferedBytes(),
-                unsent.size(),
+                unsentBytes.size(),
                 unacknowledgedSegments.size());
     }
 
@@ -125,20 +125,20 @@ final class TcpSender {
         return isFinSent && firstUnacknowledged == nextSequence;
     }
 
-    void open() {
+    void sendSyn() {
         sendSegment(Flag.SYN, new byte[0]);
     }
 
-    void add(byte[] bytes) {
-        unsent.add(bytes);
+    void enqueue(byte[] bytes) {
+        unsentBytes.add(bytes);
         transmit();
     }
 
     /// Adds an urgent byte. There is one urgent pointer, so an earlier urgent byte that has not
     /// been sent becomes ordinary data.
-    void addUrgent(byte value) {
-        urgentEnd = nextSequence + unsent.size() + 1;
-        add(new byte[] {value});
+    void enqueueUrgent(byte value) {
+        urgentEnd = nextSequence + unsentBytes.size() + 1;
+        enqueue(new byte[] {value});
     }
 
     /// Sends a FIN after the remaining data.
@@ -152,13 +152,16 @@ final class TcpSender {
         if (lostSegmentCount > 0 && !retransmitLost()) {
             return;
         }
-        while (unsent.size() > 0) {
+        while (unsentBytes.size() > 0) {
             int size =
                     (int)
                             Math.min(
-                                    Math.min(unsent.size(), maxSegmentSize),
+                                    Math.min(unsentBytes.size(), maxSegmentSize),
                                     urgentEnd - nextSequence);
-            long free = Math.min(windowEnd - nextSequence, congestion.bytes() - inFlight);
+            long free =
+                    Math.min(
+                            peerWindowEnd - nextSequence,
+                            congestionWindow.sizeInBytes() - bytesInFlight);
             if (free < size) {
                 if (free <= 0 || !unacknowledgedSegments.isEmpty()) {
                     break;
@@ -174,11 +177,11 @@ final class TcpSender {
                 lastSmallSegmentEnd = nextSequence;
             }
         }
-        if (isFinQueued && !isFinSent && unsent.size() == 0) {
+        if (isFinQueued && !isFinSent && unsentBytes.size() == 0) {
             isFinSent = true;
             sendSegment(Flag.FIN, new byte[0]);
         }
-        if (unsent.size() > 0 && unacknowledgedSegments.isEmpty() && retransmitAt == NEVER) {
+        if (unsentBytes.size() > 0 && unacknowledgedSegments.isEmpty() && retransmitAt == NEVER) {
             startRetransmissionTimer(); // The window is closed.
         }
     }
@@ -187,7 +190,8 @@ final class TcpSender {
     private boolean retransmitLost() {
         for (var flight : unacknowledgedSegments) {
             if (flight.isLost) {
-                if (inFlight > 0 && inFlight + flight.size() > congestion.bytes()) {
+                if (bytesInFlight > 0
+                        && bytesInFlight + flight.size() > congestionWindow.sizeInBytes()) {
                     return false;
                 }
                 retransmit(flight);
@@ -201,18 +205,18 @@ final class TcpSender {
         if (isUrgent) {
             urgentEnd = NEVER;
         }
-        sendSegment(isUrgent ? Flag.URG : Flag.NONE, unsent.take(size));
+        sendSegment(isUrgent ? Flag.URG : Flag.NONE, unsentBytes.take(size));
     }
 
     private void sendSegment(Flag flag, byte[] bytes) {
         int control = flag == Flag.SYN || flag == Flag.FIN ? 1 : 0;
         var flight = new Flight(nextSequence, nextSequence + bytes.length + control, flag, bytes);
-        nextSequence = flight.to;
-        inFlight += flight.size();
+        nextSequence = flight.endSequence;
+        bytesInFlight += flight.size();
         flight.sentAt = Kronos.currentTime();
         flight.transmissionNumber = ++transmissionCount;
         unacknowledgedSegments.add(flight);
-        connection.send(flight.from, flag, bytes);
+        connection.send(flight.startSequence, flag, bytes);
         if (retransmitAt == NEVER) {
             startRetransmissionTimer();
         }
@@ -222,23 +226,24 @@ final class TcpSender {
         if (flight.isLost) {
             flight.isLost = false;
             lostSegmentCount--;
-            inFlight += flight.size();
+            bytesInFlight += flight.size();
         }
         flight.isRetransmitted = true;
         flight.sentAt = Kronos.currentTime();
         flight.transmissionNumber = ++transmissionCount;
-        connection.send(flight.from, flight.flag, flight.bytes);
+        connection.send(flight.startSequence, flight.flag, flight.payload);
     }
 
     /// Starts the retransmission timer.
     private void startRetransmissionTimer() {
         long now = Kronos.currentTime();
-        stalledSince = Math.min(stalledSince, now);
+        lastProgressAt = Math.min(lastProgressAt, now);
         retransmitAt =
                 now
                         + Math.min(
-                                timeout.nanos(),
-                                Math.max(1, connection.userTimeout() - (now - stalledSince)));
+                                retransmissionTimeout.nanos(),
+                                Math.max(
+                                        1, connection.userTimeoutNanos() - (now - lastProgressAt)));
         connection.scheduleTimer(retransmitAt);
     }
 
@@ -246,20 +251,20 @@ final class TcpSender {
     ///
     /// @param beyond the SACK blocks, as pairs of start and end
     void onAck(long until, long[] beyond, long window) {
-        if (until > firstUnacknowledged || until + window > windowEnd) {
-            timeout.resetBackoff();
+        if (until > firstUnacknowledged || until + window > peerWindowEnd) {
+            retransmissionTimeout.resetBackoff();
         }
-        windowEnd = Math.max(windowEnd, until + window);
+        peerWindowEnd = Math.max(peerWindowEnd, until + window);
         silentSince = NEVER;
         if (until > firstUnacknowledged) {
             long count = until - firstUnacknowledged;
             firstUnacknowledged = until;
             while (!unacknowledgedSegments.isEmpty()
-                    && unacknowledgedSegments.getFirst().to <= until) {
+                    && unacknowledgedSegments.getFirst().endSequence <= until) {
                 markDelivered(unacknowledgedSegments.removeFirst());
             }
-            congestion.onAck(until, count);
-            stalledSince = NEVER;
+            congestionWindow.onAck(until, count);
+            lastProgressAt = NEVER;
             startRetransmissionTimer();
         }
         if (beyond.length > 0) {
@@ -267,17 +272,17 @@ final class TcpSender {
         }
         if (unacknowledgedSegments.isEmpty()) {
             retransmitAt = NEVER;
-            stalledSince = unsent.size() == 0 ? NEVER : stalledSince;
+            lastProgressAt = unsentBytes.size() == 0 ? NEVER : lastProgressAt;
         }
         Invariants.check(
                 firstUnacknowledged <= nextSequence, "TCP never has more acknowledged than sent");
         Invariants.check(
-                inFlight >= 0
-                        && inFlight
+                bytesInFlight >= 0
+                        && bytesInFlight
                                 <= nextSequence
                                         - (unacknowledgedSegments.isEmpty()
                                                 ? nextSequence
-                                                : unacknowledgedSegments.getFirst().from)
+                                                : unacknowledgedSegments.getFirst().startSequence)
                         && lostSegmentCount >= 0
                         && lostSegmentCount <= unacknowledgedSegments.size(),
                 "the bytes in flight and the lost segments are among the unacknowledged ones");
@@ -287,13 +292,13 @@ final class TcpSender {
     private void markDelivered(long[] beyond) {
         int part = 0;
         for (var flight : unacknowledgedSegments) {
-            while (part < beyond.length && beyond[part + 1] < flight.to) {
+            while (part < beyond.length && beyond[part + 1] < flight.endSequence) {
                 part += 2;
             }
             if (part == beyond.length) {
                 break;
             }
-            if (beyond[part] <= flight.from) {
+            if (beyond[part] <= flight.startSequence) {
                 markDelivered(flight);
             }
         }
@@ -301,7 +306,7 @@ final class TcpSender {
             if (flight.transmissionNumber < lastDeliveredTransmission
                     && !flight.hasArrived
                     && !flight.isLost) {
-                congestion.onLoss(flight.from, inFlight, nextSequence);
+                congestionWindow.onLoss(flight.startSequence, bytesInFlight, nextSequence);
                 markLost(flight);
             }
         }
@@ -318,11 +323,11 @@ final class TcpSender {
             flight.isLost = false;
             lostSegmentCount--;
         } else {
-            inFlight -= flight.size();
+            bytesInFlight -= flight.size();
         }
         long roundTrip = Kronos.currentTime() - flight.sentAt;
         if (!flight.isRetransmitted) {
-            timeout.addSample(roundTrip);
+            retransmissionTimeout.addSample(roundTrip);
             minRtt = Math.min(minRtt, roundTrip);
         }
         if (roundTrip >= minRtt) {
@@ -334,7 +339,7 @@ final class TcpSender {
     private void markLost(Flight flight) {
         flight.isLost = true;
         lostSegmentCount++;
-        inFlight -= flight.size();
+        bytesInFlight -= flight.size();
     }
 
     /// When the retransmission timer expires.
@@ -354,15 +359,16 @@ final class TcpSender {
                             ? now
                             : unacknowledgedSegments.getFirst().sentAt;
         }
-        if (now - silentSince >= patience || now - stalledSince >= connection.userTimeout()) {
+        if (now - silentSince >= patience
+                || now - lastProgressAt >= connection.userTimeoutNanos()) {
             retransmitAt = NEVER;
             return false;
         }
-        timeout.backOff();
+        retransmissionTimeout.backOff();
         if (unacknowledgedSegments.isEmpty()) {
-            connection.probe();
+            connection.sendProbe();
         } else {
-            congestion.onTimeout(inFlight, nextSequence);
+            congestionWindow.onTimeout(bytesInFlight, nextSequence);
             for (var flight : unacknowledgedSegments) {
                 if (!flight.isLost && !flight.hasArrived) {
                     markLost(flight);

@@ -44,7 +44,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     private TcpConnection connection;
 
     /// Present if it was accepted by a program.
-    private Optional<RequestReader> requests = Optional.empty();
+    private Optional<RequestReader> requestReader = Optional.empty();
 
     private boolean isOutputShutdown;
     private boolean isInputShutdown;
@@ -59,7 +59,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     private TcpSocket(NetworkStack stack, TcpConnection connection) {
         super(connection.options());
         this.stack = stack;
-        requests = stack.requestReader();
+        requestReader = stack.requestReader();
         attach(connection);
     }
 
@@ -78,16 +78,16 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return -EADDRNOTAVAIL;
         }
         localAddress = new Address(host, port);
-        IntPredicate isForwarded = number -> stack.isForwarded(new Address(host, number));
+        IntPredicate isForwarded = number -> stack.isForwardedPort(new Address(host, number));
         int chosen =
                 port == 0
                         ? stack.tcpPorts()
                                 .allocateEphemeral(
                                         isForwarded.negate().and(stack.tcpPorts()::isUnused))
                         : port;
-        if (chosen == PortTable.NONE
+        if (chosen == PortTable.NO_FREE_PORT
                 || isForwarded.test(chosen)
-                || !stack.tcpPorts().isFree(chosen, this)) {
+                || !stack.tcpPorts().mayBind(chosen, this)) {
             localAddress = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }
@@ -109,7 +109,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             }
         }
         if (listener == null) {
-            if (!stack.tcpPorts().isFree(localAddress.port(), this)) {
+            if (!stack.tcpPorts().mayBind(localAddress.port(), this)) {
                 return -EADDRINUSE;
             }
             stack.tcpPorts().release(localAddress.port(), this);
@@ -122,7 +122,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     @Override
     public TcpSocket accept() {
-        var next = listener == null ? null : listener.next();
+        var next = listener == null ? null : listener.poll();
         return next == null ? null : new TcpSocket(stack, next);
     }
 
@@ -140,17 +140,20 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         var wanted = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
         int from =
                 localAddress.host() == Address.ANY
-                        ? stack.sourceFor(wanted.host())
+                        ? stack.sourceAddressFor(wanted.host())
                         : localAddress.host();
         if (Address.isLoopback(from) != Address.isLoopback(wanted.host())) {
             return -EINVAL;
         }
-        var remote = stack.destination(wanted);
-        forwardedPort = stack.isForwarded(wanted) ? wanted : null;
+        var remote = stack.resolveDestination(wanted);
+        forwardedPort = stack.isForwardedPort(wanted) ? wanted : null;
         int source = localAddress.port();
         if (source == 0) {
-            source = stack.tcpPorts().allocateEphemeral(free -> stack.mayConnect(free, remote));
-            if (source == PortTable.NONE) {
+            source =
+                    stack.tcpPorts()
+                            .allocateEphemeral(
+                                    free -> stack.isPortUsableForConnection(free, remote));
+            if (source == PortTable.NO_FREE_PORT) {
                 return -EADDRNOTAVAIL;
             }
         } else if (stack.isConnected(source, remote)) {
@@ -223,8 +226,9 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         }
         if (connection.available() > 0) {
             int count = connection.read(to, offset, length);
-            if (count > 0 && requests.isPresent()) {
-                requests.get()
+            if (count > 0 && requestReader.isPresent()) {
+                requestReader
+                        .get()
                         .read(ByteBuffer.wrap(to, offset, count), connection.available() == 0);
             }
             return count;
@@ -249,8 +253,8 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return -error;
         }
         int written = connection.write(from, offset, length);
-        if (written > 0 && requests.isPresent()) {
-            requests.get().onWrite(from[offset]);
+        if (written > 0 && requestReader.isPresent()) {
+            requestReader.get().onWrite(from[offset]);
         }
         return written == 0 && length > 0 ? -EAGAIN : written;
     }
@@ -301,34 +305,34 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         if (isClosed && lingerNanos() > 0) {
             return 0;
         }
-        return isClosed ? IN | OUT | HANGUP : readyEventsWhileOpen();
+        return isClosed ? POLLIN | POLLOUT | POLLHUP : readyEventsWhileOpen();
     }
 
     private int readyEventsWhileOpen() {
         if (listener != null) {
-            return listener.isEmpty() ? 0 : IN;
+            return listener.isEmpty() ? 0 : POLLIN;
         }
         if (connection == null) {
-            return OUT | HANGUP;
+            return POLLOUT | POLLHUP;
         }
-        if (connection.error() != 0) {
-            return IN | OUT | ERROR | HANGUP | PEER_CLOSED;
+        if (connection.pendingError() != 0) {
+            return POLLIN | POLLOUT | POLLERR | POLLHUP | POLLRDHUP;
         }
         if (connection.isConnecting()) {
             return 0;
         }
         boolean ends = isReadSideClosed();
         boolean ended = isOutputShutdown || connection.isClosed();
-        return (ends || connection.available() > 0 ? IN : 0)
-                | (ended || connection.isWritable() ? OUT : 0)
-                | (ends ? PEER_CLOSED : 0)
-                | (ends && ended ? HANGUP : 0);
+        return (ends || connection.available() > 0 ? POLLIN : 0)
+                | (ended || connection.isWritable() ? POLLOUT : 0)
+                | (ends ? POLLRDHUP : 0)
+                | (ends && ended ? POLLHUP : 0);
     }
 
     @Override
     public int option(int level, int option) {
         if (connection != null
-                && SocketOption.TCP_QUICKACK.number() == SocketOption.key(level, option)) {
+                && SocketOption.TCP_QUICKACK.number() == SocketOption.tableKey(level, option)) {
             return connection.isQuickAck() ? 1 : 0;
         }
         return super.option(level, option);
@@ -338,10 +342,10 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     public int setOption(int level, int option, int value) {
         int result = super.setOption(level, option, value);
         if (connection != null) {
-            if (SocketOption.TCP_QUICKACK.number() == SocketOption.key(level, option)) {
+            if (SocketOption.TCP_QUICKACK.number() == SocketOption.tableKey(level, option)) {
                 connection.setQuickAck(value != 0);
             }
-            connection.optionsChanged();
+            connection.onOptionsChanged();
         }
         return result;
     }
@@ -378,7 +382,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     @Override
     public long lingerNanos() {
-        return connection == null || connection.isFlushed()
+        return connection == null || connection.isDoneSending()
                 ? 0
                 : TimeUnit.SECONDS.toNanos(Math.max(0, options().get(SocketOption.SO_LINGER)));
     }

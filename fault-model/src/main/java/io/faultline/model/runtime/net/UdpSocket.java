@@ -49,7 +49,7 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
     private Address remoteAddress;
     private Address lastSender;
     private int usedBufferBytes;
-    private int error;
+    private int pendingError;
     private boolean isClosed;
 
     UdpSocket(NetworkStack stack) {
@@ -68,7 +68,7 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         var ports = stack.udpPorts();
         localAddress = new Address(host, port);
         int chosen = port == 0 ? ports.allocateEphemeral(ports::isUnused) : port;
-        if (chosen == PortTable.NONE || !ports.isFree(chosen, this)) {
+        if (chosen == PortTable.NO_FREE_PORT || !ports.mayBind(chosen, this)) {
             localAddress = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }
@@ -91,7 +91,8 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         remoteAddress = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
         if (localAddress.host() == Address.ANY) {
             stack.remove(this);
-            localAddress = new Address(stack.sourceFor(remoteAddress.host()), localAddress.port());
+            localAddress =
+                    new Address(stack.sourceAddressFor(remoteAddress.host()), localAddress.port());
             stack.add(this);
         }
         return 0;
@@ -114,7 +115,7 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     @Override
     public int send(byte[] from, int offset, int length, Address to) {
-        if (error != 0) {
+        if (pendingError != 0) {
             return -takeError();
         }
         int discovery = options().get(SocketOption.IP_MTU_DISCOVER);
@@ -137,11 +138,11 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         int host = to.host() == Address.ANY ? Address.LOOPBACK : to.host();
         boolean isChosen =
                 localAddress.host() != Address.ANY && !Address.isMulticast(localAddress.host());
-        int source = isChosen ? localAddress.host() : stack.sourceFor(host);
+        int source = isChosen ? localAddress.host() : stack.sourceAddressFor(host);
         var datagram = new Datagram(source, localAddress.port(), host, to.port(), bytes);
         if (Address.isMulticast(host)) {
             stack.sendMulticast(datagram, options());
-        } else if (NameServer.receives(datagram)) {
+        } else if (NameServer.isAddressedToServer(datagram)) {
             stack.sendDnsQuery(datagram);
         } else {
             stack.recordAttempt(new Address(host, to.port()), false);
@@ -152,8 +153,8 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     @Override
     public int read(byte[] to, int offset, int length) {
-        if (error != 0 || receiveQueue.isEmpty()) {
-            return error != 0 ? -takeError() : -EAGAIN;
+        if (pendingError != 0 || receiveQueue.isEmpty()) {
+            return pendingError != 0 ? -takeError() : -EAGAIN;
         }
         var first = receiveQueue.poll();
         var bytes = first.bytes();
@@ -176,8 +177,8 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     @Override
     public int takeError() {
-        int taken = error;
-        error = 0;
+        int taken = pendingError;
+        pendingError = 0;
         return taken;
     }
 
@@ -212,13 +213,15 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     /// Handles an ICMP port unreachable error from the connected peer.
     void onPortUnreachable() {
-        error = ECONNREFUSED;
+        pendingError = ECONNREFUSED;
         changed();
     }
 
     @Override
     public int readyEvents() {
-        return OUT | (receiveQueue.isEmpty() ? 0 : IN) | (error == 0 ? 0 : IN | ERROR);
+        return POLLOUT
+                | (receiveQueue.isEmpty() ? 0 : POLLIN)
+                | (pendingError == 0 ? 0 : POLLIN | POLLERR);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.List;
 /// @param flags the letters of all options
 record CommandArguments(String flags, List<String> operands) {
 
-    static CommandArguments of(List<String> arguments) {
+    static CommandArguments parse(List<String> arguments) {
         var flags = new StringBuilder();
         var operands = new ArrayList<String>();
         for (var argument : arguments) {
@@ -22,12 +22,12 @@ record CommandArguments(String flags, List<String> operands) {
         return new CommandArguments(flags.toString(), operands);
     }
 
-    boolean has(char flag) {
+    boolean hasFlag(char flag) {
         return flags.indexOf(flag) >= 0;
     }
 
     /// Whether it has no other options than these.
-    boolean hasOnly(String known) {
+    boolean hasOnlyFlags(String known) {
         return flags.chars().allMatch(flag -> known.indexOf(flag) >= 0);
     }
 }

@@ -20,13 +20,13 @@ import java.util.Optional;
 /// Simulates `chmod`, `df`, `du -s` and `ls -ld` for programs that run them as subprocesses. They
 /// use the JDK on the program's thread, so they see the program's files and nothing else.
 ///
-/// @param directory the working directory
-record FileCommands(Path directory) {
+/// @param workingDirectory the working directory
+record FileCommands(Path workingDirectory) {
 
     private static final long KILOBYTE = 1024;
-    private static final long BLOCK = 4096;
+    private static final long BLOCK_SIZE = 4096;
     private static final int PERMISSION_MASK = 0b111_111_111_111;
-    private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    private static final String MONTH_NAMES = "JanFebMarAprMayJunJulAugSepOctNovDec";
 
     private static final String DF_HEADER =
             "Filesystem     1024-blocks      Used Available Capacity Mounted on\n";
@@ -39,22 +39,24 @@ record FileCommands(Path directory) {
 
     /// Returns nothing for options that are not simulated.
     Optional<CommandResult> run(String name, List<String> words) {
-        var arguments = CommandArguments.of(words);
+        var arguments = CommandArguments.parse(words);
         var files = arguments.operands().isEmpty() ? List.of(".") : arguments.operands();
         return Optional.ofNullable(
                 switch (name) {
                     case "chmod" -> chmod(arguments);
                     case "df" ->
-                            arguments.hasOnly("kP")
+                            arguments.hasOnlyFlags("kP")
                                     ? runForEachFile(
                                             name, DF_HEADER, files, (file, _) -> dfLine(file))
                                     : null;
                     case "du" ->
-                            arguments.hasOnly("sk") && arguments.has('s')
+                            arguments.hasOnlyFlags("sk") && arguments.hasFlag('s')
                                     ? runForEachFile(name, "", files, FileCommands::duLine)
                                     : null;
                     default ->
-                            arguments.hasOnly("ld") && arguments.has('l') && arguments.has('d')
+                            arguments.hasOnlyFlags("ld")
+                                            && arguments.hasFlag('l')
+                                            && arguments.hasFlag('d')
                                     ? runForEachFile(name, "", files, FileCommands::lsLine)
                                     : null;
                 });
@@ -66,17 +68,17 @@ record FileCommands(Path directory) {
         var stderr = new StringBuilder();
         for (var name : files) {
             try {
-                stdout.append(action.apply(directory.resolve(name), name));
+                stdout.append(action.apply(workingDirectory.resolve(name), name));
             } catch (IOException e) {
-                stderr.append(error(command, name, e));
+                stderr.append(formatAccessError(command, name, e));
             } catch (UncheckedIOException e) {
-                stderr.append(error(command, name, e.getCause()));
+                stderr.append(formatAccessError(command, name, e.getCause()));
             }
         }
         return new CommandResult(stdout.toString(), stderr.toString(), stderr.isEmpty() ? 0 : 1);
     }
 
-    private static String error(String command, String name, IOException cause) {
+    private static String formatAccessError(String command, String name, IOException cause) {
         var reason =
                 switch (cause) {
                     case NoSuchFileException _ -> "No such file or directory";
@@ -89,7 +91,7 @@ record FileCommands(Path directory) {
 
     private CommandResult chmod(CommandArguments arguments) {
         var operands = arguments.operands();
-        if (!arguments.hasOnly("R")
+        if (!arguments.hasOnlyFlags("R")
                 || operands.size() < 2
                 || !new FileMode(operands.getFirst()).isValid()) {
             return null;
@@ -100,7 +102,7 @@ record FileCommands(Path directory) {
                 "",
                 operands.subList(1, operands.size()),
                 (file, _) -> {
-                    changeMode(file, mode, arguments.has('R'));
+                    changeMode(file, mode, arguments.hasFlag('R'));
                     return "";
                 });
     }
@@ -138,14 +140,14 @@ record FileCommands(Path directory) {
         long blocks = 0;
         try (var files = Files.walk(root)) {
             for (var file : files.toList()) {
-                blocks += Math.ceilDiv(size(attributes(file)), BLOCK);
+                blocks += Math.ceilDiv(simulatedSize(readAttributes(file)), BLOCK_SIZE);
             }
         }
-        return blocks * BLOCK / KILOBYTE + "\t" + name + "\n";
+        return blocks * BLOCK_SIZE / KILOBYTE + "\t" + name + "\n";
     }
 
     private static String lsLine(Path file, String name) throws IOException {
-        var attributes = attributes(file);
+        var attributes = readAttributes(file);
         var time = attributes.lastModifiedTime().toInstant().atOffset(ZoneOffset.UTC);
         int month = 3 * time.getMonth().ordinal();
         return String.format(
@@ -156,20 +158,20 @@ record FileCommands(Path directory) {
                 attributes.isDirectory() ? 2 : 1,
                 HostCommands.USER,
                 HostCommands.USER,
-                size(attributes),
-                MONTHS.substring(month, month + 3),
+                simulatedSize(attributes),
+                MONTH_NAMES.substring(month, month + 3),
                 time.getDayOfMonth(),
                 time.getHour(),
                 time.getMinute(),
                 attributes.isSymbolicLink() ? name + " -> " + Files.readSymbolicLink(file) : name);
     }
 
-    private static PosixFileAttributes attributes(Path file) throws IOException {
+    private static PosixFileAttributes readAttributes(Path file) throws IOException {
         return Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 
     /// The size of a directory depends on the real file system.
-    private static long size(PosixFileAttributes attributes) {
-        return attributes.isDirectory() ? BLOCK : attributes.size();
+    private static long simulatedSize(PosixFileAttributes attributes) {
+        return attributes.isDirectory() ? BLOCK_SIZE : attributes.size();
     }
 }

@@ -36,7 +36,7 @@ final class ShellScript {
     private final List<Command> commands = new ArrayList<>(List.of(new Command(";")));
 
     /// The word that is being read; null between words.
-    private String word;
+    private String currentWord;
 
     private ShellScript() {}
 
@@ -45,16 +45,17 @@ final class ShellScript {
         var script = new ShellScript();
         int at = 0;
         while (at >= 0 && at < text.length()) {
-            at = script.read(text, at);
+            at = script.readToken(text, at);
         }
         script.endWord();
         return at < 0 ? Optional.empty() : Optional.of(script);
     }
 
     /// Returns the position after the next operator, quotation or character; -1 if it is refused.
-    private int read(String text, int at) {
+    private int readToken(String text, int at) {
         for (var operator : OPERATORS) {
-            if (text.startsWith(operator, at) && (word == null || SEPARATORS.contains(operator))) {
+            if (text.startsWith(operator, at)
+                    && (currentWord == null || SEPARATORS.contains(operator))) {
                 endWord();
                 if (SEPARATORS.contains(operator)) {
                     commands.add(new Command(operator));
@@ -66,37 +67,37 @@ final class ShellScript {
         }
         char next = text.charAt(at);
         if (next == '\'' || next == '"') {
-            return readQuotation(text, at);
+            return readQuotedString(text, at);
         }
         if (next == ' ' || next == '\t') {
             endWord();
         } else {
-            append(String.valueOf(next));
+            appendToWord(String.valueOf(next));
         }
         return UNSUPPORTED_CHARACTERS.indexOf(next) < 0 ? at + 1 : -1;
     }
 
-    private int readQuotation(String text, int at) {
+    private int readQuotedString(String text, int at) {
         char quote = text.charAt(at);
         int end = text.indexOf(quote, at + 1);
         if (end < 0) {
             return -1;
         }
         var quoted = text.substring(at + 1, end);
-        append(quoted);
+        appendToWord(quoted);
         return quote == '"' && quoted.chars().anyMatch(it -> UNSUPPORTED_IN_QUOTES.indexOf(it) >= 0)
                 ? -1
                 : end + 1;
     }
 
-    private void append(String text) {
-        word = word == null ? text : word + text;
+    private void appendToWord(String text) {
+        currentWord = currentWord == null ? text : currentWord + text;
     }
 
     private void endWord() {
-        if (word != null) {
-            commands.getLast().words.add(word);
-            word = null;
+        if (currentWord != null) {
+            commands.getLast().words.add(currentWord);
+            currentWord = null;
         }
     }
 

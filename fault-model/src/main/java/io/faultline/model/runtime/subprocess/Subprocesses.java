@@ -20,7 +20,7 @@ import java.util.Optional;
 /// answer unnoticed.
 public final class Subprocesses {
 
-    private static final int NOT_FOUND = 127;
+    private static final int NOT_FOUND_EXIT_CODE = 127;
 
     private final Map<String, CommandResult> stubbedResults;
     private final HostCommands hostCommands;
@@ -33,7 +33,7 @@ public final class Subprocesses {
 
     /// Returns the result of a command, or nothing if it is not found.
     public Optional<CommandResult> run(List<String> command, Path directory) {
-        var result = find(command, directory);
+        var result = runStubOrBuiltIn(command, directory);
         var line = String.join(" ", command);
         observe(
                 result.isPresent()
@@ -42,7 +42,7 @@ public final class Subprocesses {
         return result;
     }
 
-    private Optional<CommandResult> find(List<String> command, Path directory) {
+    private Optional<CommandResult> runStubOrBuiltIn(List<String> command, Path directory) {
         var name = command.getFirst().substring(command.getFirst().lastIndexOf('/') + 1);
         var arguments = command.subList(1, command.size());
         return stubbedResults(command.getFirst(), arguments)
@@ -65,7 +65,8 @@ public final class Subprocesses {
     private Optional<CommandResult> runBuiltIn(
             String name, List<String> arguments, Path directory) {
         return switch (name) {
-            case "env" -> arguments.isEmpty() ? Optional.empty() : find(arguments, directory);
+            case "env" ->
+                    arguments.isEmpty() ? Optional.empty() : runStubOrBuiltIn(arguments, directory);
             case "sh", "bash" ->
                     arguments.size() == 2 && arguments.getFirst().equals("-c")
                             ? ShellScript.parse(arguments.getLast())
@@ -77,12 +78,13 @@ public final class Subprocesses {
     }
 
     private CommandResult runInShell(List<String> command, Path directory) {
-        var result = find(command, directory);
+        var result = runStubOrBuiltIn(command, directory);
         if (result.isEmpty()) {
             observe(new SubprocessNotFound(String.join(" ", command)));
         }
         return result.orElse(
-                new CommandResult("", "sh: " + command.getFirst() + ": not found\n", NOT_FOUND));
+                new CommandResult(
+                        "", "sh: " + command.getFirst() + ": not found\n", NOT_FOUND_EXIT_CODE));
     }
 
     private static void observe(ProgramObserved what) {

@@ -11,49 +11,55 @@ import java.util.function.Consumer;
 final class AlternatingReader implements RequestReader {
 
     /// A MySQL packet has three bytes of length, a sequence number and a command.
-    private static final int MYSQL_HEADER = 5;
+    private static final int MYSQL_HEADER_SIZE = 5;
 
     private static final byte COM_QUERY = 3;
 
-    private final Consumer<ServedRequest> requests;
-    private final ByteBuffer head = ByteBuffer.allocate(ServedRequest.MAX_TEXT_BYTES);
-    private boolean isReported;
+    private final Consumer<ServedRequest> onRequest;
+    private final ByteBuffer requestPrefix = ByteBuffer.allocate(ServedRequest.MAX_TEXT_BYTES);
+    private boolean isRequestReported;
 
-    AlternatingReader(Consumer<ServedRequest> requests) {
-        this.requests = requests;
+    AlternatingReader(Consumer<ServedRequest> onRequest) {
+        this.onRequest = onRequest;
     }
 
     @Override
     public void read(ByteBuffer bytes, boolean isDrained) {
-        if (!isReported) {
-            head.put(bytes.slice(bytes.position(), Math.min(bytes.remaining(), head.remaining())));
-            if (isDrained || !head.hasRemaining()) {
-                report();
+        if (!isRequestReported) {
+            requestPrefix.put(
+                    bytes.slice(
+                            bytes.position(),
+                            Math.min(bytes.remaining(), requestPrefix.remaining())));
+            if (isDrained || !requestPrefix.hasRemaining()) {
+                reportRequest();
             }
         }
     }
 
     @Override
     public void onWrite(byte first) {
-        if (head.position() > 0) {
-            report();
+        if (requestPrefix.position() > 0) {
+            reportRequest();
         }
-        isReported = false;
+        isRequestReported = false;
     }
 
-    private void report() {
-        requests.accept(request(new String(head.array(), 0, head.position(), ISO_8859_1)));
-        head.clear();
-        isReported = true;
+    private void reportRequest() {
+        onRequest.accept(
+                parseRequest(
+                        new String(
+                                requestPrefix.array(), 0, requestPrefix.position(), ISO_8859_1)));
+        requestPrefix.clear();
+        isRequestReported = true;
     }
 
-    private static ServedRequest request(String head) {
-        if (head.length() > MYSQL_HEADER
-                && head.charAt(MYSQL_HEADER - 2) == 0
-                && head.charAt(MYSQL_HEADER - 1) == COM_QUERY) {
-            var text = new String(head.substring(MYSQL_HEADER).getBytes(ISO_8859_1), UTF_8);
-            return isPrintable(head.substring(MYSQL_HEADER, MYSQL_HEADER + 1))
-                    ? ServedRequest.sql(text)
+    private static ServedRequest parseRequest(String head) {
+        if (head.length() > MYSQL_HEADER_SIZE
+                && head.charAt(MYSQL_HEADER_SIZE - 2) == 0
+                && head.charAt(MYSQL_HEADER_SIZE - 1) == COM_QUERY) {
+            var text = new String(head.substring(MYSQL_HEADER_SIZE).getBytes(ISO_8859_1), UTF_8);
+            return isPrintable(head.substring(MYSQL_HEADER_SIZE, MYSQL_HEADER_SIZE + 1))
+                    ? ServedRequest.ofSql(text)
                     : ServedRequest.UNKNOWN;
         }
         int end = head.indexOf('\r');
@@ -63,9 +69,9 @@ final class AlternatingReader implements RequestReader {
         }
         var words = line.split(" ", 3);
         if (words.length > 1 && words[1].startsWith("/")) {
-            return ServedRequest.http(words[0], words[1]);
+            return ServedRequest.ofHttp(words[0], words[1]);
         }
-        return end < 0 ? ServedRequest.UNKNOWN : ServedRequest.command(line);
+        return end < 0 ? ServedRequest.UNKNOWN : ServedRequest.ofRedisCommand(line);
     }
 
     private static boolean isPrintable(String text) {

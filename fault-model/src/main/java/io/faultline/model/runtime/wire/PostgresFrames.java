@@ -23,15 +23,15 @@ public final class PostgresFrames {
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
     /// Whether messages still lack a type byte, as a client's do up to its startup message.
-    private boolean isStarting;
+    private boolean isInStartupPhase;
 
     private int missingBytes;
-    private boolean skipsByte;
+    private boolean skipsNextByte;
 
-    private PostgresFrames(Reader reader, Runnable onEncryptionRequest, boolean isStarting) {
+    private PostgresFrames(Reader reader, Runnable onEncryptionRequest, boolean isInStartupPhase) {
         this.reader = reader;
         this.onEncryptionRequest = onEncryptionRequest;
-        this.isStarting = isStarting;
+        this.isInStartupPhase = isInStartupPhase;
         reset();
     }
 
@@ -45,17 +45,17 @@ public final class PostgresFrames {
     }
 
     /// Skips the next byte, which is the server's response to a request for encryption.
-    public void skipByte() {
-        skipsByte = true;
+    public void skipEncryptionResponse() {
+        skipsNextByte = true;
     }
 
     /// @throws IllegalArgumentException if the bytes are encrypted or malformed
-    public void add(byte[] bytes, int offset, int length) {
+    public void feed(byte[] bytes, int offset, int length) {
         var rest = ByteBuffer.wrap(bytes, offset, length);
-        if (skipsByte && rest.get() != 'N') {
+        if (skipsNextByte && rest.get() != 'N') {
             throw new IllegalArgumentException("the connection is encrypted");
         }
-        skipsByte = false;
+        skipsNextByte = false;
         while (rest.hasRemaining()) {
             if (header.hasRemaining()) {
                 addToHeader(rest.get());
@@ -66,7 +66,7 @@ public final class PostgresFrames {
                 missingBytes -= count;
             }
             if (!header.hasRemaining() && missingBytes == 0) {
-                emit();
+                emitMessage();
             }
         }
     }
@@ -80,12 +80,12 @@ public final class PostgresFrames {
         }
     }
 
-    private void emit() {
+    private void emitMessage() {
         var content = ByteBuffer.wrap(body.toByteArray());
-        if (!isStarting) {
+        if (!isInStartupPhase) {
             reader.read((char) header.get(0), content);
         } else if (content.getShort() == PROTOCOL_MAJOR_VERSION) {
-            isStarting = false;
+            isInStartupPhase = false;
         } else {
             onEncryptionRequest.run();
         }
@@ -94,6 +94,6 @@ public final class PostgresFrames {
 
     private void reset() {
         body.reset();
-        header.clear().position(isStarting ? 1 : 0);
+        header.clear().position(isInStartupPhase ? 1 : 0);
     }
 }

@@ -13,18 +13,18 @@ import java.util.function.Consumer;
 /// alternate.
 final class PostgresReader implements RequestReader {
 
-    private final Consumer<ServedRequest> requests;
+    private final Consumer<ServedRequest> onRequest;
     private final PostgresFrames frames;
 
     /// By name; looked up, never iterated.
-    private final Map<String, ServedRequest> statements = new HashMap<>();
+    private final Map<String, ServedRequest> preparedStatements = new HashMap<>();
 
-    private boolean isNegotiating;
+    private boolean isNegotiatingEncryption;
     private Optional<RequestReader> encryptedReader = Optional.empty();
 
-    PostgresReader(Consumer<ServedRequest> requests) {
-        this.requests = requests;
-        frames = PostgresFrames.ofClient(this::readMessage, () -> isNegotiating = true);
+    PostgresReader(Consumer<ServedRequest> onRequest) {
+        this.onRequest = onRequest;
+        frames = PostgresFrames.ofClient(this::readMessage, () -> isNegotiatingEncryption = true);
     }
 
     @Override
@@ -34,32 +34,35 @@ final class PostgresReader implements RequestReader {
             return;
         }
         try {
-            frames.add(bytes.array(), bytes.position(), bytes.remaining());
+            frames.feed(bytes.array(), bytes.position(), bytes.remaining());
         } catch (BufferUnderflowException | IllegalArgumentException _) {
-            encryptedReader = Optional.of(new AlternatingReader(requests));
+            encryptedReader = Optional.of(new AlternatingReader(onRequest));
         }
     }
 
     @Override
     public void onWrite(byte first) {
-        if (isNegotiating && first != 'N') {
-            encryptedReader = Optional.of(new AlternatingReader(requests));
+        if (isNegotiatingEncryption && first != 'N') {
+            encryptedReader = Optional.of(new AlternatingReader(onRequest));
         }
-        isNegotiating = false;
+        isNegotiatingEncryption = false;
         encryptedReader.ifPresent(it -> it.onWrite(first));
     }
 
     private void readMessage(char type, ByteBuffer body) {
         switch (type) {
-            case 'Q' -> requests.accept(ServedRequest.sql(readCString(body)));
-            case 'P' -> statements.put(readCString(body), ServedRequest.sql(readCString(body)));
+            case 'Q' -> onRequest.accept(ServedRequest.ofSql(readCString(body)));
+            case 'P' ->
+                    preparedStatements.put(
+                            readCString(body), ServedRequest.ofSql(readCString(body)));
             case 'B' -> {
                 readCString(body); // the portal
-                requests.accept(statements.getOrDefault(readCString(body), ServedRequest.UNKNOWN));
+                onRequest.accept(
+                        preparedStatements.getOrDefault(readCString(body), ServedRequest.UNKNOWN));
             }
             case 'C' -> {
                 if (body.get() == 'S') {
-                    statements.remove(readCString(body));
+                    preparedStatements.remove(readCString(body));
                 }
             }
             default -> {}

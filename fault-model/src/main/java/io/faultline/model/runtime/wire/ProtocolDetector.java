@@ -10,15 +10,15 @@ final class ProtocolDetector implements RequestReader {
     private static final int DETECTION_BYTES = 8;
 
     private static final short POSTGRES_VERSION = 3;
-    private static final short POSTGRES_NEGOTIATION = 1234;
+    private static final short POSTGRES_ENCRYPTION_REQUEST = 1234;
     private static final int MAX_STARTUP_LENGTH = 10_000;
 
-    private final Consumer<ServedRequest> requests;
+    private final Consumer<ServedRequest> onRequest;
     private ByteBuffer firstBytes = ByteBuffer.allocate(0);
     private RequestReader delegate;
 
-    ProtocolDetector(Consumer<ServedRequest> requests) {
-        this.requests = requests;
+    ProtocolDetector(Consumer<ServedRequest> onRequest) {
+        this.onRequest = onRequest;
     }
 
     @Override
@@ -33,28 +33,28 @@ final class ProtocolDetector implements RequestReader {
                         .put(bytes)
                         .flip();
         if (isDrained || firstBytes.remaining() >= DETECTION_BYTES) {
-            choose(isDrained);
+            chooseReader(isDrained);
         }
     }
 
     @Override
     public void onWrite(byte first) {
         if (delegate == null) {
-            choose(true);
+            chooseReader(true);
         }
         delegate.onWrite(first);
     }
 
-    private void choose(boolean isDrained) {
+    private void chooseReader(boolean isDrained) {
         if (firstBytes.remaining() < DETECTION_BYTES) {
-            delegate = new AlternatingReader(requests);
+            delegate = new AlternatingReader(onRequest);
         } else if (firstBytes.get(0) == '*' && Character.isDigit(firstBytes.get(1))) {
-            delegate = new RespReader(requests);
+            delegate = new RespReader(onRequest);
         } else if (firstBytes.getLong(0) == Http2Reader.PREFACE_START) {
-            delegate = new Http2Reader(requests);
+            delegate = new Http2Reader(onRequest);
         } else {
             delegate =
-                    isPostgres() ? new PostgresReader(requests) : new AlternatingReader(requests);
+                    isPostgres() ? new PostgresReader(onRequest) : new AlternatingReader(onRequest);
         }
         if (firstBytes.hasRemaining()) {
             delegate.read(firstBytes, isDrained);
@@ -66,6 +66,6 @@ final class ProtocolDetector implements RequestReader {
         short code = firstBytes.getShort(Integer.BYTES);
         return firstBytes.getInt(0) >= DETECTION_BYTES
                 && firstBytes.getInt(0) <= MAX_STARTUP_LENGTH
-                && (code == POSTGRES_VERSION || code == POSTGRES_NEGOTIATION);
+                && (code == POSTGRES_VERSION || code == POSTGRES_ENCRYPTION_REQUEST);
     }
 }

@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 /// Reads the commands of Redis, which may be pipelined or inline.
 final class RespReader implements RequestReader {
 
-    private final Consumer<ServedRequest> requests;
-    private RespValues values = new RespValues(this::accept);
+    private final Consumer<ServedRequest> onRequest;
+    private RespValues parser = new RespValues(this::reportCommand);
 
-    RespReader(Consumer<ServedRequest> requests) {
-        this.requests = requests;
+    RespReader(Consumer<ServedRequest> onRequest) {
+        this.onRequest = onRequest;
     }
 
     @Override
@@ -18,17 +18,17 @@ final class RespReader implements RequestReader {
         var copy = new byte[bytes.remaining()];
         bytes.get(copy);
         try {
-            values.add(copy, 0, copy.length);
+            parser.feed(copy, 0, copy.length);
         } catch (IllegalArgumentException _) {
-            values = new RespValues(this::accept);
-            requests.accept(ServedRequest.UNKNOWN);
+            parser = new RespValues(this::reportCommand);
+            onRequest.accept(ServedRequest.UNKNOWN);
         }
     }
 
-    private void accept(RespValues.Value command) {
+    private void reportCommand(RespValues.Value command) {
         var text = String.join(" ", command.words());
-        requests.accept(
-                ServedRequest.command(
+        onRequest.accept(
+                ServedRequest.ofRedisCommand(
                         text.substring(0, Math.min(text.length(), ServedRequest.MAX_TEXT_BYTES))));
     }
 }

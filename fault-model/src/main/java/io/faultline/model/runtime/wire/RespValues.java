@@ -13,51 +13,51 @@ public final class RespValues {
     private static final int MAX_WORDS = 64;
     private static final int CRLF_LENGTH = 2;
 
-    private final Consumer<Value> values;
-    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+    private final Consumer<Value> onValue;
+    private final ByteArrayOutputStream textBuffer = new ByteArrayOutputStream();
     private final List<String> words = new ArrayList<>();
 
     /// The type of the top-level value.
     private char type;
 
     /// How many of its parts have not begun, at any depth.
-    private long missingParts;
+    private long remainingElements;
 
     /// Of the current bulk string, including its line ending.
-    private long missingBytes;
+    private long remainingBulkBytes;
 
     /// @param type its first byte, such as `-` for an error
     public record Value(char type, List<String> words) {}
 
-    public RespValues(Consumer<Value> values) {
-        this.values = values;
+    public RespValues(Consumer<Value> onValue) {
+        this.onValue = onValue;
     }
 
     /// @throws IllegalArgumentException if the bytes violate the protocol
-    public void add(byte[] bytes, int offset, int length) {
+    public void feed(byte[] bytes, int offset, int length) {
         for (int i = offset; i < offset + length; i++) {
-            if (missingBytes > 0) {
-                readBulk(bytes[i]);
+            if (remainingBulkBytes > 0) {
+                readBulkStringByte(bytes[i]);
             } else if (bytes[i] == '\n') {
-                readLine(take().strip());
-            } else if (text.size() < MAX_STRING_BYTES) {
-                text.write(bytes[i]);
+                readLine(takeBufferedText().strip());
+            } else if (textBuffer.size() < MAX_STRING_BYTES) {
+                textBuffer.write(bytes[i]);
             }
         }
     }
 
-    private String take() {
-        var taken = text.toString(StandardCharsets.UTF_8);
-        text.reset();
+    private String takeBufferedText() {
+        var taken = textBuffer.toString(StandardCharsets.UTF_8);
+        textBuffer.reset();
         return taken;
     }
 
-    private void readBulk(byte next) {
-        missingBytes--;
-        if (missingBytes >= CRLF_LENGTH && text.size() < MAX_STRING_BYTES) {
-            text.write(next);
-        } else if (missingBytes == 0) {
-            end(List.of(take()));
+    private void readBulkStringByte(byte next) {
+        remainingBulkBytes--;
+        if (remainingBulkBytes >= CRLF_LENGTH && textBuffer.size() < MAX_STRING_BYTES) {
+            textBuffer.write(next);
+        } else if (remainingBulkBytes == 0) {
+            finishElement(List.of(takeBufferedText()));
         }
     }
 
@@ -67,30 +67,30 @@ public final class RespValues {
         }
         char first = line.charAt(0);
         var rest = line.substring(1);
-        if (missingParts == 0) {
+        if (remainingElements == 0) {
             type = first;
         } else {
-            missingParts--;
+            remainingElements--;
         }
         if (first == '_' || "-1".equals(rest) && (first == '$' || first == '*')) {
-            end(List.of("(nil)"));
+            finishElement(List.of("(nil)"));
             return;
         }
         switch (first) {
-            case '$', '=', '!' -> missingBytes = Long.parseLong(rest) + CRLF_LENGTH;
+            case '$', '=', '!' -> remainingBulkBytes = Long.parseLong(rest) + CRLF_LENGTH;
             case '*', '~', '>', '%' -> {
-                missingParts += Long.parseLong(rest) * (first == '%' ? 2 : 1);
-                end(List.of());
+                remainingElements += Long.parseLong(rest) * (first == '%' ? 2 : 1);
+                finishElement(List.of());
             }
-            case '+', '-', ':', ',', '#', '(' -> end(List.of(rest));
-            default -> end(List.of(line.split(" +"))); // An inline command.
+            case '+', '-', ':', ',', '#', '(' -> finishElement(List.of(rest));
+            default -> finishElement(List.of(line.split(" +"))); // An inline command.
         }
     }
 
-    private void end(List<String> more) {
+    private void finishElement(List<String> more) {
         more.stream().limit(MAX_WORDS - words.size()).forEach(words::add);
-        if (missingParts == 0) {
-            values.accept(new Value(type, List.copyOf(words)));
+        if (remainingElements == 0) {
+            onValue.accept(new Value(type, List.copyOf(words)));
             words.clear();
         }
     }

@@ -15,7 +15,7 @@ public record ServedRequest(String text, String kind) {
     private static final int MAX_KIND_LENGTH = 60;
 
     /// Its kind ends before the query, or before the first segment with a digit.
-    static ServedRequest http(String method, String target) {
+    static ServedRequest ofHttp(String method, String target) {
         int end = 0;
         while (end < target.length() && target.charAt(end) != '?') {
             if (Character.isDigit(target.charAt(end)) && !isVersionSegment(target, end)) {
@@ -33,16 +33,16 @@ public record ServedRequest(String text, String kind) {
     }
 
     /// Its kind ends before the first literal.
-    static ServedRequest sql(String statement) {
+    static ServedRequest ofSql(String statement) {
         var text = String.join(" ", statement.strip().split("\\s+"));
         int end = 0;
-        while (end < text.length() && !beginsLiteral(text, end)) {
+        while (end < text.length() && !isStartOfSqlLiteral(text, end)) {
             end++;
         }
         return of(text, end);
     }
 
-    private static boolean beginsLiteral(String text, int index) {
+    private static boolean isStartOfSqlLiteral(String text, int index) {
         char first = text.charAt(index);
         return first == '\''
                 || Character.isDigit(first)
@@ -51,7 +51,7 @@ public record ServedRequest(String text, String kind) {
     }
 
     /// Its kind is the name of the command.
-    static ServedRequest command(String words) {
+    static ServedRequest ofRedisCommand(String words) {
         int space = words.indexOf(' ');
         return of(words, space < 0 ? words.length() : space);
     }

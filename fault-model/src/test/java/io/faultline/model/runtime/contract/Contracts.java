@@ -38,10 +38,12 @@ public final class Contracts {
 
     /// The names of all.
     static Stream<String> names() {
-        return CONTRACT_CLASSES.stream().flatMap(Contracts::methods).map(Contracts::name);
+        return CONTRACT_CLASSES.stream()
+                .flatMap(Contracts::contractMethods)
+                .map(Contracts::contractName);
     }
 
-    private static Stream<Method> methods(Class<?> type) {
+    private static Stream<Method> contractMethods(Class<?> type) {
         return Arrays.stream(type.getDeclaredMethods())
                 .filter(method -> Modifier.isStatic(method.getModifiers()))
                 .filter(method -> !Modifier.isPrivate(method.getModifiers()))
@@ -49,7 +51,7 @@ public final class Contracts {
                 .sorted(Comparator.comparing(Method::getName));
     }
 
-    private static String name(Method method) {
+    private static String contractName(Method method) {
         return method.getDeclaringClass().getSimpleName().replace("Contracts", "")
                 + "."
                 + method.getName();
@@ -59,8 +61,8 @@ public final class Contracts {
     public static void main(String[] arguments) throws Exception {
         var method =
                 CONTRACT_CLASSES.stream()
-                        .flatMap(Contracts::methods)
-                        .filter(it -> name(it).equals(arguments[0]))
+                        .flatMap(Contracts::contractMethods)
+                        .filter(it -> contractName(it).equals(arguments[0]))
                         .findFirst()
                         .orElseThrow();
         method.setAccessible(true);
@@ -81,7 +83,7 @@ public final class Contracts {
     }
 
     /// Says what is thrown, too.
-    static void attempt(Body body) {
+    static void runAndPrintThrown(Body body) {
         try {
             body.run();
         } catch (Exception | Error e) {
@@ -91,14 +93,14 @@ public final class Contracts {
 
     /// Starts a thread.
     static Thread start(Body body) {
-        var thread = new Thread(() -> attempt(body));
+        var thread = new Thread(() -> runAndPrintThrown(body));
         thread.start();
         return thread;
     }
 
     /// How long something took, in tenths of a second: a machine is not more precise when it is
     /// busy.
-    static String timed(Body body) throws Exception {
+    static String formatDurationOf(Body body) throws Exception {
         long begin = System.nanoTime();
         body.run();
         return formatTenths(System.nanoTime() - begin);

@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 /// `contracts.txt` has: `-Dgolden=write` runs them there, in real time.
 class ContractsTest {
 
-    private static final Path CLASSES = Path.of("target/test-classes").toAbsolutePath();
+    private static final Path TEST_CLASSES_DIRECTORY =
+            Path.of("target/test-classes").toAbsolutePath();
     private static final Path GOLDEN_FILE = Path.of("src/test/resources/contracts.txt");
 
     @TempDir private Path folder;
@@ -54,7 +55,7 @@ class ContractsTest {
                         Settings.of(3),
                         new ProcessSpec(
                                         new NodeId("n1"),
-                                        List.of(CLASSES),
+                                        List.of(TEST_CLASSES_DIRECTORY),
                                         Contracts.class.getName(),
                                         List.of(name),
                                         Map.of(),
@@ -96,7 +97,7 @@ class ContractsTest {
         var runs = new ArrayList<Future<String>>();
         try (var pool = Executors.newFixedThreadPool(2)) {
             for (var name : names().toList()) {
-                runs.add(pool.submit(() -> "== " + name + "\n" + inOrdinaryJvm(name) + "\n"));
+                runs.add(pool.submit(() -> "== " + name + "\n" + runInOrdinaryJvm(name) + "\n"));
             }
         }
         var all = new StringBuilder();
@@ -106,13 +107,13 @@ class ContractsTest {
         Files.writeString(GOLDEN_FILE, all);
     }
 
-    private String inOrdinaryJvm(String name) throws Exception {
+    private String runInOrdinaryJvm(String name) throws Exception {
         var java =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-Duser.language=en",
                                 "-cp",
-                                CLASSES.toString(),
+                                TEST_CLASSES_DIRECTORY.toString(),
                                 Contracts.class.getName(),
                                 name)
                         .directory(Files.createDirectory(folder.resolve(name)).toFile())

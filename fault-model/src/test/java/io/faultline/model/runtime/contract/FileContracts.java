@@ -1,8 +1,8 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
 import static io.faultline.model.runtime.contract.Contracts.formatTenths;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import java.io.File;
@@ -65,7 +65,7 @@ class FileContracts {
         try (var one = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var other = FileChannel.open(file, StandardOpenOption.WRITE)) {
             var lock = one.tryLock();
-            attempt(other::tryLock);
+            runAndPrintThrown(other::tryLock);
             lock.release();
             print(other.tryLock().isValid());
         }
@@ -94,8 +94,8 @@ class FileContracts {
         var here = Path.of("").toAbsolutePath().toString();
         print(here.equals(System.getProperty("user.dir")));
         print(new File("x").getAbsolutePath().equals(Path.of("x").toAbsolutePath().toString()));
-        attempt(() -> new FileInputStream("none").close());
-        attempt(() -> Files.delete(Path.of("none")));
+        runAndPrintThrown(() -> new FileInputStream("none").close());
+        runAndPrintThrown(() -> Files.delete(Path.of("none")));
     }
 
     static void aDiskHasRoom() throws IOException {

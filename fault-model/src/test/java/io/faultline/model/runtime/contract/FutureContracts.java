@@ -1,8 +1,8 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
-import static io.faultline.model.runtime.contract.Contracts.timed;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
@@ -19,22 +19,25 @@ class FutureContracts {
     static void timeoutsOfACompletableFuture() throws Exception {
         var never = new CompletableFuture<String>();
         print(
-                timed(() ->
-                        attempt(() -> never.copy().orTimeout(200, TimeUnit.MILLISECONDS).join())));
+                formatDurationOf(() ->
+                        runAndPrintThrown(
+                                () -> never.copy().orTimeout(200, TimeUnit.MILLISECONDS).join())));
         print(
-                timed(() ->
+                formatDurationOf(() ->
                         print(never.completeOnTimeout("late", 300, TimeUnit.MILLISECONDS).join())));
     }
 
     static void aDelayedExecutorWaits() throws Exception {
         var delayed = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
-        print(timed(() -> print(CompletableFuture.supplyAsync(() -> "done", delayed).get())));
+        print(
+                formatDurationOf(
+                        () -> print(CompletableFuture.supplyAsync(() -> "done", delayed).get())));
     }
 
     static void stagesFollowEachOther() throws Exception {
         var first =
                 CompletableFuture.supplyAsync(() -> {
-                    attempt(() -> Thread.sleep(100));
+                    runAndPrintThrown(() -> Thread.sleep(100));
                     return 2;
                 });
         var second = CompletableFuture.supplyAsync(() -> 3);

@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
-import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
@@ -26,7 +26,7 @@ final class InitialiserContracts {
     private InitialiserContracts() {}
 
     private static int pause(long millis) {
-        attempt(() -> Thread.sleep(millis));
+        runAndPrintThrown(() -> Thread.sleep(millis));
         return 7;
     }
 
@@ -99,8 +99,8 @@ final class InitialiserContracts {
         start(() -> EVENTS.add("" + WithDefault.VALUE));
         start(() -> EVENTS.add("" + WithoutDefault.VALUE));
         Thread.sleep(100);
-        print(timed(Marked::new));
-        print(timed(Implementor::new));
+        print(formatDurationOf(Marked::new));
+        print(formatDurationOf(Implementor::new));
     }
 
     static final class Failing {
@@ -150,22 +150,22 @@ final class InitialiserContracts {
             synchronized (MONITOR) {
                 print("block");
             }
-            register();
+            printUnderClassMonitor();
         }
     }
 
-    private static synchronized void register() {
+    private static synchronized void printUnderClassMonitor() {
         print("method");
     }
 
-    private static synchronized void holdClass(CountDownLatch held) {
+    private static synchronized void holdClassMonitor(CountDownLatch held) {
         held.countDown();
         pause(400);
     }
 
     static void anInitialiserWaitsForMonitorsOfSleepingThreads() throws Exception {
         var held = new CountDownLatch(2);
-        start(() -> holdClass(held));
+        start(() -> holdClassMonitor(held));
         start(() -> {
             synchronized (MONITOR) {
                 held.countDown();
@@ -173,21 +173,22 @@ final class InitialiserContracts {
             }
         });
         held.await();
-        print(timed(Locking::new));
+        print(formatDurationOf(Locking::new));
     }
 
     static final class Waiting {
         static {
             synchronized (MONITOR) {
                 synchronized (MONITOR) {
-                    attempt(() -> print("timeout " + timed(() -> MONITOR.wait(100))));
-                    attempt(() -> print("notified " + timed(MONITOR::wait)));
-                    attempt(MONITOR::wait);
+                    runAndPrintThrown(
+                            () -> print("timeout " + formatDurationOf(() -> MONITOR.wait(100))));
+                    runAndPrintThrown(() -> print("notified " + formatDurationOf(MONITOR::wait)));
+                    runAndPrintThrown(MONITOR::wait);
                 }
                 print(Thread.holdsLock(MONITOR) + " " + Thread.interrupted());
             }
             print(Thread.holdsLock(MONITOR));
-            attempt(MONITOR::wait);
+            runAndPrintThrown(MONITOR::wait);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
@@ -58,8 +58,8 @@ final class LanguageContracts {
 
     static void aNullReceiverIsNamedInTheException() {
         var nothing = (Item) System.getProperties().get("absent");
-        attempt(() -> print(nothing.hashCode()));
-        attempt(() -> print(nothing.getClass()));
+        runAndPrintThrown(() -> print(nothing.hashCode()));
+        runAndPrintThrown(() -> print(nothing.getClass()));
     }
 
     /// Calls the members that it inherits by its own name.
@@ -122,7 +122,7 @@ final class LanguageContracts {
             return count / divisor;
         }
 
-        static synchronized boolean holdsClass() {
+        static synchronized boolean holdsClassMonitor() {
             return Thread.holdsLock(Counter.class);
         }
     }
@@ -130,11 +130,11 @@ final class LanguageContracts {
     static void synchronizedMethodsKeepTheirMonitorAndModifier() throws Exception {
         var counter = new Counter();
         print(counter.next(1) + " " + Thread.holdsLock(counter));
-        attempt(() -> counter.next(0));
+        runAndPrintThrown(() -> counter.next(0));
         print(
                 Thread.holdsLock(counter)
                         + " "
-                        + Counter.holdsClass()
+                        + Counter.holdsClassMonitor()
                         + " "
                         + Thread.holdsLock(Counter.class));
         var method = Counter.class.getDeclaredMethod("next", int.class);

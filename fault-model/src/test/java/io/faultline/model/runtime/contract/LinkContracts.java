@@ -43,7 +43,7 @@ class LinkContracts {
                     "loop/x",
                     "relative/x");
 
-    private static Path link(String name, String target) throws IOException {
+    private static Path createSymbolicLink(String name, String target) throws IOException {
         return Files.createSymbolicLink(Path.of(name), Path.of(target));
     }
 
@@ -51,16 +51,16 @@ class LinkContracts {
         Files.createDirectories(Path.of("a/b"));
         Files.writeString(Path.of("file"), "top");
         Files.writeString(Path.of("a/file"), "below");
-        link("relative", "a/file");
-        link("absolute", Path.of("file").toAbsolutePath().toString());
-        link("chain", "./relative");
-        link("deep", "a/b");
-        link("a/b/back", "../../absolute");
-        link("dangling", "a/missing");
-        link("loop", "loop");
+        createSymbolicLink("relative", "a/file");
+        createSymbolicLink("absolute", Path.of("file").toAbsolutePath().toString());
+        createSymbolicLink("chain", "./relative");
+        createSymbolicLink("deep", "a/b");
+        createSymbolicLink("a/b/back", "../../absolute");
+        createSymbolicLink("dangling", "a/missing");
+        createSymbolicLink("loop", "loop");
     }
 
-    private static String result(Callable<?> call) {
+    private static String resultOrException(Callable<?> call) {
         try {
             return String.valueOf(call.call());
         } catch (Exception e) {
@@ -69,7 +69,7 @@ class LinkContracts {
     }
 
     private static void printResults(Object name, Callable<?>... calls) {
-        print(name + ": " + Arrays.stream(calls).map(LinkContracts::result).toList());
+        print(name + ": " + Arrays.stream(calls).map(LinkContracts::resultOrException).toList());
     }
 
     private static Path relativeToWorkingDirectory(Path absolute) throws IOException {
@@ -110,7 +110,7 @@ class LinkContracts {
                 () -> new File("dangling").mkdir(),
                 () -> Files.createDirectory(dangling),
                 () -> Files.writeString(Path.of("loop"), "x"),
-                () -> link("empty", ""));
+                () -> createSymbolicLink("empty", ""));
         Files.writeString(dangling, "created");
         try (var out = new FileOutputStream("chain", true);
                 var file = new RandomAccessFile("deep/back", "rw")) {
@@ -124,7 +124,7 @@ class LinkContracts {
 
     static void renamingAndDeletingConcernTheLinkItself() throws IOException {
         createTree();
-        var moved = link("moved", "file");
+        var moved = createSymbolicLink("moved", "file");
         var below = Path.of("a/moved");
         printResults(
                 "rename",
@@ -136,7 +136,10 @@ class LinkContracts {
                 () -> Files.readString(moved),
                 () -> Files.readSymbolicLink(Files.copy(moved, Path.of("copy"), NOFOLLOW_LINKS)),
                 () -> Files.isSymbolicLink(Files.copy(moved, Path.of("content"))),
-                () -> Files.readString(Files.createLink(Path.of("a/hard"), link("soft", "file"))));
+                () ->
+                        Files.readString(
+                                Files.createLink(
+                                        Path.of("a/hard"), createSymbolicLink("soft", "file"))));
         printResults(
                 "delete",
                 () -> new File("absolute").delete(),
@@ -170,7 +173,7 @@ class LinkContracts {
     static void fortyLinksAreFollowed() throws IOException {
         Files.writeString(Path.of("0"), "end");
         for (int i = 1; i <= 41; i++) {
-            link(String.valueOf(i), String.valueOf(i - 1));
+            createSymbolicLink(String.valueOf(i), String.valueOf(i - 1));
         }
         printResults("40, 41", () -> Files.size(Path.of("40")), () -> Files.size(Path.of("41")));
     }

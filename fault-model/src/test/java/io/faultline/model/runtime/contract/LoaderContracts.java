@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
-import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 /// Class loaders that wait, and classes that a program defines itself.
 public final class LoaderContracts {
 
-    private static final String PREFIX = LoaderContracts.class.getName() + "$";
-    private static final AtomicInteger DEFINITIONS = new AtomicInteger();
+    private static final String NESTED_CLASS_PREFIX = LoaderContracts.class.getName() + "$";
+    private static final AtomicInteger DEFINITION_COUNT = new AtomicInteger();
 
     private LoaderContracts() {}
 
@@ -39,7 +39,7 @@ public final class LoaderContracts {
         }
     }
 
-    private static byte[] read(String name) {
+    private static byte[] readClassFile(String name) {
         var file = "/" + name.replace('.', '/') + ".class";
         try (var in = LoaderContracts.class.getResourceAsStream(file)) {
             return in.readAllBytes();
@@ -63,23 +63,30 @@ public final class LoaderContracts {
 
         @Override
         protected Class<?> findClass(String name) {
-            attempt(wait);
-            DEFINITIONS.incrementAndGet();
-            var bytes = read(name);
+            runAndPrintThrown(wait);
+            DEFINITION_COUNT.incrementAndGet();
+            var bytes = readClassFile(name);
             return defineClass(name, bytes, 0, bytes.length);
         }
     }
 
     private static void loadOnThreeThreads(ClassLoader loader) throws Exception {
-        var plugin = (Runnable) loader.loadClass(PREFIX + "Plugin").getConstructor().newInstance();
+        var plugin =
+                (Runnable)
+                        loader.loadClass(NESTED_CLASS_PREFIX + "Plugin")
+                                .getConstructor()
+                                .newInstance();
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     for (var thread :
                             List.of(start(plugin::run), start(plugin::run), start(plugin::run))) {
                         thread.join();
                     }
                 }));
-        print(DEFINITIONS + " definitions, parallel: " + loader.isRegisteredAsParallelCapable());
+        print(
+                DEFINITION_COUNT
+                        + " definitions, parallel: "
+                        + loader.isRegisteredAsParallelCapable());
     }
 
     private static void sleep() throws InterruptedException {
@@ -130,7 +137,7 @@ public final class LoaderContracts {
                     @Override
                     protected Class<?> loadClass(String name, boolean resolve)
                             throws ClassNotFoundException {
-                        return name.startsWith(PREFIX)
+                        return name.startsWith(NESTED_CLASS_PREFIX)
                                 ? findClass(name)
                                 : getParent().loadClass(name);
                     }
@@ -143,7 +150,7 @@ public final class LoaderContracts {
                     @Override
                     public synchronized Class<?> loadClass(String name)
                             throws ClassNotFoundException {
-                        return name.startsWith(PREFIX)
+                        return name.startsWith(NESTED_CLASS_PREFIX)
                                 ? findClass(name)
                                 : getParent().loadClass(name);
                     }
@@ -158,7 +165,7 @@ public final class LoaderContracts {
                     }
                 });
         Thread.sleep(100);
-        print(timed(() -> new Plugin().run()));
+        print(formatDurationOf(() -> new Plugin().run()));
         holder.join();
     }
 
@@ -177,7 +184,7 @@ public final class LoaderContracts {
     }
 
     static void generatedClassesBelongToTheProcess() throws Exception {
-        var bytes = read(PREFIX + "Generated");
+        var bytes = readClassFile(NESTED_CLASS_PREFIX + "Generated");
         var lookup = MethodHandles.lookup();
         run(lookup.defineHiddenClass(bytes, true).lookupClass());
         run(lookup.defineHiddenClassWithClassData(bytes, "data", true).lookupClass());
@@ -192,9 +199,9 @@ public final class LoaderContracts {
     }
 
     static void theJvmRejectsMalformedClasses() {
-        var bytes = read(PREFIX + "Generated");
+        var bytes = readClassFile(NESTED_CLASS_PREFIX + "Generated");
         for (int length : new int[] {0, 9, bytes.length / 2, bytes.length - 1, bytes.length + 1}) {
-            attempt(() ->
+            runAndPrintThrown(() ->
                     new ClassLoader() {
                         Class<?> define() {
                             return defineClass(null, bytes, 0, length);
@@ -214,7 +221,7 @@ public final class LoaderContracts {
         var loader =
                 new ClassLoader(null) {
                     Class<?> define() {
-                        var bytes = read(PREFIX + "WithOptionalPart");
+                        var bytes = readClassFile(NESTED_CLASS_PREFIX + "WithOptionalPart");
                         return defineClass(null, bytes, 0, bytes.length);
                     }
                 };

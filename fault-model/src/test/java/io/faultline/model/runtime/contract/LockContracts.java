@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
-import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.util.ArrayList;
 import java.util.concurrent.BrokenBarrierException;
@@ -57,9 +57,9 @@ class LockContracts {
             print("still mine");
         }
         waiter.join();
-        attempt(lock::notify);
+        runAndPrintThrown(lock::notify);
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     synchronized (lock) {
                         lock.wait(200);
                     }
@@ -73,7 +73,7 @@ class LockContracts {
         for (int i = 0; i < 3; i++) {
             var thread =
                     new Thread(() ->
-                            attempt(() -> {
+                            runAndPrintThrown(() -> {
                                 synchronized (lock) {
                                     lock.wait();
                                 }
@@ -115,8 +115,8 @@ class LockContracts {
         var lock = new ReentrantLock();
         start(lock::lock).join();
         print(lock.isLocked() + " " + lock.tryLock() + " " + lock.isHeldByCurrentThread());
-        print(timed(() -> print(lock.tryLock(200, TimeUnit.MILLISECONDS))));
-        attempt(lock::unlock);
+        print(formatDurationOf(() -> print(lock.tryLock(200, TimeUnit.MILLISECONDS))));
+        runAndPrintThrown(lock::unlock);
     }
 
     static void aLockCanBeTakenAgainAndIsGivenBackAsOften() throws Exception {
@@ -189,13 +189,13 @@ class LockContracts {
         full.signal();
         lock.unlock();
         Thread.sleep(150);
-        attempt(full::signal);
+        runAndPrintThrown(full::signal);
     }
 
     static void readersShareAndWritersDoNot() throws Exception {
         var lock = new ReentrantReadWriteLock();
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     var readers = new ArrayList<Thread>();
                     for (int i = 0; i < 5; i++) {
                         readers.add(
@@ -223,10 +223,16 @@ class LockContracts {
         long seen = lock.tryOptimisticRead();
         print(lock.validate(seen));
         long written = lock.writeLock();
-        start(() -> print(timed(() -> print(lock.tryReadLock(200, TimeUnit.MILLISECONDS) != 0))))
+        start(() ->
+                        print(
+                                formatDurationOf(() ->
+                                        print(lock.tryReadLock(200, TimeUnit.MILLISECONDS) != 0))))
                 .join();
         var late =
-                start(() -> print(timed(() -> print(lock.tryWriteLock(5, TimeUnit.SECONDS) != 0))));
+                start(() ->
+                        print(
+                                formatDurationOf(
+                                        () -> print(lock.tryWriteLock(5, TimeUnit.SECONDS) != 0))));
         Thread.sleep(100);
         lock.unlockWrite(written);
         late.join();
@@ -237,7 +243,7 @@ class LockContracts {
         var semaphore = new Semaphore(2, true);
         semaphore.acquire(2);
         print(semaphore.tryAcquire());
-        start(() -> print(timed(() -> semaphore.acquire())));
+        start(() -> print(formatDurationOf(() -> semaphore.acquire())));
         Thread.sleep(200);
         semaphore.release();
         Thread.sleep(100);
@@ -301,13 +307,13 @@ class LockContracts {
         print("main has " + exchanger.exchange("from main"));
         other.join();
         print("other has " + got[0]);
-        attempt(() -> exchanger.exchange("nobody", 100, TimeUnit.MILLISECONDS));
+        runAndPrintThrown(() -> exchanger.exchange("nobody", 100, TimeUnit.MILLISECONDS));
     }
 
     static void locksOfOnesOwn() throws Exception {
         var mutex = new Mutex();
         mutex.acquire(1);
-        var waiter = start(() -> print(timed(() -> mutex.acquire(1))));
+        var waiter = start(() -> print(formatDurationOf(() -> mutex.acquire(1))));
         Thread.sleep(200);
         mutex.release(1);
         waiter.join();

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import com.sun.management.UnixOperatingSystemMXBean;
@@ -24,7 +24,8 @@ class ManagementContracts {
     static void aGroupKnowsItsThreadsAndInterruptsThem() throws Exception {
         var group = new ThreadGroup("workers");
         for (int i = 0; i < 3; i++) {
-            new Thread(group, () -> attempt(() -> Thread.sleep(10_000)), "worker " + i).start();
+            new Thread(group, () -> runAndPrintThrown(() -> Thread.sleep(10_000)), "worker " + i)
+                    .start();
         }
         Thread.sleep(50);
         var threads = new Thread[5];
@@ -51,7 +52,7 @@ class ManagementContracts {
         var waiter =
                 new Thread(
                         () ->
-                                attempt(() -> {
+                                runAndPrintThrown(() -> {
                                     synchronized (lock) {
                                         lock.wait(500);
                                     }

@@ -1,8 +1,8 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
-import static io.faultline.model.runtime.contract.Contracts.timed;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 
 import com.sun.net.httpserver.HttpServer;
 
@@ -38,7 +38,9 @@ class NetworkContracts {
             var request = HttpRequest.newBuilder(place);
             print(client.send(request.build(), BodyHandlers.ofString()).body());
             var urgent = request.timeout(Duration.ofMillis(100)).build();
-            print(timed(() -> attempt(() -> client.send(urgent, BodyHandlers.ofString()))));
+            print(
+                    formatDurationOf(() ->
+                            runAndPrintThrown(() -> client.send(urgent, BodyHandlers.ofString()))));
         }
         server.stop(0);
     }

@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.formatTenths;
 import static io.faultline.model.runtime.contract.Contracts.print;
-import static io.faultline.model.runtime.contract.Contracts.timed;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -29,7 +29,7 @@ class PoolContracts {
         int refused = 0;
         for (int i = 0; i < 5; i++) {
             try {
-                pool.execute(() -> attempt(() -> Thread.sleep(100)));
+                pool.execute(() -> runAndPrintThrown(() -> Thread.sleep(100)));
             } catch (RejectedExecutionException e) {
                 refused++;
             }
@@ -51,7 +51,7 @@ class PoolContracts {
         for (int i = 1; i <= 3; i++) {
             int tenths = i;
             pool.execute(() -> {
-                attempt(() -> Thread.sleep(100 * tenths));
+                runAndPrintThrown(() -> Thread.sleep(100 * tenths));
                 print(tenths + " " + Thread.currentThread().getName());
             });
         }
@@ -65,7 +65,7 @@ class PoolContracts {
             try {
                 Thread.sleep(10_000);
             } catch (InterruptedException e) {
-                attempt(() -> Thread.sleep(50));
+                runAndPrintThrown(() -> Thread.sleep(50));
                 print("interrupted");
             }
         });
@@ -83,7 +83,7 @@ class PoolContracts {
     static void closeWaitsForAllTasks() throws Exception {
         var done = new AtomicInteger();
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     try (var pool = Executors.newFixedThreadPool(2)) {
                         for (int i = 0; i < 4; i++) {
                             pool.submit(() -> {
@@ -108,9 +108,9 @@ class PoolContracts {
                     Thread.sleep(10_000);
                     return "slow";
                 };
-        print(timed(() -> print(pool.invokeAny(List.of(slow, quick)))));
+        print(formatDurationOf(() -> print(pool.invokeAny(List.of(slow, quick)))));
         print(
-                timed(() ->
+                formatDurationOf(() ->
                         print(
                                 pool
                                         .invokeAll(List.of(quick, slow), 300, TimeUnit.MILLISECONDS)
@@ -136,7 +136,7 @@ class PoolContracts {
                     Thread.sleep(10_000);
                     return null;
                 });
-        attempt(() -> slow.get(100, TimeUnit.MILLISECONDS));
+        runAndPrintThrown(() -> slow.get(100, TimeUnit.MILLISECONDS));
         print(slow.cancel(true) + " " + slow.isCancelled() + " " + slow.isDone());
         try {
             slow.get();
@@ -185,7 +185,7 @@ class PoolContracts {
                         () -> {
                             print("rate " + formatTenths(System.nanoTime() - begin));
                             if (count.incrementAndGet() == 2) {
-                                attempt(() -> Thread.sleep(300));
+                                runAndPrintThrown(() -> Thread.sleep(300));
                             }
                         },
                         100,
@@ -197,7 +197,7 @@ class PoolContracts {
         pool.scheduleWithFixedDelay(
                 () -> {
                     print("delay " + formatTenths(System.nanoTime() - second));
-                    attempt(() -> Thread.sleep(100));
+                    runAndPrintThrown(() -> Thread.sleep(100));
                 },
                 100,
                 200,
@@ -219,7 +219,7 @@ class PoolContracts {
                         0,
                         20,
                         TimeUnit.MILLISECONDS);
-        attempt(task::get);
+        runAndPrintThrown(task::get);
         Thread.sleep(100);
         print(runs);
         pool.shutdown();

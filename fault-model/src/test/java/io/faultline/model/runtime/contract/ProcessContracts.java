@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import java.io.ByteArrayOutputStream;
@@ -25,7 +25,7 @@ class ProcessContracts {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {
-                            attempt(() -> Thread.sleep(100));
+                            runAndPrintThrown(() -> Thread.sleep(100));
                             print("hook");
                         }));
         var removed = new Thread(() -> print("never"));
@@ -46,7 +46,7 @@ class ProcessContracts {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> print("hook")));
         var daemon =
                 new Thread(() -> {
-                    attempt(() -> Thread.sleep(10_000));
+                    runAndPrintThrown(() -> Thread.sleep(10_000));
                     print("never");
                 });
         daemon.setDaemon(true);

@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
-import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -35,7 +35,7 @@ class QueueContracts {
             queue.put(1);
             print(queue.offer(2) + " " + queue.remainingCapacity());
             var took = new String[1];
-            var producer = start(() -> took[0] = timed(() -> queue.put(3)));
+            var producer = start(() -> took[0] = formatDurationOf(() -> queue.put(3)));
             Thread.sleep(200);
             print(queue.take());
             producer.join();
@@ -46,12 +46,12 @@ class QueueContracts {
 
     static void anEmptyQueueMakesItsConsumerWait() throws Exception {
         var queue = new PriorityBlockingQueue<Integer>();
-        print(timed(() -> print(queue.poll(200, TimeUnit.MILLISECONDS))));
+        print(formatDurationOf(() -> print(queue.poll(200, TimeUnit.MILLISECONDS))));
         start(() -> {
             Thread.sleep(100);
             queue.add(5);
         });
-        print(timed(() -> print(queue.take())));
+        print(formatDurationOf(() -> print(queue.take())));
         Collections.addAll(queue, 3, 1, 2);
         print(queue.take() + " " + queue.take() + " " + queue.take());
     }
@@ -70,7 +70,7 @@ class QueueContracts {
         var queue = new SynchronousQueue<String>(true);
         print(queue.offer("nobody"));
         var took = new String[1];
-        var giver = start(() -> took[0] = timed(() -> queue.put("here")));
+        var giver = start(() -> took[0] = formatDurationOf(() -> queue.put("here")));
         Thread.sleep(200);
         print(queue.take());
         giver.join();
@@ -81,7 +81,7 @@ class QueueContracts {
         var queue = new LinkedTransferQueue<String>();
         print(queue.tryTransfer("nobody") + " " + queue.size());
         var took = new String[1];
-        var giver = start(() -> took[0] = timed(() -> queue.transfer("here")));
+        var giver = start(() -> took[0] = formatDurationOf(() -> queue.transfer("here")));
         Thread.sleep(200);
         print(queue.hasWaitingConsumer() + " " + queue.take());
         giver.join();
@@ -109,8 +109,8 @@ class QueueContracts {
         queue.add(Due.in("late", 300));
         queue.add(Due.in("early", 100));
         print(queue.poll());
-        print(timed(() -> print(queue.take().name())));
-        print(timed(() -> print(queue.take().name())));
+        print(formatDurationOf(() -> print(queue.take().name())));
+        print(formatDurationOf(() -> print(queue.take().name())));
     }
 
     static void aValueIsComputedOnce() throws Exception {
@@ -126,13 +126,13 @@ class QueueContracts {
                                 map.computeIfAbsent(
                                         "key",
                                         key -> {
-                                            attempt(() -> Thread.sleep(100));
+                                            runAndPrintThrown(() -> Thread.sleep(100));
                                             print("computed");
                                             return "value";
                                         })));
             }
             print(
-                    timed(() -> {
+                    formatDurationOf(() -> {
                         for (var thread : threads) {
                             thread.join();
                         }
@@ -150,7 +150,7 @@ class QueueContracts {
                     out.write("abcdef".getBytes(StandardCharsets.UTF_8));
                     out.close();
                 });
-        print(timed(() -> print((char) in.read())));
+        print(formatDurationOf(() -> print((char) in.read())));
         print(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         writer.join();
     }

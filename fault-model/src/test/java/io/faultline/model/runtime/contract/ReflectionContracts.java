@@ -1,8 +1,8 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
-import static io.faultline.model.runtime.contract.Contracts.timed;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -33,7 +33,7 @@ class ReflectionContracts {
 
     static void waitingByReflectionAndHandles() throws Exception {
         var sleep = Thread.class.getMethod("sleep", long.class);
-        print(timed(() -> sleep.invoke(null, 300L)));
+        print(formatDurationOf(() -> sleep.invoke(null, 300L)));
         var handle =
                 MethodHandles.lookup()
                         .findVirtual(
@@ -41,7 +41,7 @@ class ReflectionContracts {
                                 "sleep",
                                 MethodType.methodType(void.class, long.class));
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     try {
                         handle.invoke(TimeUnit.MILLISECONDS, 200L);
                     } catch (Throwable e) {
@@ -136,6 +136,6 @@ class ReflectionContracts {
             }
         }
         print(seen.contains("Index 1 out of bounds for length 0"));
-        attempt(() -> Class.forName("no.such.Thing"));
+        runAndPrintThrown(() -> Class.forName("no.such.Thing"));
     }
 }

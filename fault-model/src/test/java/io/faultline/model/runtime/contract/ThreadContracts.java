@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.attempt;
+import static io.faultline.model.runtime.contract.Contracts.formatDurationOf;
 import static io.faultline.model.runtime.contract.Contracts.print;
+import static io.faultline.model.runtime.contract.Contracts.runAndPrintThrown;
 import static io.faultline.model.runtime.contract.Contracts.start;
-import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.time.Duration;
 import java.util.Timer;
@@ -18,9 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 class ThreadContracts {
 
     static void sleepsByUnits() throws Exception {
-        print(timed(() -> TimeUnit.MILLISECONDS.sleep(300)));
-        print(timed(() -> Thread.sleep(Duration.ofMillis(200))));
-        print(timed(() -> Thread.sleep(0)));
+        print(formatDurationOf(() -> TimeUnit.MILLISECONDS.sleep(300)));
+        print(formatDurationOf(() -> Thread.sleep(Duration.ofMillis(200))));
+        print(formatDurationOf(() -> Thread.sleep(0)));
     }
 
     static void aSleepThatIsInterruptedEndsAndForgetsIt() throws Exception {
@@ -34,20 +34,20 @@ class ThreadContracts {
                 });
         Thread.sleep(100);
         sleeper.interrupt();
-        print(timed(sleeper::join));
+        print(formatDurationOf(sleeper::join));
     }
 
     static void anInterruptBeforeASleepEndsItAtOnce() throws Exception {
         Thread.currentThread().interrupt();
-        print(timed(() -> attempt(() -> Thread.sleep(1000))));
+        print(formatDurationOf(() -> runAndPrintThrown(() -> Thread.sleep(1000))));
         print(Thread.interrupted());
     }
 
     static void parkingTakesOnePermitOnly() throws Exception {
         LockSupport.unpark(Thread.currentThread());
         LockSupport.unpark(Thread.currentThread());
-        print(timed(LockSupport::park));
-        print(timed(() -> LockSupport.parkNanos(200_000_000)));
+        print(formatDurationOf(LockSupport::park));
+        print(formatDurationOf(() -> LockSupport.parkNanos(200_000_000)));
     }
 
     static void anInterruptEndsAParkAndStays() throws Exception {
@@ -65,7 +65,7 @@ class ThreadContracts {
 
     static void joinWaitsForSoLong() throws Exception {
         var thread = start(() -> Thread.sleep(300));
-        print(timed(() -> thread.join(100)));
+        print(formatDurationOf(() -> thread.join(100)));
         print(thread.isAlive());
         print(thread.join(Duration.ofSeconds(5)));
         print(thread.getState());
@@ -76,9 +76,9 @@ class ThreadContracts {
         var thread =
                 new Thread(() -> {
                     synchronized (lock) {
-                        attempt(() -> lock.wait());
-                        attempt(() -> lock.wait(10_000));
-                        attempt(() -> Thread.sleep(100));
+                        runAndPrintThrown(() -> lock.wait());
+                        runAndPrintThrown(() -> lock.wait(10_000));
+                        runAndPrintThrown(() -> Thread.sleep(100));
                     }
                 });
         print(thread.getState());
@@ -127,7 +127,7 @@ class ThreadContracts {
         var daemon =
                 new Thread(() -> {
                     print(new Thread().isDaemon());
-                    attempt(() -> Thread.currentThread().setDaemon(false));
+                    runAndPrintThrown(() -> Thread.currentThread().setDaemon(false));
                 });
         daemon.setDaemon(true);
         daemon.start();
@@ -137,7 +137,7 @@ class ThreadContracts {
     static void aThreadStartsOnce() throws Exception {
         var thread = start(() -> {});
         thread.join();
-        attempt(thread::start);
+        runAndPrintThrown(thread::start);
     }
 
     @SuppressWarnings("PMD.AvoidThreadGroup") // It is what is tried.
@@ -197,7 +197,7 @@ class ThreadContracts {
                     print(name.get());
                     ScopedValue.where(name, "inner").run(() -> print(name.get()));
                     print(name.get());
-                    attempt(() -> start(() -> print(name.isBound())).join());
+                    runAndPrintThrown(() -> start(() -> print(name.isBound())).join());
                 });
         print(name.isBound());
     }
@@ -218,7 +218,7 @@ class ThreadContracts {
         thread.join();
         var slept = new AtomicInteger();
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
                         for (int i = 0; i < 1000; i++) {
                             pool.submit(() -> {
@@ -258,7 +258,7 @@ class ThreadContracts {
                 200);
         done.await();
         timer.cancel();
-        attempt(() ->
+        runAndPrintThrown(() ->
                 timer.schedule(
                         new TimerTask() {
                             @Override
@@ -280,7 +280,7 @@ class ThreadContracts {
                 },
                 50);
         Thread.sleep(200);
-        attempt(() ->
+        runAndPrintThrown(() ->
                 timer.schedule(
                         new TimerTask() {
                             @Override
@@ -299,7 +299,7 @@ class ThreadContracts {
             raised.set(1);
         });
         print(
-                timed(() -> {
+                formatDurationOf(() -> {
                     while (raised.get() == 0) {}
                 }));
         print(flag[0]);
@@ -321,20 +321,20 @@ class ThreadContracts {
     }
 
     static void anInitialiserMayWaitForAnotherThread() throws Exception {
-        print(timed(() -> print(Slow.VALUE)));
+        print(formatDurationOf(() -> print(Slow.VALUE)));
     }
 
     private static final class Slow {
         static final String VALUE = value();
 
         private static String value() {
-            attempt(() -> Thread.sleep(100));
-            return madeElsewhere().join();
+            runAndPrintThrown(() -> Thread.sleep(100));
+            return supplyFromAnotherThread().join();
         }
     }
 
     /// Not in the class that is initialised, or the other thread would wait for that for ever.
-    private static CompletableFuture<String> madeElsewhere() {
+    private static CompletableFuture<String> supplyFromAnotherThread() {
         var made = new CompletableFuture<String>();
         start(() -> {
             Thread.sleep(200);

@@ -37,7 +37,7 @@ class JvmOptionsTest {
     }
 
     @Test
-    void anOptionThatStatesWhatAlwaysHoldsNeedsNoNote() {
+    void anOptionThatMatchesTheSimulatedBehaviourIsNotReportedAsIgnored() {
         assertThat(parse("--finalization=disabled", "-Dfile.encoding=UTF-8", "-server").ignored())
                 .isEmpty();
         assertThat(parse("--add-modules=java.sql,ALL-MODULE-PATH").ignored()).isEmpty();
@@ -56,23 +56,23 @@ class JvmOptionsTest {
                     Tomcat        | -Dnop -Xdebug -Xnoagent -d64 --add-opens=java.rmi/sun.rmi.transport=ALL-UNNAMED
                     """)
     void theUsualOptionsOfServersAreAccepted(String server, String options) {
-        assertThat(JvmOptions.parse(JvmOptions.split(options), false).ignored())
+        assertThat(JvmOptions.parse(JvmOptions.splitIntoWords(options), false).ignored())
                 .as(server)
                 .isNotEmpty()
                 .allSatisfy(it -> assertThat(it.reason()).isNotBlank());
     }
 
     @Test
-    void theLastValueOfAPropertyCounts() {
+    void theLastValueOfARepeatedPropertyWins() {
         assertThat(parse("-Da=1", "-Db", "-Da=x=y -z").properties())
                 .isEqualTo(Map.of("a", "x=y -z", "b", ""));
     }
 
     @Test
-    void aVariableIsSplitAtWhiteSpaceOutsideOfQuotes() {
-        assertThat(JvmOptions.split(" -Da='x \"y' \n\"-Db=it's\"  -ea"))
+    void anOptionStringIsSplitAtWhiteSpaceOutsideQuotes() {
+        assertThat(JvmOptions.splitIntoWords(" -Da='x \"y' \n\"-Db=it's\"  -ea"))
                 .containsExactly("-Da=x \"y", "-Db=it's", "-ea");
-        assertThatIllegalArgumentException().isThrownBy(() -> JvmOptions.split("-Da='x"));
+        assertThatIllegalArgumentException().isThrownBy(() -> JvmOptions.splitIntoWords("-Da='x"));
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class JvmOptionsTest {
         "--add-opens=java.base/java.noi=ALL-UNNAMED, no such package",
         "--add-opens=java.base/java.nio=io.netty.common, must be ALL-UNNAMED"
     })
-    void anOptionWithoutEffectHasAReason(String option, String reason) {
+    void anIgnoredOptionIsReportedWithAReason(String option, String reason) {
         assertThat(parse(option).ignored())
                 .singleElement()
                 .returns(option, Ignored::option)

@@ -2,7 +2,7 @@ package io.faultline.model.runtime.net;
 
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.RESOLVES_ONCE;
-import static io.faultline.model.runtime.net.Hosts.FIRST;
+import static io.faultline.model.runtime.net.Hosts.FIRST_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,13 +25,13 @@ import java.util.Optional;
 
 class AddressChangeTest {
 
-    private static final AddressChange FAULT = new AddressChange(FIRST);
-    private static final String NO_ROUTE = "NoRouteToHostException";
+    private static final AddressChange FAULT = new AddressChange(FIRST_HOST);
+    private static final String NO_ROUTE_ERROR = "NoRouteToHostException";
 
     @Test
     void aClientThatResolvesOnceNeverRecovers() {
         var run = EchoClient.run(RESOLVES_ONCE).during(6000, 7000, FAULT).until(60_000);
-        assertThat(printed(run)).startsWith(OK, "timeout", NO_ROUTE).containsOnlyOnce(OK);
+        assertThat(printed(run)).startsWith(OK, "timeout", NO_ROUTE_ERROR).containsOnlyOnce(OK);
         assertThat(run.brief(AddressChanged.class))
                 .containsExactly("7000 AddressChanged n0 10.1.0.1");
         assertThat(run.brief(ConnectionFailed.class).getFirst())
@@ -40,7 +40,8 @@ class AddressChangeTest {
 
     @Test
     void aClientThatResolvesOnceSurvivesACrashThatKeepsTheAddress() {
-        var run = EchoClient.run(RESOLVES_ONCE).during(6000, 7000, new Crash(List.of(), FIRST));
+        var run =
+                EchoClient.run(RESOLVES_ONCE).during(6000, 7000, new Crash(List.of(), FIRST_HOST));
         assertThat(printed(run.until(21_000))).endsWith(OK, OK);
     }
 
@@ -48,7 +49,8 @@ class AddressChangeTest {
     void aClientThatResolvesAgainRecoversWhenItsCacheExpires() {
         var run = EchoClient.run().during(6000, 7000, FAULT).until(46_000);
         assertThat(printed(run))
-                .containsExactly(OK, "timeout", NO_ROUTE, NO_ROUTE, NO_ROUTE, OK, OK);
+                .containsExactly(
+                        OK, "timeout", NO_ROUTE_ERROR, NO_ROUTE_ERROR, NO_ROUTE_ERROR, OK, OK);
     }
 
     static class ReadsHosts {

@@ -2,7 +2,7 @@ package io.faultline.model.runtime.net;
 
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.NO_TIMEOUT;
-import static io.faultline.model.runtime.net.Hosts.FIRST;
+import static io.faultline.model.runtime.net.Hosts.FIRST_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +17,7 @@ import java.util.Optional;
 class ConnectionBlackholeTest {
 
     private static final ConnectionBlackhole FAULT =
-            new ConnectionBlackhole(FIRST, Optional.of(EchoServer.PORT));
+            new ConnectionBlackhole(FIRST_HOST, Optional.of(EchoServer.PORT));
 
     @Test
     void aClientWithoutATimeoutHangsUntilTheFaultEnds() {

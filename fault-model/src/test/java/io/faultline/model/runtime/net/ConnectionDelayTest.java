@@ -2,7 +2,7 @@ package io.faultline.model.runtime.net;
 
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.KEEPS_CONNECTION;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +17,7 @@ import java.util.Optional;
 class ConnectionDelayTest {
 
     private static final ConnectionDelay FAULT =
-            new ConnectionDelay(SECOND, Settings.millis(2000), Optional.empty());
+            new ConnectionDelay(SECOND_HOST, Settings.millis(2000), Optional.empty());
 
     @Test
     void aClientThatKeepsItsConnectionAfterATimeoutReadsTheLateResponse() {

@@ -2,7 +2,7 @@ package io.faultline.model.runtime.net;
 
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.KEEPS_CONNECTION;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +17,7 @@ import java.util.Optional;
 
 class ConnectionResetTest {
 
-    private static final ConnectionReset FAULT = new ConnectionReset(SECOND, Optional.empty());
+    private static final ConnectionReset FAULT = new ConnectionReset(SECOND_HOST, Optional.empty());
     private static final String SOCKET_EXCEPTION = "SocketException";
 
     @Test
@@ -46,8 +46,8 @@ class ConnectionResetTest {
     }
 
     @Test
-    void connectionsOnOtherPortsAreSpared() {
-        var fault = new ConnectionReset(SECOND, Optional.of(EchoServer.PORT + 1));
+    void connectionsOnOtherPortsAreNotReset() {
+        var fault = new ConnectionReset(SECOND_HOST, Optional.of(EchoServer.PORT + 1));
         var run = EchoClient.run().during(0, 60_000, fault).until(11_000);
         assertThat(printed(run)).containsExactly(OK, OK);
         assertThat(run.count(FaultTookEffect.class)).isZero();

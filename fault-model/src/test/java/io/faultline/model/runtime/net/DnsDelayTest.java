@@ -2,7 +2,7 @@ package io.faultline.model.runtime.net;
 
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.RESOLVES_IN_EVERY_CALL;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class DnsDelayTest {
 
-    private static final DnsDelay FAULT = new DnsDelay(SECOND, Settings.millis(5000));
+    private static final DnsDelay FAULT = new DnsDelay(SECOND_HOST, Settings.millis(5000));
 
     @Test
     void aClientThatResolvesWithinACallIsSlowWhenTheCacheExpires() {

@@ -3,7 +3,7 @@ package io.faultline.model.runtime.net;
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.RESOLVES_IN_EVERY_CALL;
 import static io.faultline.model.runtime.net.EchoClient.Trait.RESOLVES_ONCE;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class DnsFailureTest {
 
-    private static final DnsFailure FAULT = new DnsFailure(SECOND);
+    private static final DnsFailure FAULT = new DnsFailure(SECOND_HOST);
     private static final String UNKNOWN_HOST = "UnknownHostException";
 
     @Test

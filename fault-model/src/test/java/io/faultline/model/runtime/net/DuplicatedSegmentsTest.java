@@ -21,7 +21,7 @@ class DuplicatedSegmentsTest {
 
     private final Lan lan =
             Lan.of(2, 10)
-                    .during(
+                    .withFaultDuring(
                             0,
                             1_000_000,
                             new MessageDuplication(
@@ -44,7 +44,7 @@ class DuplicatedSegmentsTest {
         }
     }
 
-    private void assertFallsSilent() {
+    private void assertTrafficStops() {
         advanceTime(200_000);
         long before = eventCount();
         advanceTime(100_000);
@@ -63,13 +63,13 @@ class DuplicatedSegmentsTest {
 
     @Test
     void lateAcknowledgementsCauseNoStorm() {
-        exchangeMessages(lan.connection(), 75);
-        assertFallsSilent();
+        exchangeMessages(lan.openConnection(), 75);
+        assertTrafficStops();
     }
 
     @Test
     void lateSynFinAndResetCauseNoStorm() {
-        var listener = lan.listener(1);
+        var listener = lan.openListener(1);
         for (int i = 0; i < 10; i++) {
             var client = lan.connect(0, 1);
             advanceTime(100);
@@ -82,16 +82,16 @@ class DuplicatedSegmentsTest {
             lan.now(server::close);
             lan.now(client::close);
         }
-        assertFallsSilent();
+        assertTrafficStops();
     }
 
     @Test
     void aDuplicateFinAfterAnOrderlyCloseIsNoError() {
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         lan.now(() -> ends[0].shutdown(false, true));
         advanceTime(100);
         lan.now(ends[1]::close);
-        assertFallsSilent();
+        assertTrafficStops();
         assertThat(lan.read(ends[0])).isEqualTo("end");
         assertThat(lan.run().trace().all(ConnectionFailed.class))
                 .noneMatch(failed -> failed.node().toString().equals("n0"));
@@ -99,14 +99,14 @@ class DuplicatedSegmentsTest {
 
     @Test
     void keepaliveProbesCauseNoStormAndAreAnswered() {
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         for (var end : ends) {
             for (var option :
                     List.of(
                             SocketOption.TCP_KEEPIDLE,
                             SocketOption.TCP_KEEPINTVL,
                             SocketOption.SO_KEEPALIVE)) {
-                lan.now(() -> end.setOption(option.level.number, option.option, 1));
+                lan.now(() -> end.setOption(option.level.number, option.numberInLevel, 1));
             }
         }
         exchangeMessages(ends, 10);
@@ -116,14 +116,14 @@ class DuplicatedSegmentsTest {
 
     @Test
     void windowProbesCauseNoStorm() {
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         int written = lan.write(ends[0], "x".repeat(80_000));
         assertThat(written).isGreaterThan(TcpReceiver.INITIAL_BUFFER_SIZE);
         advanceTime(60_000);
         int read = lan.read(ends[1]).length();
         advanceTime(1000);
         assertThat(read + lan.read(ends[1]).length()).isEqualTo(written);
-        assertFallsSilent();
+        assertTrafficStops();
     }
 
     @Test
@@ -134,6 +134,6 @@ class DuplicatedSegmentsTest {
             lan.now(() -> socket.send(new byte[1], 0, 1, closed));
             advanceTime(100);
         }
-        assertFallsSilent();
+        assertTrafficStops();
     }
 }

@@ -50,15 +50,15 @@ final class EchoClient {
         var client = new EchoClient(Arrays.stream(args).map(Trait::valueOf).toList());
         for (int request = 1; true; request++) {
             Thread.sleep(5000);
-            System.out.println(client.call(request));
+            System.out.println(client.sendRequest(request));
         }
     }
 
-    private String call(int request) {
+    private String sendRequest(int request) {
         long begin = System.nanoTime();
         try {
             if (traits.contains(Trait.RESOLVES_IN_EVERY_CALL)) {
-                resolve();
+                resolveServerAddress();
             }
             if (socket == null) {
                 connect();
@@ -76,14 +76,14 @@ final class EchoClient {
         }
     }
 
-    private void resolve() {
+    private void resolveServerAddress() {
         if (server == null || !traits.contains(Trait.RESOLVES_ONCE)) {
             server = new InetSocketAddress("n0", EchoServer.PORT);
         }
     }
 
     private void connect() throws IOException {
-        resolve();
+        resolveServerAddress();
         socket = new Socket();
         socket.connect(server);
         socket.setSoTimeout(traits.contains(Trait.NO_TIMEOUT) ? 0 : 1000);

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.model.runtime.net.Hosts.FIRST;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.FIRST_HOST;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 import static io.faultline.model.runtime.net.Hosts.program;
 import static io.faultline.model.runtime.net.Hosts.run;
@@ -42,14 +42,14 @@ class HostViewTest {
     void nanoTimeHasAnOriginForEachHostAndBoot() {
         var run =
                 run(program("n0", PrintsUptime.class), program("n1", PrintsUptime.class))
-                        .during(1000, 2000, new Crash(List.of(), FIRST))
+                        .during(1000, 2000, new Crash(List.of(), FIRST_HOST))
                         .until(3000);
         assertThat(printed(run)).hasSize(3).doesNotHaveDuplicates();
     }
 
     @Test
     void nanoTimeKeepsItsOriginWhenOnlyTheProcessRestarts() {
-        var run = run(program("n0", PrintsUptime.class)).during(1000, 2000, new Kill(FIRST));
+        var run = run(program("n0", PrintsUptime.class)).during(1000, 2000, new Kill(FIRST_HOST));
         var origins = printed(run.until(3000));
         assertThat(origins).containsExactly(origins.getFirst(), origins.getFirst());
     }
@@ -64,7 +64,8 @@ class HostViewTest {
     }
 
     @Test
-    void namesIgnoreCaseAndTheProgramsHostsFileComesFirst(@TempDir Path folder) throws IOException {
+    void hostnamesAreCaseInsensitiveAndTheProgramsHostsFileTakesPrecedence(@TempDir Path folder)
+            throws IOException {
         var root = folder.resolve("root");
         Files.writeString(
                 Files.createDirectories(root.resolve("etc")).resolve("hosts"),
@@ -91,7 +92,9 @@ class HostViewTest {
 
     @Test
     void aHostIsReachableUnlessItIsDown() {
-        var run = run(program("n0", Pings.class)).during(500, 2000, new Crash(List.of(), SECOND));
+        var run =
+                run(program("n0", Pings.class))
+                        .during(500, 2000, new Crash(List.of(), SECOND_HOST));
         assertThat(printed(run.until(4000))).containsExactly("true", "true", "false", "true");
         assertThat(run.count(ConnectionFailed.class)).isZero();
     }
@@ -122,11 +125,11 @@ class HostViewTest {
             var bean = ManagementFactory.getThreadMXBean();
             var lock = new ReentrantLock();
             var monitor = new Object();
-            Thread.ofPlatform().start(() -> nested(monitor, lock::lock));
+            Thread.ofPlatform().start(() -> runHoldingMonitor(monitor, lock::lock));
             Thread.ofPlatform()
                     .start(() -> {
                         lock.lock();
-                        nested(new Object(), () -> nested(monitor, () -> {}));
+                        runHoldingMonitor(new Object(), () -> runHoldingMonitor(monitor, () -> {}));
                     });
             System.out.println(bean.findDeadlockedThreads() == null);
             Thread.sleep(100);
@@ -134,14 +137,16 @@ class HostViewTest {
             System.out.println(bean.findMonitorDeadlockedThreads() == null);
             var left = new Object();
             var right = new Object();
-            Thread.ofPlatform().start(() -> nested(left, () -> nested(right, () -> {})));
-            Thread.ofPlatform().start(() -> nested(right, () -> nested(left, () -> {})));
+            Thread.ofPlatform()
+                    .start(() -> runHoldingMonitor(left, () -> runHoldingMonitor(right, () -> {})));
+            Thread.ofPlatform()
+                    .start(() -> runHoldingMonitor(right, () -> runHoldingMonitor(left, () -> {})));
             Thread.sleep(100);
             System.out.println(bean.findDeadlockedThreads().length);
             System.out.println(bean.findMonitorDeadlockedThreads().length);
         }
 
-        private static void nested(Object monitor, Runnable inner) {
+        private static void runHoldingMonitor(Object monitor, Runnable inner) {
             synchronized (monitor) {
                 LockSupport.parkNanos(10_000_000);
                 inner.run();

@@ -17,8 +17,8 @@ import java.util.Optional;
 /// Runs programs of the tests on the hosts `n0` and `n1`, which are 1 ms apart.
 final class Hosts {
 
-    static final Selector FIRST = Selector.of(new NodeId("n0"));
-    static final Selector SECOND = Selector.of(new NodeId("n1"));
+    static final Selector FIRST_HOST = Selector.of(new NodeId("n0"));
+    static final Selector SECOND_HOST = Selector.of(new NodeId("n1"));
 
     private Hosts() {}
 

@@ -3,7 +3,7 @@ package io.faultline.model.runtime.net;
 import static io.faultline.model.runtime.net.EchoClient.OK;
 import static io.faultline.model.runtime.net.EchoClient.Trait.KEEPALIVE;
 import static io.faultline.model.runtime.net.EchoClient.Trait.NO_TIMEOUT;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,7 +19,7 @@ import java.util.Optional;
 class IdleTimeoutTest {
 
     private static IdleTimeout idleTimeout(int seconds) {
-        return new IdleTimeout(SECOND, Duration.ofSeconds(seconds), Optional.empty());
+        return new IdleTimeout(SECOND_HOST, Duration.ofSeconds(seconds), Optional.empty());
     }
 
     @Test
@@ -40,7 +40,7 @@ class IdleTimeoutTest {
     }
 
     @Test
-    void aConnectionThatExpiresOnlyAfterTheFaultIsKept() {
+    void aConnectionSurvivesIfTheFaultEndsBeforeItsIdleTimeout() {
         var run = EchoClient.run(NO_TIMEOUT).during(6000, 7000, idleTimeout(3)).until(21_000);
         assertThat(printed(run)).containsExactly(OK, OK, OK, OK);
     }

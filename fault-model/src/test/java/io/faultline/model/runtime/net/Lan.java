@@ -50,7 +50,7 @@ final class Lan {
     }
 
     /// To be said before time passes.
-    Lan during(long from, long to, Fault fault) {
+    Lan withFaultDuring(long from, long to, Fault fault) {
         run.during(from, to, fault);
         return this;
     }
@@ -88,11 +88,13 @@ final class Lan {
     }
 
     /// A socket that listens on [#PORT] of a machine.
-    TcpCalls listener(int machine) {
+    TcpCalls openListener(int machine) {
         return now(() -> {
             var socket = machine(machine).tcp();
             socket.setOption(
-                    SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
+                    SocketOption.SO_REUSEADDR.level.number,
+                    SocketOption.SO_REUSEADDR.numberInLevel,
+                    1);
             socket.bind(Address.ANY, PORT);
             socket.listen(50);
             return socket;
@@ -109,8 +111,8 @@ final class Lan {
     }
 
     /// Both ends of a connection between the first two machines: that of the first machine first.
-    TcpCalls[] connection() {
-        var listener = listener(1);
+    TcpCalls[] openConnection() {
+        var listener = openListener(1);
         var client = connect(0, 1);
         while (listener.readyEvents() == 0) {
             advanceTime(1);

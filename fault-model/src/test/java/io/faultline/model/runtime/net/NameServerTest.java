@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.model.runtime.net.Hosts.FIRST;
-import static io.faultline.model.runtime.net.Hosts.SECOND;
+import static io.faultline.model.runtime.net.Hosts.FIRST_HOST;
+import static io.faultline.model.runtime.net.Hosts.SECOND_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,9 +95,9 @@ class NameServerTest {
     void queriesAreSubjectToDnsFaults() throws IOException {
         var run =
                 run(Asks.class, "A n1", "A n1", "A n1", "A n1", "PTR 2.0.0.10.in-addr.arpa")
-                        .during(500, 1500, new DnsFailure(FIRST))
-                        .during(1500, 2500, new DnsDelay(FIRST, Settings.millis(300)))
-                        .during(2500, 2600, new AddressChange(SECOND));
+                        .during(500, 1500, new DnsFailure(FIRST_HOST))
+                        .during(1500, 2500, new DnsDelay(FIRST_HOST, Settings.millis(300)))
+                        .during(2500, 2600, new AddressChange(SECOND_HOST));
         assertThat(printed(run.until(5000)))
                 .containsExactly(
                         "A: 10.0.0.2",
@@ -112,8 +112,8 @@ class NameServerTest {
     void dnsFaultsOnOtherHostsDoNotAffectAQuery() throws IOException {
         var run =
                 run(Asks.class, "A n1")
-                        .at(0, new DnsFailure(SECOND))
-                        .at(0, new DnsDelay(SECOND, Settings.millis(300)));
+                        .at(0, new DnsFailure(SECOND_HOST))
+                        .at(0, new DnsDelay(SECOND_HOST, Settings.millis(300)));
         assertThat(printed(run.until(1000))).containsExactly("A: 10.0.0.2");
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.model.runtime.net.Hosts.FIRST;
+import static io.faultline.model.runtime.net.Hosts.FIRST_HOST;
 import static io.faultline.model.runtime.net.Hosts.printed;
 import static io.faultline.model.runtime.net.Hosts.program;
 import static io.faultline.model.runtime.net.Hosts.run;
@@ -69,12 +69,12 @@ class RemoteObjectsTest {
 
     private static TestRun runCounter() {
         return run(program("n0", CounterServer.class), program("n1", CounterClient.class))
-                .during(1500, 2000, new Kill(FIRST))
+                .during(1500, 2000, new Kill(FIRST_HOST))
                 .until(5000);
     }
 
     @Test
-    void remoteObjectsBelongToTheirProcessAndRunsRepeat() {
+    void remoteObjectsBelongToTheirProcessAndRunsAreReproducible() {
         var first = runCounter();
         assertThat(printed(first)).hasSize(3).startsWith("1 2", "1");
         assertThat(runCounter().simulation().fingerprint())
@@ -122,7 +122,7 @@ class RemoteObjectsTest {
     }
 
     @Test
-    void theJmxPortOfThePropertiesIsReachableAndKeepsNoProcessAlive() throws IOException {
+    void theConfiguredJmxPortIsReachableAndDoesNotPreventExit() throws IOException {
         var first = runWithJmx("first", "passwords", "secret");
         assertThat(printed(first)).containsExactly("true");
         assertThat(first.trace().all(ProgramExited.class).map(ProgramExited::code))

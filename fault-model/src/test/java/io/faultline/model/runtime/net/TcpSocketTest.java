@@ -7,9 +7,9 @@ import static io.faultline.linux.Errno.ECONNREFUSED;
 import static io.faultline.linux.Errno.ECONNRESET;
 import static io.faultline.linux.Errno.EPIPE;
 import static io.faultline.linux.Errno.ETIMEDOUT;
-import static io.faultline.linux.SocketCalls.HANGUP;
-import static io.faultline.linux.SocketCalls.IN;
-import static io.faultline.linux.SocketCalls.OUT;
+import static io.faultline.linux.SocketCalls.POLLHUP;
+import static io.faultline.linux.SocketCalls.POLLIN;
+import static io.faultline.linux.SocketCalls.POLLOUT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +46,7 @@ class TcpSocketTest {
 
     private static final long QUARTER_HOUR = 924_600;
 
-    private static NetworkSplit cutOff(int machine) {
+    private static NetworkSplit splitIsolating(int machine) {
         return new NetworkSplit(List.of(List.of(new NodeId("n" + machine))), false, List.of());
     }
 
@@ -57,24 +57,24 @@ class TcpSocketTest {
     @Test
     void connectingTakesOneRoundTrip() {
         var lan = Lan.of(2, 10);
-        lan.listener(1);
+        lan.openListener(1);
         var client = lan.connect(0, 1);
         lan.advanceTime(19);
         assertThat(client.readyEvents()).isZero();
         assertThat(lan.now(client::connectResult)).isEqualTo(-EAGAIN);
         lan.advanceTime(1);
-        assertThat(client.readyEvents()).isEqualTo(OUT);
+        assertThat(client.readyEvents()).isEqualTo(POLLOUT);
         assertThat(lan.now(client::connectResult)).isZero();
     }
 
     @Test
     void dataFlowsInBothDirections() {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         assertThat(lan.read(ends[1])).isEqualTo("" + -EAGAIN);
         lan.write(ends[0], "ping");
         lan.advanceTime(10);
-        assertThat(ends[1].readyEvents()).isEqualTo(IN | OUT);
+        assertThat(ends[1].readyEvents()).isEqualTo(POLLIN | POLLOUT);
         assertThat(lan.read(ends[1])).isEqualTo("ping");
         lan.write(ends[1], "pong");
         lan.advanceTime(10);
@@ -88,7 +88,8 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10);
         var client = lan.connect(0, 1);
         lan.advanceTime(20);
-        assertThat(client.readyEvents() & (IN | OUT | HANGUP)).isEqualTo(IN | OUT | HANGUP);
+        assertThat(client.readyEvents() & (POLLIN | POLLOUT | POLLHUP))
+                .isEqualTo(POLLIN | POLLOUT | POLLHUP);
         assertThat(lan.now(client::connectResult)).isEqualTo(-ECONNREFUSED);
     }
 
@@ -97,7 +98,8 @@ class TcpSocketTest {
     void connectingToAMachineThatIsOffFailsAfter127Seconds() {
         var lan =
                 Lan.of(2, 10)
-                        .during(0, 1_000_000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
+                        .withFaultDuring(
+                                0, 1_000_000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
         lan.advanceTime(1);
         var client = lan.connect(0, 1);
         lan.advanceTime(126_999);
@@ -111,7 +113,7 @@ class TcpSocketTest {
     @ValueSource(doubles = {0, 0.01, 0.2})
     void allBytesArriveInOrderDespitePacketLossAndDuplication(double loss) {
         var lan = new Lan(2, new Uniform(5e6, 15e6), loss);
-        lan.during(
+        lan.withFaultDuring(
                 0,
                 1_000_000,
                 new MessageDuplication(
@@ -121,7 +123,7 @@ class TcpSocketTest {
                         List.of(),
                         Selector.NOBODY,
                         Selector.NOBODY));
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         var sent = new byte[300_000];
         new Random(1).nextBytes(sent);
         var received = new byte[sent.length + 1];
@@ -142,8 +144,8 @@ class TcpSocketTest {
     /// long, and the first is 200 ms more than the round trip.
     @Test
     void dataSentDuringASplitArrivesWithTheFirstRetransmissionAfterIt() {
-        var lan = Lan.of(2, 10).during(1000, 2000, cutOff(1));
-        var ends = lan.connection();
+        var lan = Lan.of(2, 10).withFaultDuring(1000, 2000, splitIsolating(1));
+        var ends = lan.openConnection();
         lan.advanceTime(1000 - lan.now());
         lan.write(ends[0], "late");
         lan.advanceTime(1549);
@@ -154,8 +156,8 @@ class TcpSocketTest {
 
     @Test
     void anIdleConnectionSurvivesALongSplit() {
-        var lan = Lan.of(2, 10).during(1000, 10_000_000, cutOff(1));
-        var ends = lan.connection();
+        var lan = Lan.of(2, 10).withFaultDuring(1000, 10_000_000, splitIsolating(1));
+        var ends = lan.openConnection();
         lan.advanceTime(10_000_100);
         lan.write(ends[0], "still here");
         lan.advanceTime(10);
@@ -165,8 +167,8 @@ class TcpSocketTest {
     /// `tcp_retries2`: "a hypothetical timeout of 924.6 seconds", with a round trip of 0.
     @Test
     void unacknowledgedDataTimesOutTheConnectionAfterAboutFifteenMinutes() {
-        var lan = Lan.of(2, 0).during(1000, 10_000_000, cutOff(1));
-        var ends = lan.connection();
+        var lan = Lan.of(2, 0).withFaultDuring(1000, 10_000_000, splitIsolating(1));
+        var ends = lan.openConnection();
         lan.advanceTime(1000 - lan.now());
         lan.write(ends[0], "lost");
         lan.advanceTime(QUARTER_HOUR - 1);
@@ -180,8 +182,8 @@ class TcpSocketTest {
 
     @Test
     void aSenderThatReceivesNoAcksTimesOutAlthoughItsDataArrives() {
-        var lan = Lan.of(2, 0).during(1000, 10_000_000, oneWayIsolation(0, Direction.IN));
-        var ends = lan.connection();
+        var lan = Lan.of(2, 0).withFaultDuring(1000, 10_000_000, oneWayIsolation(0, Direction.IN));
+        var ends = lan.openConnection();
         lan.advanceTime(1000 - lan.now());
         lan.write(ends[0], "one way");
         lan.advanceTime(10);
@@ -193,7 +195,7 @@ class TcpSocketTest {
     @Test
     void aHalfClosedConnectionStillCarriesDataInTheOtherDirection() {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         lan.write(ends[0], "all");
         lan.now(() -> ends[0].shutdown(false, true));
         lan.advanceTime(10);
@@ -210,7 +212,7 @@ class TcpSocketTest {
     @Test
     void theSecondWriteToAClosedPeerFailsWithEpipe() {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         lan.now(ends[1]::close);
         lan.advanceTime(10);
         assertThat(lan.read(ends[0])).isEqualTo("end");
@@ -222,7 +224,7 @@ class TcpSocketTest {
     @Test
     void closingWithUnreadDataResetsThePeer() {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         lan.write(ends[0], "unread");
         lan.advanceTime(10);
         lan.now(ends[1]::close);
@@ -234,8 +236,9 @@ class TcpSocketTest {
     void aRebootedHostResetsItsOldConnections() {
         var lan =
                 Lan.of(2, 10)
-                        .during(1000, 5000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
-        var ends = lan.connection();
+                        .withFaultDuring(
+                                1000, 5000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
+        var ends = lan.openConnection();
         lan.advanceTime(1000 - lan.now());
         lan.machine(1).powerOff();
         lan.advanceTime(3000);
@@ -249,12 +252,12 @@ class TcpSocketTest {
     /// 75 s after each of nine questions, the first after two hours.
     @Test
     void keepAliveDetectsAnUnreachablePeer() {
-        var lan = Lan.of(2, 10).during(1000, 100_000_000, cutOff(1));
-        var ends = lan.connection();
+        var lan = Lan.of(2, 10).withFaultDuring(1000, 100_000_000, splitIsolating(1));
+        var ends = lan.openConnection();
         lan.now(() ->
                 ends[0].setOption(
                         SocketOption.SO_KEEPALIVE.level.number,
-                        SocketOption.SO_KEEPALIVE.option,
+                        SocketOption.SO_KEEPALIVE.numberInLevel,
                         1));
         lan.advanceTime(7_200_000 + 9 * 75_000 - lan.now());
         assertThat(lan.read(ends[0])).isEqualTo("" + -EAGAIN);
@@ -262,21 +265,21 @@ class TcpSocketTest {
         assertThat(lan.read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
 
-    private static void keepAliveEverySecond(Lan lan, TcpCalls socket) {
+    private static void enableKeepAliveEverySecond(Lan lan, TcpCalls socket) {
         for (var option :
                 List.of(
                         SocketOption.TCP_KEEPIDLE,
                         SocketOption.TCP_KEEPINTVL,
                         SocketOption.SO_KEEPALIVE)) {
-            lan.now(() -> socket.setOption(option.level.number, option.option, 1));
+            lan.now(() -> socket.setOption(option.level.number, option.numberInLevel, 1));
         }
     }
 
     @Test
     void keepAliveSendsNoProbesWhileDataIsUnacknowledged() {
-        var lan = Lan.of(2, 10).during(500, 100_000_000, cutOff(1));
-        var ends = lan.connection();
-        keepAliveEverySecond(lan, ends[0]);
+        var lan = Lan.of(2, 10).withFaultDuring(500, 100_000_000, splitIsolating(1));
+        var ends = lan.openConnection();
+        enableKeepAliveEverySecond(lan, ends[0]);
         lan.advanceTime(600).write(ends[0], "request");
         assertThat(lan.advanceTime(900_000).read(ends[0])).isEqualTo("" + -EAGAIN);
         assertThat(lan.advanceTime(150_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
@@ -284,9 +287,9 @@ class TcpSocketTest {
 
     @Test
     void keepAliveResumesWhenTheDataIsAcknowledged() {
-        var lan = Lan.of(2, 10).during(500, 100_000_000, cutOff(1));
-        var ends = lan.connection();
-        keepAliveEverySecond(lan, ends[0]);
+        var lan = Lan.of(2, 10).withFaultDuring(500, 100_000_000, splitIsolating(1));
+        var ends = lan.openConnection();
+        enableKeepAliveEverySecond(lan, ends[0]);
         lan.write(ends[0], "request");
         assertThat(lan.advanceTime(11_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
@@ -294,15 +297,15 @@ class TcpSocketTest {
     @Test
     void keepAliveCanBeEnabledAfterALongSilence() {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
-        keepAliveEverySecond(lan.advanceTime(60_000), ends[0]);
+        var ends = lan.openConnection();
+        enableKeepAliveEverySecond(lan.advanceTime(60_000), ends[0]);
         assertThat(lan.advanceTime(60_000).read(ends[0])).isEqualTo("" + -EAGAIN);
     }
 
     @Test
     void aReceiverThatDoesNotReadBlocksTheSender() {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         var block = new byte[10_000];
         int written = 0;
         for (int i = 0; i < 1000; i++) {
@@ -320,32 +323,32 @@ class TcpSocketTest {
             lan.advanceTime(5);
         }
         assertThat(read).isEqualTo(written);
-        assertThat(ends[0].readyEvents()).isEqualTo(OUT);
+        assertThat(ends[0].readyEvents()).isEqualTo(POLLOUT);
     }
 
     @Test
     void aFullBacklogDropsNewConnectionAttempts() {
         var lan = Lan.of(2, 10);
-        var listener = lan.listener(1);
+        var listener = lan.openListener(1);
         lan.now(() -> listener.listen(1));
         var clients = new ArrayList<TcpCalls>();
         for (int i = 0; i < 3; i++) {
             clients.add(lan.connect(0, 1));
             lan.advanceTime(100);
         }
-        assertThat(clients).extracting(TcpCalls::readyEvents).containsExactly(OUT, OUT, 0);
+        assertThat(clients).extracting(TcpCalls::readyEvents).containsExactly(POLLOUT, POLLOUT, 0);
         assertThat(listener.accept().remoteAddress()).isEqualTo(clients.getFirst().localAddress());
         lan.advanceTime(1000); // The third asks again.
-        assertThat(clients.getLast().readyEvents()).isEqualTo(OUT);
+        assertThat(clients.getLast().readyEvents()).isEqualTo(POLLOUT);
     }
 
     @Test
-    void aPortBelongsToOneListener() {
+    void onlyOneListenerCanBindAPort() {
         var lan = Lan.of(2, 10);
-        lan.listener(1);
+        lan.openListener(1);
         var second = lan.machine(1).tcp();
         second.setOption(
-                SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
+                SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.numberInLevel, 1);
         assertThat(second.bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         assertThat(second.bind(Address.ANY, 81)).isZero();
         assertThat(second.bind(lan.machine(0).address(), 82)).isNegative();
@@ -356,7 +359,7 @@ class TcpSocketTest {
     @Test
     void bindingAPortInTimeWaitRequiresSoReuseaddr() {
         var lan = Lan.of(2, 10);
-        var listener = lan.listener(1);
+        var listener = lan.openListener(1);
         var client = lan.connect(0, 1);
         lan.advanceTime(30);
         lan.now(listener.accept()::close);
@@ -367,7 +370,7 @@ class TcpSocketTest {
         assertThat(lan.machine(1).tcp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         var shares = lan.machine(1).tcp();
         shares.setOption(
-                SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
+                SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.numberInLevel, 1);
         assertThat(shares.bind(Address.ANY, Lan.PORT)).isZero();
         shares.close();
         lan.advanceTime(60_000);
@@ -393,8 +396,8 @@ class TcpSocketTest {
     /// trips.
     @Test
     void nagleAndDelayedAckStallASecondSmallWriteUnlessTcpNodelayIsSet() {
-        assertThat(timeOfRequest(false)).isEqualTo(80);
-        assertThat(timeOfRequest(true)).isEqualTo(20);
+        assertThat(measureRequestMillis(false)).isEqualTo(80);
+        assertThat(measureRequestMillis(true)).isEqualTo(20);
     }
 
     /// Mathis, Semke, Mahdavi and Ott, *The macroscopic behavior of the TCP congestion avoidance
@@ -402,18 +405,18 @@ class TcpSocketTest {
     /// acknowledgement for every other segment makes the factor 0.87.
     @Test
     void throughputFallsWithTheSquareRootOfTheLossRate() {
-        double one = bytesPerSecond(0.01);
-        double four = bytesPerSecond(0.04);
+        double one = measureBytesPerSecond(0.01);
+        double four = measureBytesPerSecond(0.04);
         assertThat(one / (1448 / 0.02 / 0.1)).isBetween(0.8, 1.3);
         assertThat(one / four).isBetween(1.6, 3.0);
-        assertThat(bytesPerSecond(0)).isGreaterThan(10 * one);
+        assertThat(measureBytesPerSecond(0)).isGreaterThan(10 * one);
     }
 
     /// What arrives is told of once a second, and each loss by itself.
     @Test
     void theTraceAggregatesTrafficButRecordsEachLossAndFailure() {
-        var lan = Lan.of(2, 10).during(2000, 2005, cutOff(1));
-        var ends = lan.connection();
+        var lan = Lan.of(2, 10).withFaultDuring(2000, 2005, splitIsolating(1));
+        var ends = lan.openConnection();
         lan.advanceTime(2000 - lan.now());
         lan.write(ends[0], "lost");
         lan.advanceTime(1000);
@@ -435,7 +438,7 @@ class TcpSocketTest {
     @Test
     void eachConfiguredByteThresholdIsRecordedOncePerMessage() {
         var lan = Lan.of(2, 10).observeReceivedSizes(new Bytes(3_000), new Bytes(1_000));
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         for (int size : new int[] {999, 1_000, 2_500}) {
             lan.now(() -> Lan.write(ends[0], new byte[size]));
             lan.advanceTime(100);
@@ -458,9 +461,9 @@ class TcpSocketTest {
                 .startsWith(begin + 210 + " "); // The third thousand is on its way for 10 ms.
     }
 
-    private static double bytesPerSecond(double loss) {
+    private static double measureBytesPerSecond(double loss) {
         var lan = new Lan(2, new Constant(10e6), loss);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         var block = new byte[100_000];
         long begin = lan.now();
         long read = 0;
@@ -472,13 +475,13 @@ class TcpSocketTest {
         return read * 1000.0 / (lan.now() - begin);
     }
 
-    private static long timeOfRequest(boolean noDelay) {
+    private static long measureRequestMillis(boolean noDelay) {
         var lan = Lan.of(2, 10);
-        var ends = lan.connection();
+        var ends = lan.openConnection();
         lan.now(() ->
                 ends[0].setOption(
                         SocketOption.TCP_NODELAY.level.number,
-                        SocketOption.TCP_NODELAY.option,
+                        SocketOption.TCP_NODELAY.numberInLevel,
                         noDelay ? 1 : 0));
         long took = 0;
         for (int i = 0; i < 20; i++) {

@@ -39,7 +39,7 @@ class UdpSocketTest {
         return lan.now(() -> from.send(datagram, 0, datagram.length, address));
     }
 
-    private static List<Integer> received(UdpCalls socket) {
+    private static List<Integer> receiveAll(UdpCalls socket) {
         var all = new ArrayList<Integer>();
         var datagram = new byte[1];
         while (socket.read(datagram, 0, 1) > 0) {
@@ -55,12 +55,12 @@ class UdpSocketTest {
         var client = lan.machine(0).udp();
         assertThat(send(lan, client, 1, 7)).isOne();
         lan.advanceTime(10);
-        assertThat(received(server)).containsExactly(7);
+        assertThat(receiveAll(server)).containsExactly(7);
         assertThat(server.lastSender())
                 .isEqualTo(new Address(lan.machine(0).address(), client.localAddress().port()));
         lan.now(() -> server.send(new byte[] {8}, 0, 1, server.lastSender()));
         lan.advanceTime(10);
-        assertThat(received(client)).containsExactly(8);
+        assertThat(receiveAll(client)).containsExactly(8);
     }
 
     @Test
@@ -87,10 +87,10 @@ class UdpSocketTest {
         for (int i = 0; i < 2000; i++) {
             send(lan, client, 1, 0);
             lan.advanceTime(1);
-            arrived += received(server).size();
+            arrived += receiveAll(server).size();
         }
         lan.advanceTime(10_000);
-        assertThat(received(server)).isEmpty();
+        assertThat(receiveAll(server)).isEmpty();
         assertThat(arrived / 2000.0).isCloseTo(0.8, within(0.03)); // three standard deviations
     }
 
@@ -103,7 +103,7 @@ class UdpSocketTest {
             send(lan, client, 1, i);
         }
         lan.advanceTime(50);
-        assertThat(received(server))
+        assertThat(receiveAll(server))
                 .containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5, 6, 7, 8, 9)
                 .isNotEqualTo(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
     }
@@ -118,7 +118,7 @@ class UdpSocketTest {
         client.connect(lan.machine(1).address(), Lan.PORT);
         lan.now(() -> client.write(new byte[1], 0, 1));
         lan.advanceTime(20);
-        assertThat(client.readyEvents() & SocketCalls.ERROR).isNotZero();
+        assertThat(client.readyEvents() & SocketCalls.POLLERR).isNotZero();
         assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-ECONNREFUSED);
         assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-EAGAIN);
     }
@@ -131,7 +131,7 @@ class UdpSocketTest {
         send(lan, boundSocket(lan, 1), 0, 1);
         send(lan, boundSocket(lan, 2), 0, 2);
         lan.advanceTime(10);
-        assertThat(received(server)).containsExactly(1);
+        assertThat(receiveAll(server)).containsExactly(1);
     }
 
     /// 212 992 bytes, of which each datagram takes 512 besides its own.
@@ -145,7 +145,7 @@ class UdpSocketTest {
             lan.now(() -> client.send(new byte[1000], 0, 1000, address));
         }
         lan.advanceTime(10);
-        assertThat(received(server)).hasSize(212_992 / 1512);
+        assertThat(receiveAll(server)).hasSize(212_992 / 1512);
     }
 
     @Test
@@ -169,23 +169,23 @@ class UdpSocketTest {
         assertThat(member.setMulticastMembership(group.host(), true)).isZero();
         lan.now(() -> sender.send(new byte[] {7}, 0, 1, group));
         lan.advanceTime(10);
-        assertThat(received(sender)).containsExactly(7);
-        assertThat(received(member)).containsExactly(7);
-        assertThat(received(other)).isEmpty();
+        assertThat(receiveAll(sender)).containsExactly(7);
+        assertThat(receiveAll(member)).containsExactly(7);
+        assertThat(receiveAll(other)).isEmpty();
 
         member.setMulticastMembership(group.host(), false);
         sender.setOption(
                 SocketOption.IP_MULTICAST_LOOP.level.number,
-                SocketOption.IP_MULTICAST_LOOP.option,
+                SocketOption.IP_MULTICAST_LOOP.numberInLevel,
                 0);
         lan.now(() -> sender.send(new byte[] {8}, 0, 1, group));
         lan.advanceTime(10);
-        assertThat(received(sender)).isEmpty();
-        assertThat(received(member)).isEmpty();
+        assertThat(receiveAll(sender)).isEmpty();
+        assertThat(receiveAll(member)).isEmpty();
     }
 
     @Test
-    void aPortBelongsToOneSocketUntilThatIsClosed() {
+    void aPortCannotBeBoundAgainUntilItsSocketIsClosed() {
         var lan = Lan.of(1, 0);
         var first = boundSocket(lan, 0);
         assertThat(lan.machine(0).udp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 /// selects the form; [FormProbe] prints what the use does.
 final class CallForms {
 
-    static final String DIRECT = "direct";
+    static final String DIRECT_FORM = "direct";
 
     /// Each program holds this monitor. Only the replacements of these methods see that it does.
-    private static final String LOCK = "\"a lock\"";
+    private static final String LOCK_EXPRESSION = "\"a lock\"";
 
     private static final Set<String> MONITOR_METHODS = Set.of("notify", "notifyAll", "holdsLock");
 
     /// An expression for each type that a redirected member takes. A new type needs one.
-    private static final Map<String, String> SAMPLES =
+    private static final Map<String, String> SAMPLE_EXPRESSIONS =
             Map.ofEntries(
                     Map.entry("boolean", "true"),
                     Map.entry("byte[]", "FormProbe.classFile()"),
@@ -56,18 +56,18 @@ final class CallForms {
                             "java.nio.file.FileSystem", "java.nio.file.FileSystems.getDefault()"));
 
     private final Member member;
-    private final String owner;
+    private final String ownerClassName;
     private final boolean hasReceiver;
 
     /// The receiver, if there is one, and the parameters.
     private final List<Class<?>> operands = new ArrayList<>();
 
     private final Class<?> resultType;
-    private final Map<String, String> forms = new LinkedHashMap<>();
+    private final Map<String, String> codeByForm = new LinkedHashMap<>();
 
     CallForms(Member member) {
         this.member = member;
-        this.owner = name(member.getDeclaringClass());
+        this.ownerClassName = canonicalName(member.getDeclaringClass());
         this.hasReceiver = member instanceof Method && !Modifier.isStatic(member.getModifiers());
         if (hasReceiver) {
             operands.add(member.getDeclaringClass());
@@ -89,11 +89,11 @@ final class CallForms {
         }
     }
 
-    List<String> names() {
-        return List.copyOf(forms.keySet());
+    List<String> formNames() {
+        return List.copyOf(codeByForm.keySet());
     }
 
-    private static String name(Class<?> type) {
+    private static String canonicalName(Class<?> type) {
         return type.getCanonicalName();
     }
 
@@ -103,55 +103,57 @@ final class CallForms {
                 .collect(Collectors.joining(", "));
     }
 
-    private String parameters(int from) {
+    private String parameterDeclarations(int from) {
         return IntStream.range(from, operands.size())
-                .mapToObj(i -> name(operands.get(i)) + " a" + i)
+                .mapToObj(i -> canonicalName(operands.get(i)) + " a" + i)
                 .collect(Collectors.joining(", "));
     }
 
-    private String classes() {
+    private String parameterTypesExpression() {
         return operands.stream()
                 .skip(hasReceiver ? 1 : 0)
-                .map(it -> name(it) + ".class")
+                .map(it -> canonicalName(it) + ".class")
                 .collect(Collectors.joining(", ", "new Class<?>[] {", "}"));
     }
 
-    private void add(String form, String call) {
-        forms.put(
+    private void addForm(String form, String call) {
+        codeByForm.put(
                 form, resultType == void.class ? call + "; return null;" : "return " + call + ";");
     }
 
     private void addFieldForms() {
         var lookup =
-                "(%s.class, \"%s\", %s.class)".formatted(owner, member.getName(), name(resultType));
-        var field = "%s.class.getField(\"%s\")".formatted(owner, member.getName());
-        add(DIRECT, owner + "." + member.getName());
-        add("reflection", field + ".get(null)");
-        add("handle", "LOOKUP.findStaticGetter" + lookup + ".invoke()");
-        add("unreflected handle", "LOOKUP.unreflectGetter(" + field + ").invoke()");
-        add("variable handle", "LOOKUP.findStaticVarHandle" + lookup + ".get()");
+                "(%s.class, \"%s\", %s.class)"
+                        .formatted(ownerClassName, member.getName(), canonicalName(resultType));
+        var field = "%s.class.getField(\"%s\")".formatted(ownerClassName, member.getName());
+        addForm(DIRECT_FORM, ownerClassName + "." + member.getName());
+        addForm("reflection", field + ".get(null)");
+        addForm("handle", "LOOKUP.findStaticGetter" + lookup + ".invoke()");
+        addForm("unreflected handle", "LOOKUP.unreflectGetter(" + field + ").invoke()");
+        addForm("variable handle", "LOOKUP.findStaticVarHandle" + lookup + ".get()");
     }
 
     private void addSourceForms() {
         boolean constructs = member instanceof Constructor;
         var target = constructs ? "new" : member.getName();
         var call = member.getName() + "(" + operands(hasReceiver ? 1 : 0) + ")";
-        var direct = constructs ? "new " + call : (hasReceiver ? "a0." : owner + ".") + call;
+        var direct =
+                constructs ? "new " + call : (hasReceiver ? "a0." : ownerClassName + ".") + call;
         var all = ".call(" + operands(0) + ")";
-        add(DIRECT, direct);
-        add("lambda", "((Bare) () -> " + direct + ").call()");
-        add("method reference", "((Unbound) " + owner + "::" + target + ")" + all);
-        add(
+        addForm(DIRECT_FORM, direct);
+        addForm("lambda", "((Bare) () -> " + direct + ").call()");
+        addForm("method reference", "((Unbound) " + ownerClassName + "::" + target + ")" + all);
+        addForm(
                 "deserialised method reference",
                 "((Unbound) FormProbe.copy((Unbound & java.io.Serializable) %s::%s, MEMBER))%s"
-                        .formatted(owner, target, all));
+                        .formatted(ownerClassName, target, all));
         if (hasReceiver) {
             // `var` gives the receiver the type of its sample, which may be a subclass.
             var rest = ".call(" + operands(1) + ")";
-            add("receiver of a subclass", "narrow." + call);
-            add("bound method reference", "((Bound) narrow::" + target + ")" + rest);
+            addForm("receiver of a subclass", "narrow." + call);
+            addForm("bound method reference", "((Bound) narrow::" + target + ")" + rest);
         } else if (!constructs && member.getDeclaringClass() == Thread.class) {
-            add("name of a subclass", "FormProbe.Worker." + call);
+            addForm("name of a subclass", "FormProbe.Worker." + call);
         }
     }
 
@@ -159,41 +161,52 @@ final class CallForms {
         boolean constructs = member instanceof Constructor;
         var type =
                 "MethodType.methodType(%s.class, %s)"
-                        .formatted(constructs ? "void" : name(resultType), classes());
+                        .formatted(
+                                constructs ? "void" : canonicalName(resultType),
+                                parameterTypesExpression());
         var named = "\"" + member.getName() + "\", ";
         var handle =
                 "LOOKUP.find%s(%s.class, %s%s)"
                         .formatted(
                                 constructs ? "Constructor" : hasReceiver ? "Virtual" : "Static",
-                                owner,
+                                ownerClassName,
                                 constructs ? "" : named,
                                 type);
         var reflected =
                 constructs
-                        ? owner + ".class.getConstructor(" + classes() + ")"
-                        : owner + ".class.getMethod(" + named + classes() + ")";
+                        ? ownerClassName
+                                + ".class.getConstructor("
+                                + parameterTypesExpression()
+                                + ")"
+                        : ownerClassName
+                                + ".class.getMethod("
+                                + named
+                                + parameterTypesExpression()
+                                + ")";
         var arguments = "new Object[] {" + operands(hasReceiver ? 1 : 0) + "}";
         var all = "(" + operands(0) + ")";
         var invoke = constructs ? ".newInstance(" : hasReceiver ? ".invoke(a0, " : ".invoke(null, ";
-        add("reflection", "FormProbe.check(" + reflected + ", MEMBER)" + invoke + arguments + ")");
-        add("handle", "FormProbe.check(" + handle + ", MEMBER).invoke" + all);
-        var exact = resultType == void.class ? "" : "(" + name(resultType) + ") ";
-        add("exact handle", exact + handle + ".invokeExact" + all);
-        add(
+        addForm(
+                "reflection",
+                "FormProbe.check(" + reflected + ", MEMBER)" + invoke + arguments + ")");
+        addForm("handle", "FormProbe.check(" + handle + ", MEMBER).invoke" + all);
+        var exact = resultType == void.class ? "" : "(" + canonicalName(resultType) + ") ";
+        addForm("exact handle", exact + handle + ".invokeExact" + all);
+        addForm(
                 "unreflected handle",
                 "LOOKUP.unreflect%s(%s).invoke%s"
                         .formatted(constructs ? "Constructor" : "", reflected, all));
-        add(
+        addForm(
                 "handle constant",
                 "((MethodHandle) %s.describeConstable().orElseThrow().resolveConstantDesc(LOOKUP)).invoke%s"
                         .formatted(handle, all));
-        add(
+        addForm(
                 "metafactory",
                 "((Unbound) FormProbe.lambda(LOOKUP, Unbound.class, %s)).call%s"
                         .formatted(handle, all));
         // Binding needs access to the class of the receiver.
         if (hasReceiver && !Modifier.isAbstract(member.getModifiers())) {
-            add(
+            addForm(
                     "bound handle",
                     "LOOKUP.bind(a0, %s%s).invoke(%s)".formatted(named, type, operands(1)));
         }
@@ -215,37 +228,39 @@ final class CallForms {
     }
 
     private static String sampleExpression(Class<?> type) {
-        var sample = SAMPLES.get(name(type));
+        var sample = SAMPLE_EXPRESSIONS.get(canonicalName(type));
         if (sample == null) {
-            throw new IllegalStateException("CallForms.SAMPLES needs a value of " + name(type));
+            throw new IllegalStateException(
+                    "CallForms.SAMPLE_EXPRESSIONS needs a value of " + canonicalName(type));
         }
         return sample;
     }
 
     /// Returns the source of the program.
-    String source(String className) {
+    String generateSource(String className) {
         var variables = new StringBuilder();
         for (int i = 0; i < operands.size(); i++) {
             var value =
                     MONITOR_METHODS.contains(member.getName())
-                            ? LOCK
+                            ? LOCK_EXPRESSION
                             : sampleExpression(operands.get(i));
             if (i == 0 && hasReceiver) {
                 variables.append("var narrow = ").append(value).append(";\n");
                 value = "narrow";
             }
-            variables.append("%s a%d = %s;%n".formatted(name(operands.get(i)), i, value));
+            variables.append("%s a%d = %s;%n".formatted(canonicalName(operands.get(i)), i, value));
         }
         var cases = new StringBuilder();
-        forms.forEach((form, body) -> cases.append("case \"%s\": %s%n".formatted(form, body)));
+        codeByForm.forEach((form, body) -> cases.append("case \"%s\": %s%n".formatted(form, body)));
         var signatures =
                 Stream.of(
-                                List.of("Unbound", parameters(0)),
-                                List.of("Bound", parameters(1)),
+                                List.of("Unbound", parameterDeclarations(0)),
+                                List.of("Bound", parameterDeclarations(1)),
                                 List.of("Bare", ""))
                         .map(it ->
                                 "interface %s { %s call(%s) throws Throwable; }"
-                                        .formatted(it.get(0), name(resultType), it.get(1)));
+                                        .formatted(
+                                                it.get(0), canonicalName(resultType), it.get(1)));
         return """
         import io.faultline.model.runtime.patch.FormProbe;
         import java.lang.invoke.*;
@@ -273,7 +288,7 @@ final class CallForms {
                         memberIdentity(),
                         signatures.collect(Collectors.joining("\n")),
                         variables,
-                        LOCK,
+                        LOCK_EXPRESSION,
                         cases);
     }
 }

@@ -129,7 +129,7 @@ public final class FormProbe {
         return !object.toString().startsWith(object.getClass().getName());
     }
 
-    private static void expect(String actual, String member) {
+    private static void assertMemberName(String actual, String member) {
         if (!member.equals(actual)) {
             throw new AssertionError("reveals " + actual + " instead of " + member);
         }
@@ -137,13 +137,13 @@ public final class FormProbe {
 
     public static <T extends Executable> T check(T reflected, String member) {
         var declarer = reflected.getDeclaringClass().getName() + ".";
-        expect(declarer, member.substring(0, member.lastIndexOf('.') + 1));
+        assertMemberName(declarer, member.substring(0, member.lastIndexOf('.') + 1));
         return reflected;
     }
 
     public static MethodHandle check(MethodHandle handle, String member) {
         var info = MethodHandles.lookup().revealDirect(handle);
-        expect(
+        assertMemberName(
                 info.getDeclaringClass().getName()
                         + "."
                         + info.getName()
@@ -157,7 +157,7 @@ public final class FormProbe {
         var replace = reference.getClass().getDeclaredMethod("writeReplace");
         replace.setAccessible(true);
         var form = (SerializedLambda) replace.invoke(reference);
-        expect(
+        assertMemberName(
                 form.getImplClass().replace('/', '.')
                         + "."
                         + form.getImplMethodName()

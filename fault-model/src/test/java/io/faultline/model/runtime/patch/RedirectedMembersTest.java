@@ -36,13 +36,14 @@ import javax.tools.ToolProvider;
 /// names the original member. The members come from the patch's own list.
 class RedirectedMembersTest {
 
-    private static final Path CLASSES = Path.of("target/test-classes").toAbsolutePath();
+    private static final Path TEST_CLASSES_DIRECTORY =
+            Path.of("target/test-classes").toAbsolutePath();
 
     @TempDir private Path directory;
 
     @TestFactory
     Stream<DynamicTest> everyFormOfUseDoesWhatADirectCallDoes() throws Exception {
-        var members = publicMembers();
+        var members = redirectedPublicMembers();
         assertThat(members)
                 .map(Member::getName)
                 .contains("hashCode", "nanoTime", "out", "sin", "java.lang.Thread");
@@ -52,10 +53,10 @@ class RedirectedMembersTest {
                 .mapToObj(i ->
                         dynamicTest(
                                 members.get(i).toString(),
-                                () -> compare("P" + i, programs.get(i))));
+                                () -> assertAllFormsMatchDirectCall("P" + i, programs.get(i))));
     }
 
-    private static List<Member> publicMembers() throws ReflectiveOperationException {
+    private static List<Member> redirectedPublicMembers() throws ReflectiveOperationException {
         var members = new ArrayList<Member>();
         var rows =
                 RedirectionTable.rows(new InstalledJdk(), new Replacements(AddedClasses.classes()));
@@ -86,10 +87,12 @@ class RedirectedMembersTest {
 
     private void compile(List<CallForms> programs) throws IOException {
         var arguments =
-                new ArrayList<>(List.of("-nowarn", "-proc:none", "-cp", CLASSES.toString()));
+                new ArrayList<>(
+                        List.of("-nowarn", "-proc:none", "-cp", TEST_CLASSES_DIRECTORY.toString()));
         for (int i = 0; i < programs.size(); i++) {
             var file = directory.resolve("P" + i + ".java");
-            arguments.add(Files.writeString(file, programs.get(i).source("P" + i)).toString());
+            arguments.add(
+                    Files.writeString(file, programs.get(i).generateSource("P" + i)).toString());
         }
         var errors = new ByteArrayOutputStream();
         int code =
@@ -98,10 +101,10 @@ class RedirectedMembersTest {
         assertThat(code).as(errors::toString).isZero();
     }
 
-    private void compare(String program, CallForms forms) throws IOException {
-        var direct = run(program, CallForms.DIRECT);
+    private void assertAllFormsMatchDirectCall(String program, CallForms forms) throws IOException {
+        var direct = run(program, CallForms.DIRECT_FORM);
         assertThat(direct).hasSizeGreaterThan(1).noneMatch(it -> it.toString().contains("threw"));
-        for (var form : forms.names()) {
+        for (var form : forms.formNames()) {
             assertThat(run(program, form)).as(form).isEqualTo(direct);
         }
     }
@@ -110,7 +113,7 @@ class RedirectedMembersTest {
         var process =
                 new ProcessSpec(
                         new NodeId("n0"),
-                        List.of(directory, CLASSES),
+                        List.of(directory, TEST_CLASSES_DIRECTORY),
                         program,
                         List.of(form),
                         Map.of(),

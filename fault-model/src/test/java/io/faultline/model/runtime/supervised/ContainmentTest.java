@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.supervised;
 
-import static io.faultline.model.runtime.supervised.ShellRun.finish;
 import static io.faultline.model.runtime.supervised.ShellRun.printed;
+import static io.faultline.model.runtime.supervised.ShellRun.runToEnd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -136,7 +136,7 @@ class ContainmentTest {
                         Duration.ofMillis(100),
                         Optional.empty());
 
-        assertThatThrownBy(() -> finish(ShellRun.of(place, 1, new NativeLaunch(command))))
+        assertThatThrownBy(() -> runToEnd(ShellRun.of(place, 1, new NativeLaunch(command))))
                 .cause()
                 .isInstanceOf(UnsupportedInSimulation.class)
                 .hasMessageContainingAll(
@@ -153,7 +153,7 @@ class ContainmentTest {
                         .filter(it -> it.info().commandLine().orElse("").contains("sleep 4711"))
                         .toList();
 
-        finish(run);
+        runToEnd(run);
         assertThat(guests).hasSize(3).noneMatch(ProcessHandle::isAlive);
     }
 }

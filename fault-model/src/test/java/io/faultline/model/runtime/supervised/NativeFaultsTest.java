@@ -45,10 +45,11 @@ class NativeFaultsTest {
         ShellRun.assumeSupervisor();
     }
 
-    private static NativeLaunch launch(String first, String again, FileTemplate template) {
+    private static NativeLaunch launchWithRestartScript(
+            String first, String again, FileTemplate template) {
         return new NativeLaunch(
-                ShellRun.bash(first + "; sleep 100"),
-                ShellRun.bash(again),
+                ShellRun.bashCommand(first + "; sleep 100"),
+                ShellRun.bashCommand(again),
                 NativeLaunch.SIGTERM,
                 template,
                 Map.of(),
@@ -60,7 +61,9 @@ class NativeFaultsTest {
     /// What a file holds after a fault, with several seeds.
     private Set<String> contentsAfterFault(String write, Fault fault) {
         var found = new TreeSet<String>();
-        var launch = launch("echo old > f; sync; " + write, "echo $(< f)", FileTemplate.EMPTY);
+        var launch =
+                launchWithRestartScript(
+                        "echo old > f; sync; " + write, "echo $(< f)", FileTemplate.EMPTY);
         for (int seed = 1; seed <= 6; seed++) {
             found.addAll(printed(ShellRun.of(place, seed, launch).during(1000, 2000, fault)));
         }
@@ -118,12 +121,12 @@ class NativeFaultsTest {
     @CsvSource({"'exit 4', 4", "'', 137"})
     void aGracefulStopSendsTheSignalAndLaterKills(String handler, int code) {
         var launch =
-                launch(
+                launchWithRestartScript(
                         "trap '" + handler + "' TERM; sleep 100 & wait",
                         "sleep 100",
                         FileTemplate.EMPTY);
         var run =
-                ShellRun.finish(
+                ShellRun.runToEnd(
                         ShellRun.of(place, 1, launch).during(1000, 30_000, new GracefulStop(HOST)));
 
         assertThat(run.trace().all(ProgramExited.class)).containsExactly(new ProgramExited(code));
@@ -136,7 +139,7 @@ class NativeFaultsTest {
             Files.writeString(data.resolve(name), name);
         }
         var launch =
-                launch(
+                launchWithRestartScript(
                         "printf x >> data/a; rm data/b; sync",
                         "echo $(ls data) $(cat data/*)",
                         FileTemplate.of(data.getParent()));

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.supervised;
 
-import static io.faultline.model.runtime.supervised.ShellRun.finish;
 import static io.faultline.model.runtime.supervised.ShellRun.printed;
+import static io.faultline.model.runtime.supervised.ShellRun.runToEnd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,7 +70,7 @@ class NativeProgramTest {
     }
 
     private TestRun tracedRun(long seed) {
-        return finish(ShellRun.of(place, seed, RACE_SCRIPT).with(NativeSpec::traceCalls));
+        return runToEnd(ShellRun.of(place, seed, RACE_SCRIPT).with(NativeSpec::traceSystemCalls));
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class NativeProgramTest {
     @ParameterizedTest
     @CsvSource({"exit 3, 3", "kill -SEGV $$, 139", "sleep 100 & exit 0, 0"})
     void theHostsProgramEndsWithItsFirstProcess(String script, int code) {
-        assertThat(finish(ShellRun.of(place, script)).trace().all(ProgramExited.class))
+        assertThat(runToEnd(ShellRun.of(place, script)).trace().all(ProgramExited.class))
                 .containsExactly(new ProgramExited(code));
     }
 
@@ -129,12 +129,13 @@ class NativeProgramTest {
     @Test
     void aNativeProgramReachesAJavaProgramByHostnameOverTheSimulatedNetwork() {
         var server =
-                ProcessSpecs.plain(
+                ProcessSpecs.minimal(
                         new NodeId("n1"),
                         List.of(Path.of("target/test-classes")),
                         Server.class.getName(),
                         List.of());
-        var client = ShellRun.bash("sleep 1; exec 3<> /dev/tcp/n1/7000; echo hello >&3; cat <&3");
+        var client =
+                ShellRun.bashCommand("sleep 1; exec 3<> /dev/tcp/n1/7000; echo hello >&3; cat <&3");
 
         assertThat(printed(ShellRun.of(place, 1, new NativeLaunch(client), server.named("server"))))
                 .containsExactly("HELLO");

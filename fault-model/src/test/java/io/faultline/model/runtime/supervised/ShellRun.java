@@ -42,7 +42,7 @@ final class ShellRun {
                 });
     }
 
-    static NativeCommand bash(String script) {
+    static NativeCommand bashCommand(String script) {
         return new NativeCommand(List.of("/bin/bash", "-c", script), Map.of(), List.of());
     }
 
@@ -62,14 +62,14 @@ final class ShellRun {
     }
 
     static TestRun of(Path place, long seed, String script) {
-        return of(place, seed, new NativeLaunch(bash(script)));
+        return of(place, seed, new NativeLaunch(bashCommand(script)));
     }
 
     static TestRun of(Path place, String script) {
         return of(place, 1, script);
     }
 
-    static TestRun finish(TestRun run) {
+    static TestRun runToEnd(TestRun run) {
         try {
             return run.until(MINUTE);
         } finally {
@@ -79,6 +79,6 @@ final class ShellRun {
 
     /// Finishes a run, and returns its output.
     static List<String> printed(TestRun run) {
-        return finish(run).trace().all(Printed.class).map(Printed::line).toList();
+        return runToEnd(run).trace().all(Printed.class).map(Printed::line).toList();
     }
 }

@@ -18,7 +18,7 @@ class RequestReaderTest {
     private final List<ServedRequest> requests = new ArrayList<>();
     private final RequestReader reader = RequestReader.of(requests::add);
 
-    private void read(String bytes, int chunk) {
+    private void feedInChunks(String bytes, int chunk) {
         var all = bytes.getBytes(StandardCharsets.ISO_8859_1);
         for (int from = 0; from < all.length; from += chunk) {
             int length = Math.min(chunk, all.length - from);
@@ -33,10 +33,10 @@ class RequestReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 4096})
     void anHttpRequestLastsUntilTheResponse(int chunk) {
-        read("POST /v1/orders/17?x=1 HTTP/1.1\r\nHost: a\r\n\r\n", chunk);
-        read("the body", chunk);
+        feedInChunks("POST /v1/orders/17?x=1 HTTP/1.1\r\nHost: a\r\n\r\n", chunk);
+        feedInChunks("the body", chunk);
         reader.onWrite((byte) 'H');
-        read("GET /health?deep HTTP/1.1\r\n\r\n", chunk);
+        feedInChunks("GET /health?deep HTTP/1.1\r\n\r\n", chunk);
 
         assertThat(requests)
                 .containsExactly(
@@ -47,7 +47,9 @@ class RequestReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 4096})
     void eachPipelinedRedisCommandIsARequest(int chunk) {
-        read("*2\r\n$3\r\nGET\r\n$4\r\n*1\r\n\r\n*2\r\n$4\r\nKEYS\r\n$1\r\n*\r\nPING\r\n", chunk);
+        feedInChunks(
+                "*2\r\n$3\r\nGET\r\n$4\r\n*1\r\n\r\n*2\r\n$4\r\nKEYS\r\n$1\r\n*\r\nPING\r\n",
+                chunk);
 
         assertThat(requests).extracting(ServedRequest::kind).containsExactly("GET", "KEYS", "PING");
         assertThat(requests.get(1).text()).isEqualTo("KEYS *");
@@ -56,15 +58,15 @@ class RequestReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 4096})
     void aPreparedStatementOfPostgresKeepsItsText(int chunk) {
-        read("\0\0\0\10\4\322\26/", chunk);
+        feedInChunks("\0\0\0\10\4\322\26/", chunk);
         reader.onWrite((byte) 'N');
-        read("\0\0\0\11\0\3\0\0\0", chunk);
-        read(
+        feedInChunks("\0\0\0\11\0\3\0\0\0", chunk);
+        feedInChunks(
                 postgresMessage('P', "s\0select a1\n  from t where b = $1\0")
                         + postgresMessage('B', "\0s\0")
                         + postgresMessage('B', "\0s\0"),
                 chunk);
-        read(postgresMessage('Q', "delete from t where b = 'x'\0"), chunk);
+        feedInChunks(postgresMessage('Q', "delete from t where b = 'x'\0"), chunk);
 
         assertThat(requests)
                 .extracting(ServedRequest::kind)
@@ -75,11 +77,11 @@ class RequestReaderTest {
     }
 
     @Test
-    void anEncryptedConnectionHasOneRequestForEachTurn() {
-        read("\0\0\0\10\4\322\26/", 8);
+    void anEncryptedConnectionCountsEachExchangeAsOneUnknownRequest() {
+        feedInChunks("\0\0\0\10\4\322\26/", 8);
         for (int i = 0; i < 2; i++) {
             reader.onWrite((byte) 'S');
-            read("\27\3\3\177\377 secret", 5);
+            feedInChunks("\27\3\3\177\377 secret", 5);
         }
 
         assertThat(requests).containsExactly(ServedRequest.UNKNOWN, ServedRequest.UNKNOWN);
@@ -88,7 +90,7 @@ class RequestReaderTest {
     @Test
     void aQueryOfMySqlIsReadAfterItsHeader() {
         reader.onWrite((byte) 1);
-        read("\11\0\0\0\3select 1", 4);
+        feedInChunks("\11\0\0\0\3select 1", 4);
 
         assertThat(requests).containsExactly(new ServedRequest("select 1", "select"));
     }
@@ -96,7 +98,7 @@ class RequestReaderTest {
     @Test
     void eachStreamOfHttp2IsOneRequest() {
         var headers = "\0\0\2\1\4\0\0\0%sxx";
-        read(
+        feedInChunks(
                 "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
                         + headers.formatted("\1")
                         + headers.formatted("\3")
@@ -107,8 +109,8 @@ class RequestReaderTest {
     }
 
     @Test
-    void aPathMatchesAnyMethodAndCaseDoesNotMatter() {
-        var request = ServedRequest.http("POST", "/orders/7");
+    void aPathPatternMatchesAnyHttpMethodAndMatchingIgnoresCase() {
+        var request = ServedRequest.ofHttp("POST", "/orders/7");
 
         assertThat(
                         Stream.of("/orders", "post /orders", "POST", "GET", "/order/")

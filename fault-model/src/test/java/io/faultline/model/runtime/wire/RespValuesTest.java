@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 
 class RespValuesTest {
-    private static final String STREAM =
+    private static final String SAMPLE_STREAM =
             "*2\r\n$3\r\nGET\r\n$4\r\na\r\nb\r\n"
                     + "+OK\r\n"
                     + "$-1\r\n"
@@ -24,10 +24,10 @@ class RespValuesTest {
     void theValuesDoNotDependOnHowTheStreamIsSplit(int size) {
         var found = new ArrayList<RespValues.Value>();
         var values = new RespValues(found::add);
-        var bytes = STREAM.getBytes(StandardCharsets.UTF_8);
+        var bytes = SAMPLE_STREAM.getBytes(StandardCharsets.UTF_8);
 
         for (int at = 0; at < bytes.length; at += size) {
-            values.add(bytes, at, Math.min(size, bytes.length - at));
+            values.feed(bytes, at, Math.min(size, bytes.length - at));
         }
 
         assertThat(found)

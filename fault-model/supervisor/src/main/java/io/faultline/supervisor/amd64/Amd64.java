@@ -31,13 +31,13 @@ public final class Amd64 implements Architecture {
 
     /// The first with `close_range`.
     @Override
-    public String oldestKernel() {
+    public String minKernelVersion() {
         return "5.9";
     }
 
     /// `struct epoll_event` is packed.
     @Override
-    public Conventions conventions() {
+    public Conventions abiConventions() {
         return new Conventions(
                 AUDIT_ARCH_X86_64,
                 new OpenBits(0x4000, 0x1_0000, 0x2_0000),
@@ -53,7 +53,7 @@ public final class Amd64 implements Architecture {
     }
 
     @Override
-    public InstructionSet instructions() {
+    public InstructionSet instructionSet() {
         return new Instructions();
     }
 
@@ -66,7 +66,7 @@ public final class Amd64 implements Architecture {
     /// `rdrand` and `rdseed`, and glibc from AVX-512, for which its loader searches more
     /// directories.
     @Override
-    public Map<String, String> environment() {
+    public Map<String, String> featureMaskingEnvironment() {
         return Map.of(
                 "OPENSSL_ia32cap", "~0x4000000000000000:~0x40000",
                 "GLIBC_TUNABLES",

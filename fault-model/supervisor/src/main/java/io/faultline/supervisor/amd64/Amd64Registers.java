@@ -30,81 +30,81 @@ final class Amd64Registers implements Registers {
     };
 
     private static final int FS_BASE = 21;
-    private static final int NO_CALL = -1;
+    private static final int NO_SYSTEM_CALL = -1;
 
-    private final long[] words;
+    private final long[] registerValues;
 
-    private Amd64Registers(long... words) {
-        this.words = words;
+    private Amd64Registers(long... registerValues) {
+        this.registerValues = registerValues;
     }
 
     static Amd64Registers of(StoppedThread thread) {
         return new Amd64Registers(thread.readRegisterSet(StoppedThread.NT_PRSTATUS, WORD_COUNT));
     }
 
-    LongStream words() {
-        return LongStream.of(words);
+    LongStream registerValues() {
+        return LongStream.of(registerValues);
     }
 
     @Override
     public Registers copy() {
-        return new Amd64Registers(words.clone());
+        return new Amd64Registers(registerValues.clone());
     }
 
     @Override
     public void writeTo(StoppedThread thread) {
-        thread.writeRegisterSet(StoppedThread.NT_PRSTATUS, words);
+        thread.writeRegisterSet(StoppedThread.NT_PRSTATUS, registerValues);
     }
 
     @Override
     public boolean isAtCallEntry() {
-        return words[RAX] == -Errno.ENOSYS;
+        return registerValues[RAX] == -Errno.ENOSYS;
     }
 
     @Override
     public long callNumber() {
-        return words[ORIG_RAX];
+        return registerValues[ORIG_RAX];
     }
 
     @Override
     public long argument(int index) {
-        return words[ARGUMENT_REGISTERS[index]];
+        return registerValues[ARGUMENT_REGISTERS[index]];
     }
 
     @Override
-    public long result() {
-        return words[RAX];
+    public long callResult() {
+        return registerValues[RAX];
     }
 
     @Override
     public long instructionPointer() {
-        return words[RIP];
+        return registerValues[RIP];
     }
 
     long generalRegister(int number) {
-        return words[GENERAL_REGISTERS[number]];
+        return registerValues[GENERAL_REGISTERS[number]];
     }
 
     /// The base of thread-local variables.
     long threadPointer() {
-        return words[FS_BASE];
+        return registerValues[FS_BASE];
     }
 
     @Override
     public long stackPointer() {
-        return words[RSP];
+        return registerValues[RSP];
     }
 
     @Override
-    public long callAddress() {
-        return words[RIP] - Instructions.SYSCALL_LENGTH;
+    public long callInstructionAddress() {
+        return registerValues[RIP] - Instructions.SYSCALL_LENGTH;
     }
 
     @Override
     public Registers replaceCall(SystemCall call, long... arguments) {
-        words[ORIG_RAX] = call.number();
+        registerValues[ORIG_RAX] = call.number();
         for (int i = 0; i < ARGUMENT_REGISTERS.length; i++) {
-            words[ARGUMENT_REGISTERS[i]] = i < arguments.length ? arguments[i] : 0;
+            registerValues[ARGUMENT_REGISTERS[i]] = i < arguments.length ? arguments[i] : 0;
         }
         return this;
     }
@@ -112,49 +112,49 @@ final class Amd64Registers implements Registers {
     @Override
     public Registers withArgumentsOf(Registers other) {
         for (int i = 0; i < ARGUMENT_REGISTERS.length; i++) {
-            words[ARGUMENT_REGISTERS[i]] = other.argument(i);
+            registerValues[ARGUMENT_REGISTERS[i]] = other.argument(i);
         }
         return this;
     }
 
     @Override
     public Registers jumpToCall(long address, long number) {
-        words[RIP] = address;
+        registerValues[RIP] = address;
         return withResult(number);
     }
 
     @Override
     public Registers withResult(long result) {
-        words[ORIG_RAX] = NO_CALL;
-        words[RAX] = result;
+        registerValues[ORIG_RAX] = NO_SYSTEM_CALL;
+        registerValues[RAX] = result;
         return this;
     }
 
     @Override
     public Registers withRestartableResult(long result) {
-        words[RAX] = result;
+        registerValues[RAX] = result;
         return this;
     }
 
     /// Completes a trapped `rdtsc` or `rdtscp`, as processor 0.
     Registers afterTimestampRead(long cycles, int length) {
-        words[RAX] = cycles & 0xFFFF_FFFFL;
-        words[RDX] = cycles >>> Integer.SIZE;
+        registerValues[RAX] = cycles & 0xFFFF_FFFFL;
+        registerValues[RDX] = cycles >>> Integer.SIZE;
         if (length == Instructions.RDTSCP_LENGTH) {
-            words[RCX] = 0;
+            registerValues[RCX] = 0;
         }
-        words[RIP] += length;
+        registerValues[RIP] += length;
         return this;
     }
 
     /// Completes a trapped `cpuid`.
     Registers afterCpuid() {
-        var result = Cpuid.of((int) words[RAX], (int) words[RCX]);
-        words[RAX] = Integer.toUnsignedLong(result.eax());
-        words[RBX] = Integer.toUnsignedLong(result.ebx());
-        words[RCX] = Integer.toUnsignedLong(result.ecx());
-        words[RDX] = Integer.toUnsignedLong(result.edx());
-        words[RIP] += Instructions.CPUID_LENGTH;
+        var result = Cpuid.of((int) registerValues[RAX], (int) registerValues[RCX]);
+        registerValues[RAX] = Integer.toUnsignedLong(result.eax());
+        registerValues[RBX] = Integer.toUnsignedLong(result.ebx());
+        registerValues[RCX] = Integer.toUnsignedLong(result.ecx());
+        registerValues[RDX] = Integer.toUnsignedLong(result.edx());
+        registerValues[RIP] += Instructions.CPUID_LENGTH;
         return this;
     }
 }

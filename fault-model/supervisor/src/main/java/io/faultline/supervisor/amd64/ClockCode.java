@@ -9,7 +9,7 @@ import java.util.List;
 final class ClockCode {
     private static final int EM_X86_64 = 62;
 
-    private static final String CODE =
+    private static final String CODE_LISTING =
             """
             488d0df9e7ffff  read:   lea rcx, [clock page]
             48ff4908                dec qword [rcx + BUDGET]
@@ -75,6 +75,6 @@ final class ClockCode {
                         new Vdso.Function("__vdso_clock_gettime", 0x29),
                         new Vdso.Function("__vdso_gettimeofday", 0x62),
                         new Vdso.Function("__vdso_time", 0x93)),
-                InstructionSet.assemble(CODE));
+                InstructionSet.assemble(CODE_LISTING));
     }
 }

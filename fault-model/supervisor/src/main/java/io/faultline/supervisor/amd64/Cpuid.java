@@ -15,7 +15,7 @@ final class Cpuid {
     static final String NAME = "x86-64-v3";
 
     /// The features in `edx` of leaf 1, which Linux also passes as `AT_HWCAP`.
-    static final int LEAF_1_EDX_FEATURES = bits(0, 4, 8, 15, 19, 23, 24, 25, 26);
+    static final int LEAF_1_EDX_FEATURES = maskOf(0, 4, 8, 15, 19, 23, 24, 25, 26);
 
     /// The flags in `/proc/cpuinfo` without which the real processor cannot stand for this one.
     static final Set<String> REQUIRED_FLAGS =
@@ -42,8 +42,8 @@ final class Cpuid {
                     "rdtscp");
 
     private static final int LEAF_1_ECX_FEATURES =
-            bits(0, 1, 9, 12, 13, 19, 20, 22, 23, 25, 26, 27, 28, 29);
-    private static final int STRUCTURED_FEATURES = bits(3, 5, 8);
+            maskOf(0, 1, 9, 12, 13, 19, 20, 22, 23, 25, 26, 27, 28, 29);
+    private static final int STRUCTURED_FEATURE_BITS = maskOf(3, 5, 8);
 
     /// `xgetbv` and `xsave` cannot be trapped, and use the real processor's registers. So the save
     /// area is that of a processor with all of them, including AVX-512 and AMX.
@@ -51,7 +51,7 @@ final class Cpuid {
 
     private static final int EXTENDED_LEAF_BASE = 0x8000_0000;
     private static final int FIRST_BRAND_LEAF = EXTENDED_LEAF_BASE + 2;
-    private static final String BRAND = "Simulated processor";
+    private static final String BRAND_STRING = "Simulated processor";
     private static final int BRAND_LENGTH = 48;
 
     /// The four registers that the instruction sets.
@@ -62,7 +62,7 @@ final class Cpuid {
 
     private Cpuid() {}
 
-    private static int bits(int... positions) {
+    private static int maskOf(int... positions) {
         return IntStream.of(positions).map(it -> 1 << it).sum();
     }
 
@@ -72,16 +72,16 @@ final class Cpuid {
             case 1 -> new Result(0x5_06E3, 0x1_0800, LEAF_1_ECX_FEATURES, LEAF_1_EDX_FEATURES);
             case 2 -> new Result(0xFF01, 0, 0, 0); // Leaf 4 describes the caches.
             case 4 -> cacheLeaf(subleaf);
-            case 7 -> subleaf == 0 ? new Result(0, STRUCTURED_FEATURES, 0, 0) : Result.NONE;
+            case 7 -> subleaf == 0 ? new Result(0, STRUCTURED_FEATURE_BITS, 0, 0) : Result.NONE;
             case 0xD -> xsaveLeaf(subleaf);
             case EXTENDED_LEAF_BASE -> new Result(EXTENDED_LEAF_BASE + 8, 0, 0, 0);
-            case EXTENDED_LEAF_BASE + 1 -> new Result(0, 0, bits(0, 5), bits(11, 20, 27, 29));
+            case EXTENDED_LEAF_BASE + 1 -> new Result(0, 0, maskOf(0, 5), maskOf(11, 20, 27, 29));
             case FIRST_BRAND_LEAF, FIRST_BRAND_LEAF + 1, FIRST_BRAND_LEAF + 2 ->
                     brandLeaf(leaf - FIRST_BRAND_LEAF);
             case EXTENDED_LEAF_BASE + 6 ->
                     new Result(0, 0, 0x100_4040, 0); // The second-level cache.
             case EXTENDED_LEAF_BASE + 7 ->
-                    new Result(0, 0, 0, bits(8)); // The counter is invariant.
+                    new Result(0, 0, 0, maskOf(8)); // The counter is invariant.
             case EXTENDED_LEAF_BASE + 8 -> new Result(0x3027, 0, 0, 0); // The widths of addresses.
             default -> Result.NONE;
         };
@@ -105,8 +105,8 @@ final class Cpuid {
     /// From subleaf 2 on, the size and the offset of a state component.
     private static Result xsaveLeaf(int subleaf) {
         return switch (subleaf) {
-            case 0 -> new Result(bits(0, 1, 2), XSAVE_AREA_SIZE, XSAVE_AREA_SIZE, 0);
-            case 1 -> new Result(bits(1), XSAVE_AREA_SIZE, 0, 0); // xsavec
+            case 0 -> new Result(maskOf(0, 1, 2), XSAVE_AREA_SIZE, XSAVE_AREA_SIZE, 0);
+            case 1 -> new Result(maskOf(1), XSAVE_AREA_SIZE, 0, 0); // xsavec
             case 2 -> new Result(256, 576, 0, 0);
             case 3 -> new Result(64, 960, 0, 0);
             case 4 -> new Result(64, 1024, 0, 0);
@@ -123,7 +123,9 @@ final class Cpuid {
 
     private static Result brandLeaf(int part) {
         var text =
-                Abi.struct(Arrays.copyOf(BRAND.getBytes(StandardCharsets.US_ASCII), BRAND_LENGTH));
+                Abi.structBuffer(
+                        Arrays.copyOf(
+                                BRAND_STRING.getBytes(StandardCharsets.US_ASCII), BRAND_LENGTH));
         text.position(part * BRAND_LENGTH / 3);
         return new Result(text.getInt(), text.getInt(), text.getInt(), text.getInt());
     }

@@ -47,7 +47,7 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public Trap emulate(StoppedThread thread, long counter) {
+    public Trap emulateTrappedInstruction(StoppedThread thread, long counter) {
         var registers = Amd64Registers.of(thread);
         var code = thread.read(registers.instructionPointer(), MAX_INSTRUCTION_LENGTH);
         if (startsWith(code, 0, CPUID)) {
@@ -64,7 +64,7 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public long[] step(StoppedThread thread, BooleanSupplier singleStep) {
+    public long[] stepInstruction(StoppedThread thread, BooleanSupplier singleStep) {
         var before = Amd64Registers.of(thread);
         var code = thread.read(before.instructionPointer(), MAX_INSTRUCTION_LENGTH);
         if (startsWith(code, 0, SYSCALL) || !singleStep.getAsBoolean()) {
@@ -73,12 +73,13 @@ final class Instructions implements InstructionSet {
         var after = Amd64Registers.of(thread);
         return LongStream.concat(
                         LongStream.concat(
-                                after.words(),
+                                after.registerValues(),
                                 LongStream.of(
                                         thread.readRegisterSet(
                                                 StoppedThread.NT_PRFPREG, FLOATING_POINT_WORDS))),
-                        MemoryOperand.address(code, before, after.instructionPointer()).stream()
-                                .map(it -> Abi.struct(thread.read(it, Long.BYTES)).getLong()))
+                        MemoryOperand.modifiedAddress(code, before, after.instructionPointer())
+                                .stream()
+                                .map(it -> Abi.structBuffer(thread.read(it, Long.BYTES)).getLong()))
                 .toArray();
     }
 
@@ -113,7 +114,7 @@ b8e8030000      mov eax, CLOCK_SPIN
 0f05            syscall
 ff2502000000    .jump: jmp [the last word]
 """);
-        return Abi.struct(COUNTING_JUMP_SIZE).put(code).putInt(3, distance - 7).array();
+        return Abi.structBuffer(COUNTING_JUMP_SIZE).put(code).putInt(3, distance - 7).array();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Set;
 /// in chapter 2 of volume 2 of Intel's Software Developer's Manual.
 final class MemoryOperand {
     private static final int FS_PREFIX = 0x64;
-    private static final Set<Integer> PREFIXES =
+    private static final Set<Integer> INSTRUCTION_PREFIXES =
             Set.of(0x26, 0x2E, 0x36, 0x3E, FS_PREFIX, 0x66, 0xF0, 0xF2, 0xF3);
 
     /// The opcodes of the groups with an immediate operand, of shifts, and of `neg`, `inc` and
@@ -28,7 +28,7 @@ final class MemoryOperand {
 
     // Values of the fields of the ModR/M and SIB bytes.
     private static final int REGISTER_MODE = 3;
-    private static final int HAS_SIB = 4;
+    private static final int RM_SIB_FOLLOWS = 4;
     private static final int NO_INDEX = 4;
     private static final int NO_BASE = 5;
 
@@ -38,11 +38,11 @@ final class MemoryOperand {
     ///
     /// @param code [Instructions#MAX_INSTRUCTION_LENGTH] bytes that begin with the instruction
     /// @param next the address of the following instruction
-    static OptionalLong address(byte[] code, Amd64Registers before, long next) {
-        var bytes = Abi.struct(code);
+    static OptionalLong modifiedAddress(byte[] code, Amd64Registers before, long next) {
+        var bytes = Abi.structBuffer(code);
         long segment = 0;
         int opcode = Byte.toUnsignedInt(bytes.get());
-        while (PREFIXES.contains(opcode) && bytes.position() <= MAX_PREFIXES) {
+        while (INSTRUCTION_PREFIXES.contains(opcode) && bytes.position() <= MAX_PREFIXES) {
             segment = opcode == FS_PREFIX ? before.threadPointer() : segment;
             opcode = Byte.toUnsignedInt(bytes.get());
         }
@@ -51,16 +51,16 @@ final class MemoryOperand {
         int modRm = Byte.toUnsignedInt(bytes.get());
         boolean isArithmetic = opcode < REX && (opcode & 7) < 2 || GROUP_OPCODES.contains(opcode);
         return isArithmetic && modRm >> 6 != REGISTER_MODE
-                ? OptionalLong.of(segment + offset(bytes, modRm, rex, before, next))
+                ? OptionalLong.of(segment + decodeEffectiveAddress(bytes, modRm, rex, before, next))
                 : OptionalLong.empty();
     }
 
-    private static long offset(
+    private static long decodeEffectiveAddress(
             ByteBuffer bytes, int modRm, int rex, Amd64Registers registers, long next) {
         int mode = modRm >> 6;
         int base = modRm & 7;
         long offset = 0;
-        if (base == HAS_SIB) {
+        if (base == RM_SIB_FOLLOWS) {
             int sib = Byte.toUnsignedInt(bytes.get());
             int index = sib >> 3 & 7 | (rex & REX_X) << 2;
             offset = index == NO_INDEX ? 0 : registers.generalRegister(index) << (sib >> 6);

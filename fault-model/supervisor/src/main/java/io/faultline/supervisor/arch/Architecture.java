@@ -65,19 +65,19 @@ public interface Architecture {
     boolean isExperimental();
 
     /// The oldest release of Linux that has everything that the supervisor needs.
-    String oldestKernel();
+    String minKernelVersion();
 
-    Conventions conventions();
+    Conventions abiConventions();
 
     /// [SystemCall#ABSENT] for a call that it lacks, or whose number all processors share.
     int callNumber(SystemCall call);
 
-    InstructionSet instructions();
+    InstructionSet instructionSet();
 
     Registers readRegisters(StoppedThread thread);
 
     /// Variables that keep runtimes away from features that cannot be hidden otherwise.
-    Map<String, String> environment();
+    Map<String, String> featureMaskingEnvironment();
 
     /// @param cpuinfo the fields of the first entry in `/proc/cpuinfo`
     /// @param self makes calls in the supervisor's own process

@@ -23,13 +23,14 @@ public interface InstructionSet {
     /// Completes the instruction at which a thread has trapped, unless the trap is [Trap#NONE].
     ///
     /// @param counter the value of the counter, which runs at 1 GHz
-    Trap emulate(StoppedThread thread, long counter);
+    Trap emulateTrappedInstruction(StoppedThread thread, long counter);
 
-    /// Brings a thread that was stopped anywhere to a point from which [#step] is faithful.
+    /// Brings a thread that was stopped anywhere to a point from which [#stepInstruction] is
+    /// faithful.
     ///
     /// @param singleStep executes one instruction, and returns whether the thread can go on
     /// @return whether it can go on
-    default boolean prepareSteps(StoppedThread thread, BooleanSupplier singleStep) {
+    default boolean prepareSingleStepping(StoppedThread thread, BooleanSupplier singleStep) {
         return true;
     }
 
@@ -37,7 +38,7 @@ public interface InstructionSet {
     ///
     /// @return all registers, followed by any memory that the step has changed in place; nothing if
     ///   the thread is at a system call or cannot go on
-    long[] step(StoppedThread thread, BooleanSupplier singleStep);
+    long[] stepInstruction(StoppedThread thread, BooleanSupplier singleStep);
 
     Vdso vdso();
 

@@ -12,14 +12,14 @@ public interface Registers {
 
     long argument(int index);
 
-    long result();
+    long callResult();
 
     long instructionPointer();
 
     long stackPointer();
 
     /// The address of the instruction that made the current system call.
-    long callAddress();
+    long callInstructionAddress();
 
     /// Whether a stop of `PTRACE_SYSCALL` is at the entry of a call, and not at its exit.
     boolean isAtCallEntry();

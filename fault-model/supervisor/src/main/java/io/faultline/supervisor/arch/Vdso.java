@@ -10,10 +10,10 @@ import java.util.List;
 /// Each read advances the clock by 25 ns and counts down a budget. At zero it makes the call
 /// [SystemCall#CLOCK_SPIN], so that a thread that polls the clock lets others run.
 ///
-/// @param machine the `e_machine` of the processor
-/// @param version that of all symbols
+/// @param elfMachine the `e_machine` of the processor
+/// @param symbolVersion that of all symbols
 /// @param code runs at an offset of 0x800 in the image
-public record Vdso(int machine, String version, List<Function> functions, byte[] code) {
+public record Vdso(int elfMachine, String symbolVersion, List<Function> functions, byte[] code) {
     /// The offsets of the clock's words in the page below the image.
     public static final int MONOTONIC_SLOT = 0;
 
@@ -30,12 +30,12 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
 
     private static final short VERSION_INDEX = 2;
 
-    /// @param offset in the code
-    public record Function(String name, int offset) {}
+    /// @param codeOffset in the code
+    public record Function(String name, int codeOffset) {}
 
     /// One page with a shared object in the format of `elf(5)`.
-    public byte[] image() {
-        var image = Abi.struct(Abi.PAGE_SIZE);
+    public byte[] buildImage() {
+        var image = Abi.structBuffer(Abi.PAGE_SIZE);
         writeHeaders(image);
         writeDynamicSection(image);
         writeSymbols(image);
@@ -45,7 +45,7 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
 
     private void writeHeaders(ByteBuffer image) {
         image.put(new byte[] {0x7F, 'E', 'L', 'F', 2, 1, 1}).position(16);
-        image.putShort((short) 3).putShort((short) machine).putInt(1); // ET_DYN
+        image.putShort((short) 3).putShort((short) elfMachine).putInt(1); // ET_DYN
         image.putLong(0).putLong(64).putLong(0).putInt(0);
         image.putShort((short) 64).putShort((short) 56).putShort((short) 2).position(64);
         writeSegment(image, 1, 5, 0, Abi.PAGE_SIZE); // PT_LOAD, readable and executable
@@ -76,7 +76,7 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
 
     /// All symbols have one version, and are in one hash bucket.
     private void writeSymbols(ByteBuffer image) {
-        var strings = new StringBuilder("\0" + version + "\0");
+        var strings = new StringBuilder("\0" + symbolVersion + "\0");
         image.position(VERDEF_OFFSET)
                 .putShort((short) 1)
                 .putShort((short) 0)
@@ -90,7 +90,7 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
             image.putShort(VERSYM_OFFSET + Short.BYTES * symbol, VERSION_INDEX);
             image.position(SYMBOL_TABLE_OFFSET + 24 * symbol).putInt(strings.length());
             image.put((byte) 0x12).put((byte) 0).putShort((short) 1); // a global function
-            image.putLong(TEXT_OFFSET + function.offset);
+            image.putLong(TEXT_OFFSET + function.codeOffset);
             strings.append(function.name).append('\0');
         }
         image.put(STRING_TABLE_OFFSET, strings.toString().getBytes(StandardCharsets.US_ASCII));
@@ -99,7 +99,7 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
     /// The hash function of the System V ABI.
     private int versionHash() {
         int hash = 0;
-        for (char letter : version.toCharArray()) {
+        for (char letter : symbolVersion.toCharArray()) {
             hash = (hash << 4) + letter;
             hash = (hash ^ hash >>> 24 & 0xF0) & 0x0FFF_FFFF;
         }

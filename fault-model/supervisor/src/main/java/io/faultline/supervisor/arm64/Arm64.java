@@ -25,7 +25,7 @@ public final class Arm64 implements Architecture {
     private static final long SIGNAL_FRAME_SIZE = 16_384;
 
     /// The features that guests see, as `/proc/cpuinfo` names them.
-    private static final List<String> FEATURES =
+    private static final List<String> CPU_FEATURES =
             List.of("fp", "asimd", "aes", "pmull", "sha1", "sha2", "crc32", "atomics");
 
     /// The same in `AT_HWCAP`. Without `HWCAP_CPUID`, programs do not read the registers that
@@ -44,12 +44,12 @@ public final class Arm64 implements Architecture {
 
     /// The first with `PR_SET_TSC`.
     @Override
-    public String oldestKernel() {
+    public String minKernelVersion() {
         return "6.12";
     }
 
     @Override
-    public Conventions conventions() {
+    public Conventions abiConventions() {
         return new Conventions(
                 AUDIT_ARCH_AARCH64,
                 new OpenBits(0x1_0000, 0x4000, 0x8000),
@@ -65,7 +65,7 @@ public final class Arm64 implements Architecture {
     }
 
     @Override
-    public InstructionSet instructions() {
+    public InstructionSet instructionSet() {
         return new Instructions();
     }
 
@@ -75,7 +75,7 @@ public final class Arm64 implements Architecture {
     }
 
     @Override
-    public Map<String, String> environment() {
+    public Map<String, String> featureMaskingEnvironment() {
         return Map.of();
     }
 
@@ -87,7 +87,7 @@ public final class Arm64 implements Architecture {
                         + cpuinfo.get("CPU implementer")
                         + ", part "
                         + cpuinfo.get("CPU part"),
-                Optional.of("Armv8-A with LSE").filter(_ -> features.containsAll(FEATURES)));
+                Optional.of("Armv8-A with LSE").filter(_ -> features.containsAll(CPU_FEATURES)));
     }
 
     @Override

@@ -32,126 +32,127 @@ final class Arm64Registers implements Registers {
     /// Says that the next instruction must be a valid target of an indirect branch.
     private static final long BTYPE = 0xC00;
 
-    private static final int NO_CALL = -1;
+    private static final int NO_SYSTEM_CALL = -1;
 
-    private final long[] words;
-    private long call = NO_CALL;
+    private final long[] registerValues;
+    private long systemCallNumber = NO_SYSTEM_CALL;
 
-    private Arm64Registers(long... words) {
-        this.words = words;
+    private Arm64Registers(long... registerValues) {
+        this.registerValues = registerValues;
     }
 
     static Arm64Registers of(StoppedThread thread) {
         return new Arm64Registers(thread.readRegisterSet(StoppedThread.NT_PRSTATUS, WORD_COUNT));
     }
 
-    LongStream words() {
-        return LongStream.of(words);
+    LongStream registerValues() {
+        return LongStream.of(registerValues);
     }
 
     /// The value of a data operand.
-    long operand(int number) {
-        return number == SP ? 0 : words[number];
+    long operandValue(int number) {
+        return number == SP ? 0 : registerValues[number];
     }
 
     /// The address in a base register, without the tag in its top byte.
     long baseAddress(int number) {
-        return words[number] << Byte.SIZE >>> Byte.SIZE;
+        return registerValues[number] << Byte.SIZE >>> Byte.SIZE;
     }
 
     /// Completes the next instruction, which sets one register.
     Registers afterInstruction(int target, long value) {
         if (target != SP) {
-            words[target] = value;
+            registerValues[target] = value;
         }
-        return jump(words[PC] + Instructions.INSTRUCTION_LENGTH);
+        return jumpTo(registerValues[PC] + Instructions.INSTRUCTION_LENGTH);
     }
 
-    private Registers jump(long address) {
-        words[PC] = address;
-        words[PSTATE] &= ~BTYPE;
-        call = NO_CALL;
+    private Registers jumpTo(long address) {
+        registerValues[PC] = address;
+        registerValues[PSTATE] &= ~BTYPE;
+        systemCallNumber = NO_SYSTEM_CALL;
         return this;
     }
 
     @Override
     public Registers copy() {
-        return new Arm64Registers(words.clone());
+        return new Arm64Registers(registerValues.clone());
     }
 
     @Override
     public void writeTo(StoppedThread thread) {
-        thread.writeRegisterSet(StoppedThread.NT_PRSTATUS, words);
-        thread.writeRegisterSet(NT_ARM_SYSTEM_CALL, call);
+        thread.writeRegisterSet(StoppedThread.NT_PRSTATUS, registerValues);
+        thread.writeRegisterSet(NT_ARM_SYSTEM_CALL, systemCallNumber);
     }
 
     @Override
     public long callNumber() {
-        return (int) words[X8];
+        return (int) registerValues[X8];
     }
 
     @Override
     public long argument(int index) {
-        return words[index];
+        return registerValues[index];
     }
 
     @Override
-    public long result() {
-        return words[0];
+    public long callResult() {
+        return registerValues[0];
     }
 
     @Override
     public long instructionPointer() {
-        return words[PC];
+        return registerValues[PC];
     }
 
     @Override
     public long stackPointer() {
-        return words[SP];
+        return registerValues[SP];
     }
 
     @Override
-    public long callAddress() {
-        return words[PC] - Instructions.INSTRUCTION_LENGTH;
+    public long callInstructionAddress() {
+        return registerValues[PC] - Instructions.INSTRUCTION_LENGTH;
     }
 
     @Override
     public boolean isAtCallEntry() {
-        return words[X7] == 0;
+        return registerValues[X7] == 0;
     }
 
     @Override
     public Registers replaceCall(SystemCall other, long... arguments) {
-        call = other.number();
-        System.arraycopy(Arrays.copyOf(arguments, ARGUMENT_COUNT), 0, words, 0, ARGUMENT_COUNT);
+        systemCallNumber = other.number();
+        System.arraycopy(
+                Arrays.copyOf(arguments, ARGUMENT_COUNT), 0, registerValues, 0, ARGUMENT_COUNT);
         return this;
     }
 
     @Override
     public Registers withArgumentsOf(Registers other) {
         for (int i = 1; i < ARGUMENT_COUNT; i++) {
-            words[i] = other.argument(i);
+            registerValues[i] = other.argument(i);
         }
         return this;
     }
 
     @Override
     public Registers jumpToCall(long address, long number) {
-        words[X8] = number;
-        return jump(address);
+        registerValues[X8] = number;
+        return jumpTo(address);
     }
 
     @Override
     public Registers withResult(long result) {
-        call = NO_CALL;
-        words[0] = result;
+        systemCallNumber = NO_SYSTEM_CALL;
+        registerValues[0] = result;
         return this;
     }
 
     @Override
     public Registers withRestartableResult(long result) {
-        call = callNumber();
-        words[0] = result;
+        systemCallNumber = callNumber();
+        registerValues[0] = result;
         return this;
     }
 }

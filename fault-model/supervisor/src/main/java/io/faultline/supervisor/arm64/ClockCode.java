@@ -10,7 +10,7 @@ import java.util.List;
 final class ClockCode {
     private static final int EM_AARCH64 = 183;
 
-    private static final String CODE =
+    private static final String CODE_LISTING =
             """
             0940ff10  read: adr x9, clock page
             2a0540f9  ldr x10, [x9, BUDGET]
@@ -76,6 +76,6 @@ final class ClockCode {
                 List.of(
                         new Vdso.Function("__kernel_clock_gettime", 0x4C),
                         new Vdso.Function("__kernel_gettimeofday", 0x9C)),
-                InstructionSet.assemble(CODE));
+                InstructionSet.assemble(CODE_LISTING));
     }
 }

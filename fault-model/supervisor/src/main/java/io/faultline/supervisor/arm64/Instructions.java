@@ -29,7 +29,7 @@ final class Instructions implements InstructionSet {
 
     @Override
     public int findSystemCall(byte[] code) {
-        var words = Abi.struct(code);
+        var words = Abi.structBuffer(code);
         for (int at = 0; at + INSTRUCTION_LENGTH <= code.length; at += INSTRUCTION_LENGTH) {
             if (new Instruction(words.getInt(at)).isSystemCall()) {
                 return at;
@@ -39,32 +39,34 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public Trap emulate(StoppedThread thread, long counter) {
+    public Trap emulateTrappedInstruction(StoppedThread thread, long counter) {
         var registers = Arm64Registers.of(thread);
-        var next = Instruction.next(thread, registers);
-        if (!next.readsCounter() && !next.readsFrequency()) {
+        var next = Instruction.readNext(thread, registers);
+        if (!next.readsVirtualCounter() && !next.readsCounterFrequency()) {
             return Trap.NONE;
         }
         registers
                 .afterInstruction(
-                        next.dataRegister(), next.readsCounter() ? counter : COUNTER_FREQUENCY)
+                        next.dataRegister(),
+                        next.readsVirtualCounter() ? counter : COUNTER_FREQUENCY)
                 .writeTo(thread);
-        return next.readsCounter() ? Trap.COUNTER : Trap.IDENTIFICATION;
+        return next.readsVirtualCounter() ? Trap.COUNTER : Trap.IDENTIFICATION;
     }
 
     /// Other threads may have run since the load of an access that is under way, so its store must
     /// fail.
     @Override
-    public boolean prepareSteps(StoppedThread thread, BooleanSupplier singleStep) {
-        return runToAccess(thread, singleStep)
-                && (!Instruction.next(thread, Arm64Registers.of(thread)).isStoreExclusive()
+    public boolean prepareSingleStepping(StoppedThread thread, BooleanSupplier singleStep) {
+        return stepToEndOfExclusiveAccess(thread, singleStep)
+                && (!Instruction.readNext(thread, Arm64Registers.of(thread)).isStoreExclusive()
                         || singleStep.getAsBoolean());
     }
 
     /// Steps to the next instruction that ends an exclusive access, unless that is too far away.
-    private static boolean runToAccess(StoppedThread thread, BooleanSupplier singleStep) {
+    private static boolean stepToEndOfExclusiveAccess(
+            StoppedThread thread, BooleanSupplier singleStep) {
         for (int i = 0; i < MAX_EXCLUSIVE_INSTRUCTIONS; i++) {
-            if (Instruction.next(thread, Arm64Registers.of(thread)).endsExclusiveAccess()) {
+            if (Instruction.readNext(thread, Arm64Registers.of(thread)).endsExclusiveAccess()) {
                 break;
             }
             if (!singleStep.getAsBoolean()) {
@@ -76,25 +78,26 @@ final class Instructions implements InstructionSet {
 
     /// A store-exclusive that is not near its load can succeed only without steps.
     @Override
-    public long[] step(StoppedThread thread, BooleanSupplier singleStep) {
+    public long[] stepInstruction(StoppedThread thread, BooleanSupplier singleStep) {
         var before = Arm64Registers.of(thread);
-        var next = Instruction.next(thread, before);
+        var next = Instruction.readNext(thread, before);
         if (next.isSystemCall()
                 || next.isStoreExclusive()
                 || !singleStep.getAsBoolean()
                 || next.isLoadExclusive()
-                        && !(runToAccess(thread, singleStep) && emulateStoreExclusive(thread))) {
+                        && !(stepToEndOfExclusiveAccess(thread, singleStep)
+                                && emulateStoreExclusive(thread))) {
             return new long[0];
         }
         return LongStream.concat(
                         LongStream.concat(
-                                Arm64Registers.of(thread).words(),
+                                Arm64Registers.of(thread).registerValues(),
                                 LongStream.of(
                                         thread.readRegisterSet(
                                                 StoppedThread.NT_PRFPREG, FLOATING_POINT_WORDS))),
                         next.isAtomicOperation()
                                 ? LongStream.of(
-                                        Abi.struct(
+                                        Abi.structBuffer(
                                                         thread.read(
                                                                 before.baseAddress(
                                                                         next.baseRegister()),
@@ -109,21 +112,22 @@ final class Instructions implements InstructionSet {
     /// @return false if its memory cannot be written
     private static boolean emulateStoreExclusive(StoppedThread thread) {
         var registers = Arm64Registers.of(thread);
-        var store = Instruction.next(thread, registers);
+        var store = Instruction.readNext(thread, registers);
         if (!store.isStoreExclusive()) {
             return true;
         }
         var data =
-                Abi.struct(2 * Long.BYTES)
-                        .putLong(registers.operand(store.dataRegister()))
+                Abi.structBuffer(2 * Long.BYTES)
+                        .putLong(registers.operandValue(store.dataRegister()))
                         .putLong(
                                 store.widthInBytes(),
-                                registers.operand(store.secondDataRegister()));
+                                registers.operandValue(store.secondDataRegister()));
         boolean isWritten =
                 thread.write(
                         registers.baseAddress(store.baseRegister()),
                         Arrays.copyOf(
-                                data.array(), store.widthInBytes() * (store.isPair() ? 2 : 1)));
+                                data.array(),
+                                store.widthInBytes() * (store.transfersRegisterPair() ? 2 : 1)));
         if (isWritten) {
             registers.afterInstruction(store.statusRegister(), 0).writeTo(thread);
         }
@@ -144,7 +148,7 @@ final class Instructions implements InstructionSet {
     @Override
     public byte[] countingJumpCode(int distance) {
         var code =
-                Abi.struct(COUNTING_JUMP_SIZE)
+                Abi.structBuffer(COUNTING_JUMP_SIZE)
                         .put(
                                 InstructionSet.assemble(
                                         """

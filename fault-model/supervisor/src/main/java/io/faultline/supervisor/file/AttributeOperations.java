@@ -16,9 +16,10 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
         if (node.ownership != null) {
             requireChangeable(file);
             ErrnoException.failIf(
-                    !fileSystem.mounts().caller().hasOwnerRights(node.ownership.owner()),
+                    !fileSystem.mounts().callerCredentials().hasOwnerRights(node.ownership.owner()),
                     Errno.EPERM);
-            change(file, () -> node.ownership = node.ownership.withPermissions(permissions));
+            applyAttributeChange(
+                    file, () -> node.ownership = node.ownership.withPermissions(permissions));
             return;
         }
         if ((mode & HostFiles.OWNER_EXECUTE) == 0 && new File(file.path()).isDirectory()) {
@@ -26,7 +27,7 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
         }
         int marked = permissions | node.specialType().map(GuestFileSystem::markerBit).orElse(0);
         var real = fileSystem.realSystem();
-        change(
+        applyAttributeChange(
                 file,
                 () ->
                         real.checkedCall(
@@ -38,7 +39,7 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
 
     /// As `chown(2)`. Outside a container, the one user owns all files that can be changed.
     public void setOwner(FileHandle file, int owner, int group) {
-        var caller = fileSystem.mounts().caller();
+        var caller = fileSystem.mounts().callerCredentials();
         var node = file.node();
         var before =
                 node.ownership == null
@@ -46,8 +47,8 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
                         : node.ownership;
         var after =
                 new Ownership(
-                        Credentials.orElse(owner, before.owner()),
-                        Credentials.orElse(group, before.group()),
+                        Credentials.requestedIdOrCurrent(owner, before.owner()),
+                        Credentials.requestedIdOrCurrent(group, before.group()),
                         before.permissions());
         boolean isPermitted =
                 caller.capabilities().has(Capabilities.CHOWN)
@@ -57,11 +58,11 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
                                 && (after.group() == before.group()
                                         || caller.isInGroup(after.group()));
         ErrnoException.failIf(!isPermitted && !node.isReadOnly, Errno.EPERM);
-        change(file, () -> node.ownership = node.ownership == null ? null : after);
+        applyAttributeChange(file, () -> node.ownership = node.ownership == null ? null : after);
     }
 
     /// Makes a change to the times, owner, permissions or extended attributes of a file.
-    public void change(FileHandle file, Runnable change) {
+    public void applyAttributeChange(FileHandle file, Runnable change) {
         requireChangeable(file);
         fileSystem
                 .operations()
@@ -71,7 +72,7 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
                             change.run();
                             return 0;
                         });
-        file.node().touchAttributes(fileSystem.now());
+        file.node().markAttributesChanged(fileSystem.now());
         fileSystem.emitEvent(file.node(), file.path(), Inotify.IN_ATTRIB);
     }
 

@@ -23,10 +23,10 @@ public record Capabilities(
     public static final int MKNOD = 27;
 
     /// `SECBIT_KEEP_CAPS`.
-    public static final int KEEP_CAPS = 0x10;
+    public static final int SECBIT_KEEP_CAPS = 0x10;
 
-    private static final int NO_ROOT = 0x1;
-    private static final int NO_SETUID_FIXUP = 0x4;
+    private static final int SECBIT_NOROOT = 0x1;
+    private static final int SECBIT_NO_SETUID_FIXUP = 0x4;
 
     public boolean has(int capability) {
         return (effective >> capability & 1) != 0;
@@ -44,7 +44,7 @@ public record Capabilities(
         return new Capabilities(newPermitted, newEffective, newInheritable, bounding, secureBits);
     }
 
-    public Capabilities withoutBounding(int capability) {
+    public Capabilities dropFromBoundingSet(int capability) {
         return new Capabilities(
                 permitted, effective, inheritable, bounding & ~(1L << capability), secureBits);
     }
@@ -54,11 +54,11 @@ public record Capabilities(
     }
 
     Capabilities afterUserChange(Credentials.Ids before, Credentials.Ids after) {
-        if ((secureBits & NO_SETUID_FIXUP) != 0) {
+        if ((secureBits & SECBIT_NO_SETUID_FIXUP) != 0) {
             return this;
         }
         long kept =
-                before.contains(0) && !after.contains(0) && (secureBits & KEEP_CAPS) == 0
+                before.contains(0) && !after.contains(0) && (secureBits & SECBIT_KEEP_CAPS) == 0
                         ? 0
                         : permitted;
         long active =
@@ -70,13 +70,14 @@ public record Capabilities(
 
     /// Files have no capabilities, so only root gets any.
     Capabilities afterExecve(Credentials.Ids user) {
-        boolean isRoot = (user.real() == 0 || user.effective() == 0) && (secureBits & NO_ROOT) == 0;
+        boolean isRoot =
+                (user.real() == 0 || user.effective() == 0) && (secureBits & SECBIT_NOROOT) == 0;
         long gained = isRoot ? inheritable | bounding : 0;
         return new Capabilities(
                 gained,
                 user.effective() == 0 ? gained : 0,
                 inheritable,
                 bounding,
-                secureBits & ~KEEP_CAPS);
+                secureBits & ~SECBIT_KEEP_CAPS);
     }
 }

@@ -40,29 +40,29 @@ final class ContainerFiles {
 
     /// Creates the entries of a name's ancestors, and of the name itself if it is a directory.
     void materialise(String name) {
-        expand(ROOT);
+        createChildrenOnce(ROOT);
         for (int slash = name.indexOf('/', 1); slash > 0; slash = name.indexOf('/', slash + 1)) {
-            expand(name.substring(0, slash));
+            createChildrenOnce(name.substring(0, slash));
         }
-        expand(name);
+        createChildrenOnce(name);
     }
 
     /// Creates all entries below a directory.
     ///
     /// @param directory empty for the root
     void materialiseTree(String directory) {
-        expand(ROOT);
+        createChildrenOnce(ROOT);
         var below = unexpandedDirectories.subSet(directory + '/', directory + (char) ('/' + 1));
         while (!below.isEmpty()) {
-            expand(below.first());
+            createChildrenOnce(below.first());
         }
     }
 
-    private void expand(String directory) {
+    private void createChildrenOnce(String directory) {
         if (unexpandedDirectories.remove(directory)) {
             try {
                 for (var child : initialRoot.children(directory)) {
-                    create(child.getKey(), child.getValue());
+                    createRealEntry(child.getKey(), child.getValue());
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -70,7 +70,7 @@ final class ContainerFiles {
         }
     }
 
-    private void create(String name, Entry entry) throws IOException {
+    private void createRealEntry(String name, Entry entry) throws IOException {
         // A number that depends only on the name is the same whenever the entry is created.
         long hash =
                 UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
@@ -79,7 +79,7 @@ final class ContainerFiles {
                 new FileNode(FIRST_INODE_NUMBER | hash & FIRST_INODE_NUMBER - 1, entry.modified());
         node.ownership = entry.ownership();
         node.isReadOnly = entry.origin() == Origin.READ_ONLY;
-        var real = Path.of(files.root() + name);
+        var real = Path.of(files.realRootPath() + name);
         if (entry.type() == FileType.DIRECTORY) {
             files.makeDirectory(name);
             unexpandedDirectories.add(name);
@@ -95,11 +95,11 @@ final class ContainerFiles {
                     real, "unix:mode", REAL_PERMISSIONS | GuestFileSystem.markerBit(entry.type()));
             node.setSpecialType(entry.type() == FileType.REGULAR ? null : entry.type());
         }
-        files.register(real, node);
+        files.registerNode(real, node);
     }
 
     /// The entry of a file that is not copied yet.
-    Entry entry(String name) {
+    Entry uncopiedEntry(String name) {
         return initialRoot.entries().get(name);
     }
 
@@ -118,22 +118,22 @@ final class ContainerFiles {
                                         FileType.REGULAR,
                                         node.ownership,
                                         node.mtime(),
-                                        entry(name).origin(),
-                                        entry(name).source())));
-        var root = Path.of(files.root());
+                                        uncopiedEntry(name).origin(),
+                                        uncopiedEntry(name).source())));
+        var root = Path.of(files.realRootPath());
         try (var all = Files.walk(root)) {
             for (var real : all.skip(1).sorted().toList()) {
                 current.put(
                         ROOT + root.relativize(real),
-                        save(real, contents.resolve("" + current.size())));
+                        snapshotEntry(real, contents.resolve("" + current.size())));
             }
         }
         var snapshot = new ContainerRoot(current);
-        initialRoot.volumes().forEach(snapshot::markAsVolume);
+        initialRoot.volumePaths().forEach(snapshot::markAsVolume);
         return snapshot;
     }
 
-    private Entry save(Path real, Path copy) throws IOException {
+    private Entry snapshotEntry(Path real, Path copy) throws IOException {
         var node = files.node(real);
         var attributes =
                 Files.readAttributes(real, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

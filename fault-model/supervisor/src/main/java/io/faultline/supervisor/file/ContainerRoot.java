@@ -24,7 +24,7 @@ public final class ContainerRoot {
     /// By names without symbolic links. It lacks the root directory.
     private final NavigableMap<String, Entry> entries;
 
-    private final SortedSet<String> volumes = new TreeSet<>();
+    private final SortedSet<String> volumePaths = new TreeSet<>();
 
     /// Where the content of a regular file is.
     public enum Origin {
@@ -59,7 +59,7 @@ public final class ContainerRoot {
 
     public ContainerRoot copy() {
         var copy = new ContainerRoot(entries);
-        copy.volumes.addAll(volumes);
+        copy.volumePaths.addAll(volumePaths);
         return copy;
     }
 
@@ -68,8 +68,8 @@ public final class ContainerRoot {
     }
 
     /// The directories that an upgrade keeps.
-    public SortedSet<String> volumes() {
-        return Collections.unmodifiableSortedSet(volumes);
+    public SortedSet<String> volumePaths() {
+        return Collections.unmodifiableSortedSet(volumePaths);
     }
 
     /// The name to which a path leads, after all symbolic links. It need not exist.
@@ -84,7 +84,7 @@ public final class ContainerRoot {
             if ("..".equals(component)) {
                 reached = MountTable.parent(reached);
             } else if (!component.isEmpty() && !".".equals(component)) {
-                var next = prefix(reached) + component;
+                var next = withTrailingSlash(reached) + component;
                 var entry = entries.get(next);
                 if (entry == null || entry.type != FileType.LINK) {
                     reached = next;
@@ -137,15 +137,15 @@ public final class ContainerRoot {
                 content.entries.getOrDefault(
                         name, Entry.directory(Ownership.ROOT_OWNED_DIRECTORY)));
         entries.putAll(content.entriesBelow(name));
-        volumes.add(name);
+        volumePaths.add(name);
     }
 
     /// Makes an upgrade keep a directory as it is then.
     public void markAsVolume(String name) {
-        volumes.add(name);
+        volumePaths.add(name);
     }
 
-    private static String prefix(String directory) {
+    private static String withTrailingSlash(String directory) {
         return ROOT.equals(directory) ? ROOT : directory + ROOT;
     }
 
@@ -155,12 +155,12 @@ public final class ContainerRoot {
     }
 
     SortedMap<String, Entry> entriesBelow(String directory) {
-        return entries.subMap(prefix(directory), subtreeUpperBound(directory));
+        return entries.subMap(withTrailingSlash(directory), subtreeUpperBound(directory));
     }
 
     /// The entries of a directory, by their absolute names.
     List<Map.Entry<String, Entry>> children(String directory) {
-        var prefix = prefix(directory);
+        var prefix = withTrailingSlash(directory);
         var children = new ArrayList<Map.Entry<String, Entry>>();
         var next = entries.ceilingEntry(prefix);
         while (next != null && next.getKey().startsWith(prefix)) {

@@ -30,9 +30,9 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
     /// The argument that leaves an id as it is.
     public static final int UNCHANGED_ID = -1;
 
-    private static final int ANY_EXECUTE = 0x49;
-    private static final int OWNER_SHIFT = 6;
-    private static final int GROUP_SHIFT = 3;
+    private static final int ANY_EXECUTE_MASK = 0x49;
+    private static final int OWNER_PERMISSION_SHIFT = 6;
+    private static final int GROUP_PERMISSION_SHIFT = 3;
 
     /// The user ids or the group ids. The file system id always equals the effective one.
     public record Ids(int real, int effective, int saved) {
@@ -53,13 +53,13 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
                                     .anyMatch(it -> it != UNCHANGED_ID && !contains(it)),
                     Errno.EPERM);
             return new Ids(
-                    orElse(newReal, real),
-                    orElse(newEffective, effective),
-                    orElse(newSaved, saved));
+                    requestedIdOrCurrent(newReal, real),
+                    requestedIdOrCurrent(newEffective, effective),
+                    requestedIdOrCurrent(newSaved, saved));
         }
 
         /// As `setreuid(2)`.
-        public Ids setRealAndEffective(int newReal, int newEffective, boolean isPrivileged) {
+        public Ids afterSetreuid(int newReal, int newEffective, boolean isPrivileged) {
             ErrnoException.failIf(
                     !isPrivileged
                             && newReal != UNCHANGED_ID
@@ -71,12 +71,12 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
             return setRealEffectiveSaved(
                     newReal,
                     newEffective,
-                    saves ? orElse(newEffective, effective) : UNCHANGED_ID,
+                    saves ? requestedIdOrCurrent(newEffective, effective) : UNCHANGED_ID,
                     isPrivileged);
         }
 
         /// As `setuid(2)`.
-        public Ids set(int id, boolean isPrivileged) {
+        public Ids afterSetuid(int id, boolean isPrivileged) {
             ErrnoException.failIf(id == UNCHANGED_ID, Errno.EINVAL);
             ErrnoException.failIf(!isPrivileged && id != real && id != saved, Errno.EPERM);
             return isPrivileged ? of(id) : new Ids(real, id, saved);
@@ -88,12 +88,12 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
     }
 
     /// Those of the first process of a container.
-    public static Credentials inContainer(int user, int group, List<Integer> groups) {
+    public static Credentials forContainerProcess(int user, int group, List<Integer> groups) {
         return new Credentials(Ids.of(user), Ids.of(group), groups, Capabilities.CONTAINER_DEFAULT)
                 .afterExecve();
     }
 
-    static int orElse(int id, int current) {
+    static int requestedIdOrCurrent(int id, int current) {
         return id == UNCHANGED_ID ? current : id;
     }
 
@@ -105,7 +105,7 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
         return new Credentials(user, other, groups, capabilities);
     }
 
-    public Credentials withGroups(List<Integer> others) {
+    public Credentials withSupplementaryGroups(List<Integer> others) {
         return new Credentials(user, group, others, capabilities);
     }
 
@@ -150,12 +150,12 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
         if (capabilities.has(Capabilities.DAC_OVERRIDE)) {
             return (wanted & EXECUTE) == 0
                     || isDirectory
-                    || (file.permissions() & ANY_EXECUTE) != 0;
+                    || (file.permissions() & ANY_EXECUTE_MASK) != 0;
         }
         int shift =
                 user.effective == file.owner()
-                        ? OWNER_SHIFT
-                        : isInGroup(file.group()) ? GROUP_SHIFT : 0;
+                        ? OWNER_PERMISSION_SHIFT
+                        : isInGroup(file.group()) ? GROUP_PERMISSION_SHIFT : 0;
         return (file.permissions() >> shift & wanted) == wanted;
     }
 

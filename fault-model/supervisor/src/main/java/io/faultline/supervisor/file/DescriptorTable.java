@@ -19,7 +19,7 @@ public final class DescriptorTable {
 
     private final List<OpenFileDescription> descriptions = new ArrayList<>();
     private final BitSet usedNumbers = new BitSet();
-    private final BitSet closedOnExec = new BitSet();
+    private final BitSet closeOnExecFlags = new BitSet();
     private final LongSupplier inodeNumbers;
     private final Consumer<OpenFileDescription> closeListener;
     private int limit = DEFAULT_LIMIT;
@@ -35,7 +35,8 @@ public final class DescriptorTable {
     public DescriptorTable copy(Consumer<OpenFileDescription> childClosing) {
         var copy = new DescriptorTable(inodeNumbers, childClosing);
         usedNumbers.stream()
-                .forEach(number -> copy.assign(number, get(number), closedOnExec.get(number)));
+                .forEach(number ->
+                        copy.putUnchecked(number, get(number), closeOnExecFlags.get(number)));
         copy.limit = limit;
         return copy;
     }
@@ -62,7 +63,7 @@ public final class DescriptorTable {
 
     /// Fails with `EMFILE` unless some numbers are free. Linux checks this before a call has any
     /// effect.
-    public void requireFree(int count) {
+    public void requireFreeNumbers(int count) {
         int number = -1;
         for (int i = 0; i < count; i++) {
             number = usedNumbers.nextClearBit(number + 1);
@@ -74,7 +75,7 @@ public final class DescriptorTable {
     ///
     /// @param flags of which only `O_CLOEXEC` matters
     public int add(OpenFileDescription description, long flags) {
-        return add(description, 0, OpenFlags.has(flags, OpenFlags.CLOSE_ON_EXEC));
+        return add(description, 0, OpenFlags.has(flags, OpenFlags.O_CLOEXEC));
     }
 
     public int add(OpenFileDescription description, int lowest, boolean closesOnExec) {
@@ -84,16 +85,16 @@ public final class DescriptorTable {
             description.release();
             throw new ErrnoException(Errno.EMFILE);
         }
-        return assign(number, description, closesOnExec);
+        return putUnchecked(number, description, closesOnExec);
     }
 
     /// Assigns a number to a description, closing the descriptor that had the number.
     public int put(int number, OpenFileDescription description, boolean closesOnExec) {
         ErrnoException.failIf(number < 0 || number >= limit, Errno.EBADF);
-        return assign(number, description, closesOnExec);
+        return putUnchecked(number, description, closesOnExec);
     }
 
-    private int assign(int number, OpenFileDescription description, boolean closesOnExec) {
+    private int putUnchecked(int number, OpenFileDescription description, boolean closesOnExec) {
         while (descriptions.size() <= number) {
             descriptions.add(null);
         }
@@ -104,7 +105,7 @@ public final class DescriptorTable {
                 usedNumbers.get(number) == (replaced != null),
                 "a descriptor is in use exactly if it has a description");
         usedNumbers.set(number);
-        closedOnExec.set(number, closesOnExec);
+        closeOnExecFlags.set(number, closesOnExec);
         if (replaced != null) {
             release(replaced);
         }
@@ -115,7 +116,7 @@ public final class DescriptorTable {
         var description = get(number);
         descriptions.set(number, null);
         usedNumbers.clear(number);
-        closedOnExec.clear(number);
+        closeOnExecFlags.clear(number);
         release(description);
     }
 
@@ -131,11 +132,11 @@ public final class DescriptorTable {
 
     public boolean closesOnExec(int number) {
         get(number);
-        return closedOnExec.get(number);
+        return closeOnExecFlags.get(number);
     }
 
     public void setCloseOnExec(int number, boolean closes) {
         get(number);
-        closedOnExec.set(number, closes);
+        closeOnExecFlags.set(number, closes);
     }
 }

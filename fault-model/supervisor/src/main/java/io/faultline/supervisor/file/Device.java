@@ -13,7 +13,7 @@ public final class Device extends OpenFileDescription {
     /// The maximum number of bytes that one read returns.
     private static final int MAX_READ_BYTES = 1 << 20;
 
-    private static final IntFunction<byte[]> ZEROS = byte[]::new;
+    private static final IntFunction<byte[]> ZERO_SOURCE = byte[]::new;
 
     private final FileType type;
     private final IntFunction<byte[]> source;
@@ -35,23 +35,23 @@ public final class Device extends OpenFileDescription {
     }
 
     /// A pipe whose reader never falls behind.
-    public static Device output(Consumer<byte[]> sink) {
-        return new Device(FileType.PIPE, OpenFlags.WRITE_ONLY, _ -> new byte[0], sink);
+    public static Device outputPipe(Consumer<byte[]> sink) {
+        return new Device(FileType.PIPE, OpenFlags.O_WRONLY, _ -> new byte[0], sink);
     }
 
     /// A regular file whose lines go to a reader, and which therefore stays empty. Closing it ends
     /// the last line.
-    public static Device log(int flags, Consumer<byte[]> sink) {
+    public static Device logFile(int flags, Consumer<byte[]> sink) {
         return new Device(FileType.REGULAR, flags, _ -> new byte[0], sink);
     }
 
     /// `/dev/zero`.
-    public static Device zero(int flags) {
-        return withSource(flags, ZEROS);
+    public static Device devZero(int flags) {
+        return withSource(flags, ZERO_SOURCE);
     }
 
     /// `/dev/full`.
-    public static Device full(int flags) {
+    public static Device devFull(int flags) {
         return new Device(
                 FileType.DEVICE,
                 flags,
@@ -62,12 +62,12 @@ public final class Device extends OpenFileDescription {
     }
 
     /// Whether a mapping of it is anonymous memory.
-    public static boolean isZero(OpenFileDescription description) {
-        return description instanceof Device device && device.source.equals(ZEROS);
+    public static boolean isDevZero(OpenFileDescription description) {
+        return description instanceof Device device && device.source.equals(ZERO_SOURCE);
     }
 
     /// Whether `ftruncate` and `fsync` succeed, without an effect.
-    public static boolean isLog(OpenFileDescription description) {
+    public static boolean isLogFile(OpenFileDescription description) {
         return description instanceof Device device && device.type == FileType.REGULAR;
     }
 
@@ -101,7 +101,7 @@ public final class Device extends OpenFileDescription {
     @Override
     protected void onLastClose() {
         super.onLastClose();
-        if (isLog(this) && hasUnfinishedLine) {
+        if (isLogFile(this) && hasUnfinishedLine) {
             sink.accept(new byte[] {'\n'});
         }
     }

@@ -5,7 +5,7 @@ package io.faultline.supervisor.file;
 public interface Directory {
 
     /// Its current path as guests see it.
-    String name();
+    String guestPath();
 
     /// As `getdents64(2)`.
     byte[] readEntries(int limit);

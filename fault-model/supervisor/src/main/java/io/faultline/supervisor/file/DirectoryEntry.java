@@ -37,7 +37,7 @@ record DirectoryEntry(String name, long inode, byte type) {
     byte[] encode(long next) {
         var bytes = GuestText.encode(name);
         int length = Math.ceilDiv(NAME_OFFSET + bytes.length + 1, Long.BYTES) * Long.BYTES;
-        return Abi.struct(length)
+        return Abi.structBuffer(length)
                 .putLong(inode)
                 .putLong(next)
                 .putShort((short) length)

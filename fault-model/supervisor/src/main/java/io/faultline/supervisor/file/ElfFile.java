@@ -15,8 +15,8 @@ import java.util.Optional;
 /// that lies outside the file counts as empty.
 public final class ElfFile {
     private static final int HEADER_SIZE = 64;
-    private static final int SEGMENT_SIZE = 56;
-    private static final int SECTION_SIZE = 64;
+    private static final int PROGRAM_HEADER_SIZE = 56;
+    private static final int SECTION_HEADER_SIZE = 64;
     private static final int SYMBOL_SIZE = 24;
     private static final int MAX_TABLE_BYTES = 1 << 24;
     private static final int PT_INTERP = 3;
@@ -52,27 +52,30 @@ public final class ElfFile {
     ///
     /// @param value its address, relative to that of the library
     /// @param fileOffset the position of its code in the file
-    /// @param valueAddress the address at which the dynamic linker reads `value`, relative likewise
-    public record Symbol(long value, long fileOffset, long valueAddress) {}
+    /// @param addressFieldLocation the address at which the dynamic linker reads `value`, relative
+    ///   likewise
+    public record Symbol(long value, long fileOffset, long addressFieldLocation) {}
 
     /// The dynamic linker of an executable.
     ///
     /// @param programHeaderOffset the position in the file of the program header that names it
     public record Interpreter(String path, long programHeaderOffset) {
         /// Makes a copy of the executable name another dynamic linker.
-        public void replace(FileChannel copy, String other) throws IOException {
+        public void replacePathIn(FileChannel copy, String other) throws IOException {
             var name = GuestText.encode(other + '\0');
             long end = copy.size();
             copy.write(ByteBuffer.wrap(name), end);
-            copy.write(Abi.struct(Long.BYTES).putLong(0, end), programHeaderOffset + P_OFFSET);
             copy.write(
-                    Abi.struct(Long.BYTES).putLong(0, name.length), programHeaderOffset + P_FILESZ);
+                    Abi.structBuffer(Long.BYTES).putLong(0, end), programHeaderOffset + P_OFFSET);
+            copy.write(
+                    Abi.structBuffer(Long.BYTES).putLong(0, name.length),
+                    programHeaderOffset + P_FILESZ);
         }
     }
 
     public ElfFile(Content content) {
         this.content = content;
-        header = Abi.struct(Arrays.copyOf(content.readAt(0, HEADER_SIZE), HEADER_SIZE));
+        header = Abi.structBuffer(Arrays.copyOf(content.readAt(0, HEADER_SIZE), HEADER_SIZE));
     }
 
     private ByteBuffer read(long from, long length) {
@@ -80,17 +83,17 @@ public final class ElfFile {
                 from < 0 || length < 0 || length > MAX_TABLE_BYTES
                         ? new byte[0]
                         : content.readAt(from, (int) length);
-        return Abi.struct(bytes.length == length ? bytes : new byte[0]);
+        return Abi.structBuffer(bytes.length == length ? bytes : new byte[0]);
     }
 
-    private ByteBuffer sections() {
-        return read(header.getLong(E_SHOFF), (long) header.getChar(E_SHNUM) * SECTION_SIZE);
+    private ByteBuffer readSectionHeaders() {
+        return read(header.getLong(E_SHOFF), (long) header.getChar(E_SHNUM) * SECTION_HEADER_SIZE);
     }
 
     private ByteBuffer section(ByteBuffer sections, int index) {
-        long at = (long) index * SECTION_SIZE;
+        long at = (long) index * SECTION_HEADER_SIZE;
         return at < 0 || at >= sections.limit()
-                ? Abi.struct(0)
+                ? Abi.structBuffer(0)
                 : read(
                         sections.getLong((int) at + SH_OFFSET),
                         sections.getLong((int) at + SH_SIZE));
@@ -98,15 +101,15 @@ public final class ElfFile {
 
     public List<String> sectionNames() {
         return List.of(
-                GuestText.decode(section(sections(), header.getChar(E_SHSTRNDX)).array())
+                GuestText.decode(section(readSectionHeaders(), header.getChar(E_SHSTRNDX)).array())
                         .split("\0"));
     }
 
     /// Empty for a statically linked executable.
     public Optional<Interpreter> interpreter() {
         long table = header.getLong(E_PHOFF);
-        var segments = read(table, (long) header.getChar(E_PHNUM) * SEGMENT_SIZE);
-        for (int at = 0; at < segments.limit(); at += SEGMENT_SIZE) {
+        var segments = read(table, (long) header.getChar(E_PHNUM) * PROGRAM_HEADER_SIZE);
+        for (int at = 0; at < segments.limit(); at += PROGRAM_HEADER_SIZE) {
             if (segments.getInt(at) == PT_INTERP) {
                 var name = read(segments.getLong(at + P_OFFSET), segments.getLong(at + P_FILESZ));
                 return Optional.of(
@@ -118,19 +121,19 @@ public final class ElfFile {
     }
 
     /// The versions of a symbol that the library defines.
-    public List<Symbol> symbols(String name) {
-        var sections = sections();
+    public List<Symbol> symbolsNamed(String name) {
+        var sections = readSectionHeaders();
         var wanted = GuestText.encode(name + '\0');
         var found = new ArrayList<Symbol>();
-        for (int table = 0; table < sections.limit(); table += SECTION_SIZE) {
+        for (int table = 0; table < sections.limit(); table += SECTION_HEADER_SIZE) {
             if (sections.getInt(table + SH_TYPE) != SHT_DYNSYM) {
                 continue;
             }
-            var symbols = section(sections, table / SECTION_SIZE);
+            var symbols = section(sections, table / SECTION_HEADER_SIZE);
             var names = section(sections, sections.getInt(table + SH_LINK)).array();
             for (int at = 0; at + SYMBOL_SIZE <= symbols.limit(); at += SYMBOL_SIZE) {
                 int from = Math.clamp(symbols.getInt(at), 0, names.length);
-                int home = symbols.getChar(at + ST_SHNDX) * SECTION_SIZE;
+                int home = symbols.getChar(at + ST_SHNDX) * SECTION_HEADER_SIZE;
                 if (home > 0
                         && home < sections.limit()
                         && Arrays.equals(

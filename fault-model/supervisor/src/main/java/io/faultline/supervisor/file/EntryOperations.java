@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 
 /// The operations of a [GuestFileSystem] that create, rename and remove directory entries.
 public final class EntryOperations {
-    private static final int LINK_PERMISSIONS = 0x1FF;
+    private static final int SYMLINK_PERMISSIONS = 0x1FF;
 
     private final GuestFileSystem fileSystem;
     private final RealSystem realSystem;
@@ -61,7 +61,7 @@ public final class EntryOperations {
         create(
                 location,
                 FileType.LINK,
-                LINK_PERMISSIONS,
+                SYMLINK_PERMISSIONS,
                 () ->
                         operations.create(
                                 location.realPath(),
@@ -69,7 +69,8 @@ public final class EntryOperations {
                                         realSystem.call(
                                                 SystemCall.SYMLINKAT,
                                                 realSystem.storePath(
-                                                        HostFileSystem.LINK_PREFIX + target),
+                                                        HostFileSystem.SYMLINK_TARGET_PREFIX
+                                                                + target),
                                                 RealSystem.AT_FDCWD,
                                                 realSystem.storePath(location.realPath()))));
         if (files.isContainer()) {
@@ -79,7 +80,7 @@ public final class EntryOperations {
 
     /// @param mode set afterwards, because the JVM's umask must not matter
     long create(Location location, FileType type, int mode, LongSupplier operation) {
-        long result = changeEntries(operation, location);
+        long result = checkAndChangeEntries(operation, location);
         if (type != FileType.LINK) {
             int permissions = files.isContainer() ? ContainerFiles.REAL_PERMISSIONS : mode;
             realSystem.call(
@@ -95,13 +96,13 @@ public final class EntryOperations {
                                 fileSystem.now()),
                         mode);
         if (files.isContainer()) {
-            inheritGroup(node, type, directoryOf(location).ownership);
+            inheritGroup(node, type, parentDirectoryOf(location).ownership);
         }
         events.onCreated(location.realPath());
         return result;
     }
 
-    private FileNode directoryOf(Location entry) {
+    private FileNode parentDirectoryOf(Location entry) {
         return fileSystem.node(fileSystem.realStat(MountTable.parent(entry.realPath())));
     }
 
@@ -119,11 +120,12 @@ public final class EntryOperations {
     /// In a sticky directory, only its owner or that of an entry may remove or replace the entry.
     private void requireRemovable(Location entry) {
         if (files.isContainer() && fileSystem.exists(entry)) {
-            var directory = directoryOf(entry).ownership;
+            var directory = parentDirectoryOf(entry).ownership;
             ErrnoException.failIf(
                     (directory.permissions() & Ownership.STICKY) != 0
-                            && !mounts.caller().hasOwnerRights(directory.owner())
-                            && !mounts.caller().hasOwnerRights(fileSystem.stat(entry).owner()),
+                            && !mounts.callerCredentials().hasOwnerRights(directory.owner())
+                            && !mounts.callerCredentials()
+                                    .hasOwnerRights(fileSystem.stat(entry).owner()),
                     Errno.EPERM);
         }
     }
@@ -136,12 +138,12 @@ public final class EntryOperations {
     /// Gives a name to an open file, which may have none yet.
     public void link(OpenFile file, Location to) {
         ErrnoException.failIf(file.mount() != to.mount(), Errno.EXDEV);
-        files.copy(to.name());
-        link(file.path(), to, Flag.AT_SYMLINK_FOLLOW.bit());
+        files.ensureCopied(to.guestPath());
+        link(file.realPath(), to, Flag.AT_SYMLINK_FOLLOW.bit());
     }
 
     private void link(String from, Location to, int flags) {
-        changeEntries(
+        checkAndChangeEntries(
                 () ->
                         operations.create(
                                 to.realPath(),
@@ -165,8 +167,8 @@ public final class EntryOperations {
         if (exchanges) {
             mounts.clearLinkCache();
         }
-        var source = events.find(from.realPath());
-        var target = events.find(to.realPath());
+        var source = events.findEntryIfWatched(from.realPath());
+        var target = events.findEntryIfWatched(to.realPath());
         FileOperations.Call<RuntimeException> call =
                 () ->
                         realSystem.call(
@@ -176,10 +178,10 @@ public final class EntryOperations {
                                 RealSystem.AT_FDCWD,
                                 realSystem.storePath(to.realPath()),
                                 exchanges ? Flag.RENAME_EXCHANGE.bit() : 0);
-        changeEntries(
+        checkAndChangeEntries(
                 () ->
                         exchanges
-                                ? operations.exchange(from.realPath(), to.realPath(), call)
+                                ? operations.exchangeEntries(from.realPath(), to.realPath(), call)
                                 : operations.rename(from.realPath(), to.realPath(), call),
                 from,
                 to);
@@ -193,24 +195,24 @@ public final class EntryOperations {
     private void prepareMove(Location from, Location to) {
         ErrnoException.failIf(from.mount() != to.mount(), Errno.EXDEV);
         GuestFileSystem.requireWritable(to.mount());
-        files.copy(from.name());
-        files.copy(to.name());
+        files.ensureCopied(from.guestPath());
+        files.ensureCopied(to.guestPath());
         if (!FileType.REGULAR.matches(fileSystem.realStat(from.realPath()))
-                || mounts.linkTarget(to.name()).isPresent()) {
+                || mounts.linkTarget(to.guestPath()).isPresent()) {
             mounts.clearLinkCache();
         }
     }
 
     public void remove(Location location, boolean isDirectory) {
-        ErrnoException.failIf(location.name().equals("/"), Errno.EBUSY);
+        ErrnoException.failIf(location.guestPath().equals("/"), Errno.EBUSY);
         requireRemovable(location);
-        files.copy(location.name());
-        mounts.forgetDirectory(location.name());
-        if (mounts.linkTarget(location.name()).isPresent()) {
+        files.ensureCopied(location.guestPath());
+        mounts.evictCachedDirectory(location.guestPath());
+        if (mounts.linkTarget(location.guestPath()).isPresent()) {
             mounts.clearLinkCache();
         }
-        var entry = events.find(location.realPath());
-        changeEntries(
+        var entry = events.findEntryIfWatched(location.realPath());
+        checkAndChangeEntries(
                 () ->
                         operations.delete(
                                 location.realPath(),
@@ -226,7 +228,7 @@ public final class EntryOperations {
 
     /// Checks the permissions of the entries' directories, which the real kernel skips for root,
     /// and sets their times. Python, for one, lists a directory again only if its time has changed.
-    private long changeEntries(LongSupplier operation, Location... entries) {
+    private long checkAndChangeEntries(LongSupplier operation, Location... entries) {
         var directories = new ArrayList<FileNode>(entries.length);
         for (var entry : entries) {
             GuestFileSystem.requireWritable(entry.mount());
@@ -235,15 +237,15 @@ public final class EntryOperations {
             ErrnoException.failIf(node.isReadOnly, Errno.EROFS);
             ErrnoException.failIf(
                     FileType.DIRECTORY.matches(directory)
-                            && !mounts.caller()
+                            && !mounts.callerCredentials()
                                     .mayAccess(
                                             fileSystem.guestStat(directory, node, entry.mount()),
                                             Credentials.WRITE | Credentials.EXECUTE),
                     Errno.EACCES);
             directories.add(node);
         }
-        long result = ErrnoException.check(operation.getAsLong());
-        directories.forEach(it -> it.touch(fileSystem.now()));
+        long result = ErrnoException.throwIfErrno(operation.getAsLong());
+        directories.forEach(it -> it.markContentChanged(fileSystem.now()));
         return result;
     }
 }

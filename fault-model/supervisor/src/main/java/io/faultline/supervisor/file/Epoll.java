@@ -14,7 +14,7 @@ import java.util.Map;
 public final class Epoll extends OpenFileDescription {
     private static final int ONE_SHOT = 1 << 30;
     private static final int EDGE_TRIGGERED = 1 << 31;
-    private static final long UNREPORTED = -1;
+    private static final long NEVER_REPORTED = -1;
 
     /// Recently reported entries move to the end, so that none starves.
     private final Map<Key, Interest> interests = new LinkedHashMap<>();
@@ -27,28 +27,29 @@ public final class Epoll extends OpenFileDescription {
 
     private static final class Interest {
         private final Key key;
-        private final Event wanted;
-        private long reportedEdges = UNREPORTED;
+        private final Event requestedEvent;
+        private long edgeCountAtLastReport = NEVER_REPORTED;
 
-        Interest(Key key, Event wanted) {
+        Interest(Key key, Event requestedEvent) {
             this.key = key;
-            this.wanted = wanted;
+            this.requestedEvent = requestedEvent;
         }
 
         int pendingEvents() {
             var description = key.description;
             boolean isSpent =
-                    reportedEdges != UNREPORTED
-                            && (OpenFlags.has(wanted.events, ONE_SHOT)
-                                    || OpenFlags.has(wanted.events, EDGE_TRIGGERED)
-                                            && reportedEdges
-                                                    == description.edgeCount(wanted.events));
-            return isSpent || !description.isOpen() ? 0 : description.poll(wanted.events);
+                    edgeCountAtLastReport != NEVER_REPORTED
+                            && (OpenFlags.has(requestedEvent.events, ONE_SHOT)
+                                    || OpenFlags.has(requestedEvent.events, EDGE_TRIGGERED)
+                                            && edgeCountAtLastReport
+                                                    == description.edgeCount(
+                                                            requestedEvent.events));
+            return isSpent || !description.isOpen() ? 0 : description.poll(requestedEvent.events);
         }
     }
 
     public Epoll(Runnable listener) {
-        super(OpenFlags.READ_WRITE, listener);
+        super(OpenFlags.O_RDWR, listener);
     }
 
     public void add(int number, OpenFileDescription description, Event wanted) {
@@ -75,7 +76,7 @@ public final class Epoll extends OpenFileDescription {
     long edgeCount(int wanted) {
         long edges = super.edgeCount(wanted);
         for (var interest : interests.values()) {
-            edges += interest.key.description.edgeCount(interest.wanted.events);
+            edges += interest.key.description.edgeCount(interest.requestedEvent.events);
         }
         return edges;
     }
@@ -109,8 +110,9 @@ public final class Epoll extends OpenFileDescription {
         for (var interest : interests.values()) {
             int pending = events.size() < limit ? interest.pendingEvents() : 0;
             if (pending != 0) {
-                events.add(new Event(pending, interest.wanted.data));
-                interest.reportedEdges = interest.key.description.edgeCount(interest.wanted.events);
+                events.add(new Event(pending, interest.requestedEvent.data));
+                interest.edgeCountAtLastReport =
+                        interest.key.description.edgeCount(interest.requestedEvent.events);
                 reported.add(interest);
             }
         }

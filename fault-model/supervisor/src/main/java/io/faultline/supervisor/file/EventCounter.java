@@ -15,7 +15,7 @@ public class EventCounter extends OpenFileDescription {
     private long count;
 
     public EventCounter(long initial, boolean isSemaphore, int flags, Runnable listener) {
-        super(flags | OpenFlags.READ_WRITE, listener);
+        super(flags | OpenFlags.O_RDWR, listener);
         this.count = initial;
         this.isSemaphore = isSemaphore;
     }
@@ -32,13 +32,13 @@ public class EventCounter extends OpenFileDescription {
         long taken = isSemaphore ? 1 : count;
         count -= taken;
         recordModification(POLLOUT);
-        return Abi.struct(Long.BYTES).putLong(taken).array();
+        return Abi.structBuffer(Long.BYTES).putLong(taken).array();
     }
 
     @Override
     public int write(byte[] data) {
         ErrnoException.failIf(data.length < Long.BYTES, Errno.EINVAL);
-        long events = Abi.struct(data).getLong();
+        long events = Abi.structBuffer(data).getLong();
         ErrnoException.failIf(events == -1, Errno.EINVAL);
         ErrnoException.failIf(Long.compareUnsigned(events, MAX_COUNT - count) > 0, Errno.EAGAIN);
         add(events);

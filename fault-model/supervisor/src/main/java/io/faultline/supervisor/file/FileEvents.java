@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /// Turns the file operations of a host into the events of its [Inotify] instances.
 final class FileEvents {
-    private final List<Inotify> instances = new ArrayList<>(0);
+    private final List<Inotify> inotifyInstances = new ArrayList<>(0);
     private final Function<String, Optional<Entry>> entryLookup;
     private int lastCookie;
 
@@ -24,59 +24,67 @@ final class FileEvents {
         this.entryLookup = entryLookup;
     }
 
-    Inotify newInstance(int flags, Runnable listener) {
-        return new Inotify(instances, flags, listener);
+    Inotify newInotify(int flags, Runnable listener) {
+        return new Inotify(inotifyInstances, flags, listener);
     }
 
-    boolean isWatching() {
-        return !instances.isEmpty();
+    boolean hasInotifyInstances() {
+        return !inotifyInstances.isEmpty();
     }
 
     /// The entry at a real path, if there is one and anyone may be watching.
-    Optional<Entry> find(String path) {
-        return isWatching() ? entryLookup.apply(path) : Optional.empty();
+    Optional<Entry> findEntryIfWatched(String path) {
+        return hasInotifyInstances() ? entryLookup.apply(path) : Optional.empty();
     }
 
     /// Signals an event of a file to its own watches, and to those of its directory.
     ///
     /// @param path its current real path
     void emit(FileNode file, String path, int event) {
-        var entry = find(path);
+        var entry = findEntryIfWatched(path);
         int mask = entry.map(it -> it.withDirectoryFlag(event)).orElse(event);
-        entry.ifPresent(it -> send(it.directory, mask, 0, it.name));
-        send(file, mask, 0, "");
+        entry.ifPresent(it -> emitToAllInstances(it.directory, mask, 0, it.name));
+        emitToAllInstances(file, mask, 0, "");
     }
 
     void onCreated(String path) {
-        find(path)
+        findEntryIfWatched(path)
                 .ifPresent(it ->
-                        send(it.directory, it.withDirectoryFlag(Inotify.IN_CREATE), 0, it.name));
+                        emitToAllInstances(
+                                it.directory, it.withDirectoryFlag(Inotify.IN_CREATE), 0, it.name));
     }
 
     void onDeleted(Entry entry) {
         onUnlinked(entry);
-        send(entry.directory, entry.withDirectoryFlag(Inotify.IN_DELETE), 0, entry.name);
+        emitToAllInstances(
+                entry.directory, entry.withDirectoryFlag(Inotify.IN_DELETE), 0, entry.name);
     }
 
     /// A file has lost a name.
     void onUnlinked(Entry entry) {
         if (!entry.isDirectory) {
-            send(entry.file, Inotify.IN_ATTRIB, 0, "");
+            emitToAllInstances(entry.file, Inotify.IN_ATTRIB, 0, "");
         }
         if (entry.isDirectory || entry.linkCount == 1) {
-            send(entry.file, Inotify.IN_DELETE_SELF, 0, "");
+            emitToAllInstances(entry.file, Inotify.IN_DELETE_SELF, 0, "");
         }
     }
 
     void onMoved(Entry from, String to) {
         int cookie = ++lastCookie;
-        send(from.directory, from.withDirectoryFlag(Inotify.IN_MOVED_FROM), cookie, from.name);
-        find(to).ifPresent(it ->
-                send(it.directory, it.withDirectoryFlag(Inotify.IN_MOVED_TO), cookie, it.name));
-        send(from.file, Inotify.IN_MOVE_SELF, 0, "");
+        emitToAllInstances(
+                from.directory, from.withDirectoryFlag(Inotify.IN_MOVED_FROM), cookie, from.name);
+        findEntryIfWatched(to)
+                .ifPresent(it ->
+                        emitToAllInstances(
+                                it.directory,
+                                it.withDirectoryFlag(Inotify.IN_MOVED_TO),
+                                cookie,
+                                it.name));
+        emitToAllInstances(from.file, Inotify.IN_MOVE_SELF, 0, "");
     }
 
-    private void send(FileNode watched, int mask, int cookie, String name) {
-        instances.forEach(it -> it.emit(watched, mask, cookie, name));
+    private void emitToAllInstances(FileNode watched, int mask, int cookie, String name) {
+        inotifyInstances.forEach(it -> it.emit(watched, mask, cookie, name));
     }
 }

@@ -87,12 +87,12 @@ public final class FileNode {
     /// Records a change of the file's content.
     ///
     /// @param now in nanoseconds since 1970
-    void touch(long now) {
+    void markContentChanged(long now) {
         mtime = now;
         ctime = now;
     }
 
-    void touchAttributes(long now) {
+    void markAttributesChanged(long now) {
         ctime = now;
     }
 
@@ -129,7 +129,7 @@ public final class FileNode {
         locks.add(merged);
     }
 
-    public boolean holds(Lock lock) {
+    public boolean hasLock(Lock lock) {
         return locks.contains(lock);
     }
 

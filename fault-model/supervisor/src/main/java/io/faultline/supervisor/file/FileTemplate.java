@@ -60,14 +60,15 @@ public record FileTemplate(
             template.directories.add(mountPoint);
         }
         try {
-            template.add(source, access);
+            template.addDirectoryTree(source, access);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return template;
     }
 
-    private void add(Path directory, Function<Path, Access> access) throws IOException {
+    private void addDirectoryTree(Path directory, Function<Path, Access> access)
+            throws IOException {
         List<Path> entries;
         try (var all = Files.list(directory)) {
             entries = all.sorted().toList();
@@ -95,14 +96,14 @@ public record FileTemplate(
                 if (wanted == Access.READ_ONLY) {
                     readOnly.add(name);
                 } else {
-                    add(path, access);
+                    addDirectoryTree(path, access);
                 }
             }
         }
     }
 
     /// The same with a link from the real name of the source, for files that contain that name.
-    public FileTemplate withRealName() {
+    public FileTemplate withLinkFromRealPath() {
         if (source.startsWith(mountPoint)) {
             return this;
         }

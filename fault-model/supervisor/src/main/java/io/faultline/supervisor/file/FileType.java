@@ -32,11 +32,11 @@ public enum FileType {
     }
 
     /// The status of a file of this type that is on no disk.
-    public Abi.Stat stat(int permissions) {
-        return stat(permissions, 1);
+    public Abi.Stat syntheticStat(int permissions) {
+        return syntheticStat(permissions, 1);
     }
 
-    Abi.Stat stat(int permissions, long inode) {
+    Abi.Stat syntheticStat(int permissions, long inode) {
         return new Abi.Stat(
                 0,
                 inode,

@@ -13,12 +13,12 @@ public final class GeneratedDirectory extends SeekableFile implements Directory 
 
     private static final int PERMISSIONS = 0x16D;
 
-    private final String name;
+    private final String guestPath;
     private final List<DirectoryEntry> entries;
 
-    public GeneratedDirectory(String name, List<String> names) {
-        super(OpenFlags.READ_ONLY);
-        this.name = name;
+    public GeneratedDirectory(String guestPath, List<String> names) {
+        super(OpenFlags.O_RDONLY);
+        this.guestPath = guestPath;
         entries =
                 Stream.concat(Stream.of(".", ".."), names.stream())
                         .map(it -> new DirectoryEntry(it, 1, FileType.ANONYMOUS.code()))
@@ -26,8 +26,8 @@ public final class GeneratedDirectory extends SeekableFile implements Directory 
     }
 
     @Override
-    public String name() {
-        return name;
+    public String guestPath() {
+        return guestPath;
     }
 
     @Override
@@ -47,6 +47,6 @@ public final class GeneratedDirectory extends SeekableFile implements Directory 
 
     @Override
     public Abi.Stat stat() {
-        return FileType.DIRECTORY.stat(PERMISSIONS);
+        return FileType.DIRECTORY.syntheticStat(PERMISSIONS);
     }
 }

@@ -14,7 +14,7 @@ public final class GeneratedFile extends SeekableFile {
     private final byte[] content;
 
     public GeneratedFile(String text) {
-        super(OpenFlags.READ_ONLY);
+        super(OpenFlags.O_RDONLY);
         content = text.getBytes(StandardCharsets.UTF_8);
     }
 
@@ -35,7 +35,7 @@ public final class GeneratedFile extends SeekableFile {
                 0,
                 1,
                 1,
-                FileType.REGULAR.stat(PERMISSIONS).mode(),
+                FileType.REGULAR.syntheticStat(PERMISSIONS).mode(),
                 0,
                 size(),
                 HostFileSystem.INITIAL_MTIME_NANOS);

@@ -33,23 +33,23 @@ public final class GuestFileSystem {
 
     /// The disk model knows no special files. So a Unix socket is an empty regular file with the
     /// sticky bit, and a FIFO has the set-user-ID bit as well.
-    private static final int SOCKET_MARK = 0x200;
+    private static final int SOCKET_MARKER_BITS = 0x200;
 
-    private static final int FIFO_MARK = 0xA00;
+    private static final int FIFO_MARKER_BITS = 0xA00;
 
     /// The dynamic linker maps its whole cache, whose size would move all libraries. So that size
     /// is rounded up to a multiple of this.
-    private static final long LOADER_CACHE_UNIT = 1 << 20;
+    private static final long LOADER_CACHE_SIZE_ALIGNMENT = 1 << 20;
 
     private final RealSystem realSystem;
     private final HostFiles files;
     private final MountTable mounts;
     private final Disk disk;
     private final FileOperations operations;
-    private final FileEvents events = new FileEvents(this::entry);
+    private final FileEvents events = new FileEvents(this::findEventEntry);
     private final EntryOperations entryOperations;
     private final LongSupplier clock;
-    private final Runnable listener;
+    private final Runnable wakeupListener;
     private final Function<String, List<String>> generatedNames;
 
     /// The buffers of the FIFOs; looked up, never iterated.
@@ -59,10 +59,10 @@ public final class GuestFileSystem {
     private final Set<Long> realDescriptors = new HashSet<>();
 
     /// Null until a guest has looked at it.
-    private FileNode loaderCache;
+    private FileNode loaderCacheNode;
 
     /// @param clock the time for timestamps, in nanoseconds since 1970
-    /// @param listener notified when a lock is released, or an `inotify` event is queued
+    /// @param wakeupListener notified when a lock is released, or an `inotify` event is queued
     /// @param generatedNames the names in a directory that exist only in the supervisor
     public GuestFileSystem(
             RealSystem realSystem,
@@ -70,7 +70,7 @@ public final class GuestFileSystem {
             MountTable mounts,
             Disk disk,
             LongSupplier clock,
-            Runnable listener,
+            Runnable wakeupListener,
             Function<String, List<String>> generatedNames) {
         this.generatedNames = generatedNames;
         this.realSystem = realSystem;
@@ -80,7 +80,7 @@ public final class GuestFileSystem {
         this.operations = new FileOperations(disk, FileOperations.Caller.SIMULATOR);
         this.entryOperations = new EntryOperations(this, files, events);
         this.clock = clock;
-        this.listener = listener;
+        this.wakeupListener = wakeupListener;
     }
 
     public EntryOperations entryOperations() {
@@ -93,12 +93,12 @@ public final class GuestFileSystem {
 
     /// The real file with the content of an executable that has been opened.
     public String contentPath(Location location) {
-        return files.imagePath(location.name()).orElse(location.realPath());
+        return files.imagePath(location.guestPath()).orElse(location.realPath());
     }
 
     /// As in [io.faultline.supervisor.ptrace.GuestLauncher.Relink].
     public Optional<Path> relinkedCopyPath(Location executable, Location linker) {
-        return files.relinkedCopyPath(executable.name(), linker.name());
+        return files.relinkedCopyPath(executable.guestPath(), linker.guestPath());
     }
 
     /// As `access(2)`.
@@ -113,19 +113,20 @@ public final class GuestFileSystem {
     }
 
     public boolean exists(Location location) {
-        return files.uncopied(location.name()) != null || statAt(location.realPath()) == 0;
+        return files.uncopied(location.guestPath()) != null
+                || statIntoBuffer(location.realPath()) == 0;
     }
 
     public Abi.Stat stat(Location location) {
-        var uncopied = files.uncopied(location.name());
+        var uncopied = files.uncopied(location.guestPath());
         if (uncopied != null) {
-            var stat = realStat(files.templatePath(location.name()));
+            var stat = realStat(files.templatePath(location.guestPath()));
             return guestStat(
                     new Abi.Stat(
                             stat.device(),
                             stat.inode(),
                             1,
-                            files.visibleMode(location.name(), stat.mode()),
+                            files.visibleMode(location.guestPath(), stat.mode()),
                             stat.owner(),
                             stat.size(),
                             stat.mtime()),
@@ -136,7 +137,7 @@ public final class GuestFileSystem {
         return guestStat(stat, node(stat, location), location.mount());
     }
 
-    private long statAt(String path) {
+    private long statIntoBuffer(String path) {
         return realSystem.call(
                 SystemCall.NEWFSTATAT,
                 RealSystem.AT_FDCWD,
@@ -146,8 +147,8 @@ public final class GuestFileSystem {
     }
 
     Abi.Stat realStat(String path) {
-        ErrnoException.check(statAt(path));
-        return Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
+        ErrnoException.throwIfErrno(statIntoBuffer(path));
+        return Abi.Stat.decode(Abi.structBuffer(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
     }
 
     Abi.Stat realStat(long descriptor) {
@@ -157,7 +158,7 @@ public final class GuestFileSystem {
                 realSystem.storePath(""),
                 realSystem.buffer(),
                 Flag.AT_EMPTY_PATH.bit());
-        return Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
+        return Abi.Stat.decode(Abi.structBuffer(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
     }
 
     static Disk.Inode inode(Abi.Stat stat) {
@@ -171,8 +172,8 @@ public final class GuestFileSystem {
     private FileNode node(Abi.Stat stat, Location location) {
         var node = node(stat);
         if (location.mount() == Mount.INSTALLED
-                && location.name().equals(InstalledFiles.LOADER_CACHE)) {
-            loaderCache = node;
+                && location.guestPath().equals(InstalledFiles.LOADER_CACHE_PATH)) {
+            loaderCacheNode = node;
         }
         return node;
     }
@@ -190,9 +191,9 @@ public final class GuestFileSystem {
                         ? GuestText.encode(node.linkTarget).length
                         : stat.size()
                                 - (FileType.LINK.matches(stat) && !isInstalled
-                                        ? HostFileSystem.LINK_PREFIX.length()
+                                        ? HostFileSystem.SYMLINK_TARGET_PREFIX.length()
                                         : 0);
-        int mode = isInstalled ? installedMode(stat) : mode(stat);
+        int mode = isInstalled ? installedFileMode(stat) : guestVisibleMode(stat);
         int user = isInstalled ? 0 : GuestLauncher.GUEST_USER_ID;
         var ownership =
                 node.ownership == null
@@ -207,21 +208,23 @@ public final class GuestFileSystem {
                 ownership.group(),
                 isDirectory
                         ? Abi.PAGE_SIZE
-                        : node == loaderCache
-                                ? Math.ceilDiv(size, LOADER_CACHE_UNIT) * LOADER_CACHE_UNIT
+                        : node == loaderCacheNode
+                                ? Math.ceilDiv(size, LOADER_CACHE_SIZE_ALIGNMENT)
+                                        * LOADER_CACHE_SIZE_ALIGNMENT
                                 : size,
                 node.mtime(),
                 node.ctime(),
                 node.atime());
     }
 
-    private static int mode(Abi.Stat stat) {
+    private static int guestVisibleMode(Abi.Stat stat) {
         return specialType(stat)
-                .map(it -> it.stat(stat.mode() & PERMISSION_MASK & ~FIFO_MARK).mode())
+                .map(it ->
+                        it.syntheticStat(stat.mode() & PERMISSION_MASK & ~FIFO_MARKER_BITS).mode())
                 .orElse(stat.mode());
     }
 
-    private static int installedMode(Abi.Stat stat) {
+    private static int installedFileMode(Abi.Stat stat) {
         return FileType.LINK.matches(stat)
                 ? stat.mode()
                 : stat.mode() & ~PERMISSION_MASK
@@ -233,45 +236,49 @@ public final class GuestFileSystem {
     /// The compiled file that stands for a name in `__pycache__`; any other location unchanged.
     ///
     /// @param executable the guest's name of the program that asks
-    public Location withBytecode(Location location, String executable) {
-        return PythonBytecode.parse(location.name())
+    public Location redirectToBytecode(Location location, String executable) {
+        return PythonBytecode.parse(location.guestPath())
                 .filter(_ -> !files.isContainer() && !exists(location))
-                .flatMap(it -> compile(it, executable))
-                .map(it -> new Location(location.name(), it.toString(), Mount.INSTALLED))
+                .flatMap(it -> compileBytecode(it, executable))
+                .map(it -> new Location(location.guestPath(), it.toString(), Mount.INSTALLED))
                 .orElse(location);
     }
 
     /// A guest can change a source on its disk, so the interpreter must check that one's bytecode.
-    private Optional<Path> compile(PythonBytecode wanted, String executable) {
+    private Optional<Path> compileBytecode(PythonBytecode wanted, String executable) {
         boolean isPython = executable.startsWith("python", executable.lastIndexOf('/') + 1);
         var interpreter =
                 mounts.resolve("/", isPython ? executable : wanted.systemInterpreter(), true);
-        var source = mounts.resolve("/", wanted.source(), true);
+        var source = mounts.resolve("/", wanted.sourcePath(), true);
         if (interpreter.mount() != Mount.INSTALLED || !exists(interpreter) || !exists(source)) {
             return Optional.empty();
         }
-        files.installedFiles().addOpened(source);
+        files.installedFiles().recordOpenedFile(source);
         boolean isInstalled = source.mount() == Mount.INSTALLED;
         return (isInstalled
                         ? Optional.of(Path.of(source.realPath()))
-                        : files.templateOriginal(source.name()))
+                        : files.templateOriginal(source.guestPath()))
                 .flatMap(it ->
-                        files.compiler()
+                        files.bytecodeCompiler()
                                 .compile(
                                         wanted, Path.of(interpreter.realPath()), it, !isInstalled));
     }
 
     private static Optional<FileType> specialType(Abi.Stat stat) {
         return FileType.REGULAR.matches(stat)
-                        && OpenFlags.has(stat.mode(), SOCKET_MARK)
+                        && OpenFlags.has(stat.mode(), SOCKET_MARKER_BITS)
                         && stat.size() == 0
                 ? Optional.of(
-                        (stat.mode() & FIFO_MARK) == FIFO_MARK ? FileType.PIPE : FileType.SOCKET)
+                        (stat.mode() & FIFO_MARKER_BITS) == FIFO_MARKER_BITS
+                                ? FileType.PIPE
+                                : FileType.SOCKET)
                 : Optional.empty();
     }
 
     static int markerBit(FileType type) {
-        return type == FileType.PIPE ? FIFO_MARK : type == FileType.SOCKET ? SOCKET_MARK : 0;
+        return type == FileType.PIPE
+                ? FIFO_MARKER_BITS
+                : type == FileType.SOCKET ? SOCKET_MARKER_BITS : 0;
     }
 
     /// Creates an empty regular file, a Unix socket or a FIFO, as `mknod(2)`.
@@ -289,7 +296,7 @@ public final class GuestFileSystem {
                                                 SystemCall.MKNODAT,
                                                 RealSystem.AT_FDCWD,
                                                 realSystem.storePath(location.realPath()),
-                                                FileType.REGULAR.stat(mode).mode(),
+                                                FileType.REGULAR.syntheticStat(mode).mode(),
                                                 0)));
         if (type != FileType.REGULAR) {
             handle(location).node().setSpecialType(type);
@@ -298,10 +305,10 @@ public final class GuestFileSystem {
 
     /// The buffer of the FIFO at a location; empty for any other file.
     public Optional<Pipe> fifo(Location location) {
-        if (location.mount() == Mount.INSTALLED || statAt(location.realPath()) != 0) {
+        if (location.mount() == Mount.INSTALLED || statIntoBuffer(location.realPath()) != 0) {
             return Optional.empty();
         }
-        var stat = Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
+        var stat = Abi.Stat.decode(Abi.structBuffer(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
         return specialType(stat)
                 .filter(FileType.PIPE::equals)
                 .map(_ -> fifos.computeIfAbsent(node(stat), _ -> new Pipe()));
@@ -311,32 +318,32 @@ public final class GuestFileSystem {
     ///
     /// @param mode of a new file, with the umask applied
     public OpenFile open(Location location, int flags, int mode) {
-        boolean writes = (flags & OpenFlags.ACCESS_MODE) != OpenFlags.READ_ONLY;
-        boolean mayCreate = OpenFlags.has(flags, OpenFlags.CREATE);
+        boolean writes = (flags & OpenFlags.O_ACCMODE) != OpenFlags.O_RDONLY;
+        boolean mayCreate = OpenFlags.has(flags, OpenFlags.O_CREAT);
         boolean creates = mayCreate && !exists(location);
-        boolean isTemporary = OpenFlags.has(flags, OpenFlags.TEMPORARY);
+        boolean isTemporary = OpenFlags.has(flags, OpenFlags.O_TMPFILE_BIT);
         ErrnoException.failIf(
-                !creates && mayCreate && OpenFlags.has(flags, OpenFlags.EXCLUSIVE), Errno.EEXIST);
+                !creates && mayCreate && OpenFlags.has(flags, OpenFlags.O_EXCL), Errno.EEXIST);
         if (writes) {
             requireWritable(location.mount());
         }
-        var inImage = files.imagePath(location.name()).filter(_ -> !writes);
+        var inImage = files.imagePath(location.guestPath()).filter(_ -> !writes);
         if (inImage.isPresent()) {
             return openInImage(location, inImage.get(), flags);
         }
-        files.copyFile(location.name());
+        files.copyFile(location.guestPath());
         int kept =
                 flags
-                        & (OpenFlags.ACCESS_MODE
+                        & (OpenFlags.O_ACCMODE
                                 | Abi.O_DIRECTORY
-                                | OpenFlags.PATH
-                                | OpenFlags.TEMPORARY);
+                                | OpenFlags.O_PATH
+                                | OpenFlags.O_TMPFILE_BIT);
         int passed =
                 kept
                         | Abi.O_NOFOLLOW
-                        | OpenFlags.CLOSE_ON_EXEC
-                        | OpenFlags.NON_BLOCKING
-                        | (creates ? OpenFlags.CREATE : 0);
+                        | OpenFlags.O_CLOEXEC
+                        | OpenFlags.O_NONBLOCK
+                        | (creates ? OpenFlags.O_CREAT : 0);
         LongSupplier open =
                 () ->
                         realSystem.call(
@@ -352,7 +359,7 @@ public final class GuestFileSystem {
                                 FileType.REGULAR,
                                 mode,
                                 () -> operations.create(location.realPath(), open::getAsLong))
-                        : ErrnoException.check(open.getAsLong());
+                        : ErrnoException.throwIfErrno(open.getAsLong());
         if (isTemporary) {
             realSystem.call(
                     SystemCall.FCHMOD,
@@ -373,24 +380,24 @@ public final class GuestFileSystem {
         realDescriptors.add(descriptor);
         var file =
                 new OpenFile(this, descriptor, flags, stat, node(stat, location), location.mount());
-        files.installedFiles().addOpened(location);
+        files.installedFiles().recordOpenedFile(location);
         file.emitEvent(Inotify.IN_OPEN);
-        if (writes && OpenFlags.has(flags, OpenFlags.TRUNCATE) && stat.size() > 0) {
+        if (writes && OpenFlags.has(flags, OpenFlags.O_TRUNC) && stat.size() > 0) {
             file.truncate(0);
         }
         return file;
     }
 
     private OpenFile openInImage(Location location, String path, int flags) {
-        var node = files.uncopied(location.name());
+        var node = files.uncopied(location.guestPath());
         ErrnoException.failIf(OpenFlags.has(flags, Abi.O_DIRECTORY), Errno.ENOTDIR);
-        ErrnoException.check(-openErrno(stat(location), node, flags));
+        ErrnoException.throwIfErrno(-openErrno(stat(location), node, flags));
         long descriptor =
                 realSystem.checkedCall(
                         SystemCall.OPENAT,
                         RealSystem.AT_FDCWD,
                         realSystem.storePath(path),
-                        flags & OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC);
+                        flags & OpenFlags.O_PATH | OpenFlags.O_CLOEXEC);
         realDescriptors.add(descriptor);
         var file = new OpenFile(this, descriptor, flags, realStat(descriptor), node, Mount.IMAGE);
         file.emitEvent(Inotify.IN_OPEN);
@@ -399,20 +406,20 @@ public final class GuestFileSystem {
 
     /// Why an existing file cannot be opened, although the real kernel allows it; 0 if it can.
     private int openErrno(Abi.Stat visible, FileNode node, int flags) {
-        int access = flags & OpenFlags.ACCESS_MODE;
+        int access = flags & OpenFlags.O_ACCMODE;
         int needed =
-                (access == OpenFlags.WRITE_ONLY ? 0 : Credentials.READ)
-                        | (access == OpenFlags.READ_ONLY ? 0 : Credentials.WRITE);
-        if (OpenFlags.has(flags, OpenFlags.PATH)) {
+                (access == OpenFlags.O_WRONLY ? 0 : Credentials.READ)
+                        | (access == OpenFlags.O_RDONLY ? 0 : Credentials.WRITE);
+        if (OpenFlags.has(flags, OpenFlags.O_PATH)) {
             return 0;
         }
-        if (OpenFlags.has(flags, OpenFlags.CREATE) && FileType.DIRECTORY.matches(visible)) {
+        if (OpenFlags.has(flags, OpenFlags.O_CREAT) && FileType.DIRECTORY.matches(visible)) {
             return Errno.EISDIR;
         }
-        if (node.isReadOnly && access != OpenFlags.READ_ONLY) {
+        if (node.isReadOnly && access != OpenFlags.O_RDONLY) {
             return Errno.EROFS;
         }
-        if (!mounts.caller().mayAccess(visible, needed)) {
+        if (!mounts.callerCredentials().mayAccess(visible, needed)) {
             return Errno.EACCES;
         }
         return FileType.SOCKET.matches(visible) || FileType.PIPE.matches(visible) ? Errno.ENXIO : 0;
@@ -423,8 +430,8 @@ public final class GuestFileSystem {
         if (files.isContainer()) {
             node.ownership =
                     new Ownership(
-                            mounts.caller().user().effective(),
-                            mounts.caller().group().effective(),
+                            mounts.callerCredentials().user().effective(),
+                            mounts.callerCredentials().group().effective(),
                             permissions);
         }
         return node;
@@ -439,18 +446,18 @@ public final class GuestFileSystem {
         return new OpenFile(
                 this,
                 descriptor,
-                OpenFlags.READ_WRITE,
+                OpenFlags.O_RDWR,
                 stat,
                 assignToCaller(files.newNode(inode(stat), now()), Ownership.EXECUTABLE_MODE),
                 Mount.MEMORY);
     }
 
     public FileHandle handle(Location location) {
-        if (files.isContainer() && files.uncopied(location.name()) != null) {
+        if (files.isContainer() && files.uncopied(location.guestPath()) != null) {
             return new FileHandle(
-                    location.realPath(), files.uncopied(location.name()), location.mount());
+                    location.realPath(), files.uncopied(location.guestPath()), location.mount());
         }
-        files.copyFile(location.name());
+        files.copyFile(location.guestPath());
         return new FileHandle(
                 location.realPath(), node(realStat(location.realPath())), location.mount());
     }
@@ -461,12 +468,12 @@ public final class GuestFileSystem {
 
     /// As `inotify_init1(2)`.
     public Inotify newInotify(int flags) {
-        return events.newInstance(flags, listener);
+        return events.newInotify(flags, wakeupListener);
     }
 
     /// @param path a real name, or the link of a descriptor in `/proc`
     void emitEvent(FileNode file, String path, int event) {
-        if (events.isWatching()) {
+        if (events.hasInotifyInstances()) {
             events.emit(
                     file,
                     path.startsWith("/proc/") ? realSystem.readLink(path).orElse(path) : path,
@@ -474,8 +481,8 @@ public final class GuestFileSystem {
         }
     }
 
-    private Optional<FileEvents.Entry> entry(String path) {
-        if (statAt(path) != 0) {
+    private Optional<FileEvents.Entry> findEventEntry(String path) {
+        if (statIntoBuffer(path) != 0) {
             return Optional.empty();
         }
         var stat = realStat(path);
@@ -489,7 +496,7 @@ public final class GuestFileSystem {
     }
 
     /// The entries of an open directory in the order of their names, with the template's files.
-    List<DirectoryEntry> list(OpenFile directory, long descriptor, long device) {
+    List<DirectoryEntry> listDirectory(OpenFile directory, long descriptor, long device) {
         var found = new TreeMap<String, DirectoryEntry>();
         realSystem.checkedCall(SystemCall.LSEEK, descriptor, 0, 0);
         for (long length = 1; length > 0; ) {
@@ -499,7 +506,7 @@ public final class GuestFileSystem {
                             descriptor,
                             realSystem.buffer(),
                             RealSystem.BUFFER_SIZE);
-            DirectoryEntry.decode(Abi.struct(realSystem.copyOfBuffer(length)))
+            DirectoryEntry.decode(Abi.structBuffer(realSystem.copyOfBuffer(length)))
                     .forEach(entry -> found.put(entry.name(), entry));
         }
         if (directory.mount() == Mount.INSTALLED) {
@@ -517,7 +524,7 @@ public final class GuestFileSystem {
                     node.inodeNumber(),
                     node.specialType().map(FileType::code).orElse(entry.type()));
         });
-        var prefix = directory.name().equals("/") ? "" : directory.name();
+        var prefix = directory.guestPath().equals("/") ? "" : directory.guestPath();
         generatedNames
                 .apply(prefix)
                 .forEach(name ->
@@ -567,6 +574,6 @@ public final class GuestFileSystem {
     }
 
     void onLockReleased() {
-        listener.run();
+        wakeupListener.run();
     }
 }

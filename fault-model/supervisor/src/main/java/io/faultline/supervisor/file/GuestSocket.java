@@ -17,11 +17,11 @@ public abstract sealed class GuestSocket extends OpenFileDescription
     static final int DEFAULT_BUFFER_SIZE = 212_992;
 
     private final Map<SocketOption, Integer> options = new EnumMap<>(SocketOption.class);
-    private long readTimeout;
-    private long writeTimeout;
+    private long readTimeoutNanos;
+    private long writeTimeoutNanos;
 
     GuestSocket(int flags, Runnable listener) {
-        super(flags | OpenFlags.READ_WRITE, listener);
+        super(flags | OpenFlags.O_RDWR, listener);
     }
 
     public abstract AddressFamily family();
@@ -29,7 +29,7 @@ public abstract sealed class GuestSocket extends OpenFileDescription
     public abstract SocketType socketType();
 
     /// The whole length of the message that was read or peeked at last; 0 for a stream.
-    public abstract int messageLength();
+    public abstract int lastMessageLength();
 
     public boolean isListening() {
         return false;
@@ -61,15 +61,15 @@ public abstract sealed class GuestSocket extends OpenFileDescription
     }
 
     /// How many nanoseconds a call may wait for [#POLLIN] or [#POLLOUT]; 0 for no limit.
-    public final long timeout(int event) {
-        return event == POLLIN ? readTimeout : writeTimeout;
+    public final long timeoutNanos(int event) {
+        return event == POLLIN ? readTimeoutNanos : writeTimeoutNanos;
     }
 
     public final void setTimeout(int event, long nanos) {
         if (event == POLLIN) {
-            readTimeout = nanos;
+            readTimeoutNanos = nanos;
         } else {
-            writeTimeout = nanos;
+            writeTimeoutNanos = nanos;
         }
     }
 

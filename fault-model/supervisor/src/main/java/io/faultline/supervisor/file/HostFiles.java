@@ -35,7 +35,7 @@ public final class HostFiles {
     private static final Set<PosixFilePermission> PRIVATE_PERMISSIONS =
             PosixFilePermissions.fromString("rwx------");
 
-    private final String root;
+    private final String realRootPath;
     private final String sharedMemoryDirectory;
     private FileTemplate template;
 
@@ -48,13 +48,13 @@ public final class HostFiles {
     private final SortedMap<String, Path> restoredPaths = new TreeMap<>();
 
     private final InstalledFiles installedFiles = new InstalledFiles();
-    private final PythonBytecode.Compiler compiler;
+    private final PythonBytecode.Compiler bytecodeCompiler;
 
     /// The files with which a container starts; empty for another host.
-    private Optional<ContainerRoot> image;
+    private Optional<ContainerRoot> containerImage;
 
     /// Null except in a container.
-    private ContainerFiles container;
+    private ContainerFiles containerFiles;
 
     /// The guests' names of the real files outside the root that stand for its files; never
     /// iterated.
@@ -62,20 +62,20 @@ public final class HostFiles {
 
     private int upgradeCount;
     private Set<String> templateFiles;
-    private boolean mayDenySearch;
+    private boolean mayHaveUnsearchableDirectory;
     private long lastInodeNumber = 1;
 
-    /// @param root the canonical real directory that is the host's `/`
+    /// @param realRootPath the canonical real directory that is the host's `/`
     /// @param sharedMemoryDirectory a real directory for `/dev/shm`, which no disk model covers
     public HostFiles(
-            Path root,
+            Path realRootPath,
             Path sharedMemoryDirectory,
             FileTemplate template,
-            Optional<ContainerRoot> image,
-            PythonBytecode.Compiler compiler) {
-        this.image = image;
-        this.compiler = compiler;
-        this.root = root.toString();
+            Optional<ContainerRoot> containerImage,
+            PythonBytecode.Compiler bytecodeCompiler) {
+        this.containerImage = containerImage;
+        this.bytecodeCompiler = bytecodeCompiler;
+        this.realRootPath = realRootPath.toString();
         this.sharedMemoryDirectory = sharedMemoryDirectory.toString();
         this.template = template;
         applyTemplate();
@@ -87,7 +87,7 @@ public final class HostFiles {
         uncopied.clear();
         restoredPaths.clear();
         nodes.clear();
-        container = image.map(it -> new ContainerFiles(this, it)).orElse(null);
+        containerFiles = containerImage.map(it -> new ContainerFiles(this, it)).orElse(null);
         var existing = new HashSet<>(Set.of("/"));
         for (var name : template.directories()) {
             if (!makeDirectory(name)) {
@@ -99,7 +99,7 @@ public final class HostFiles {
         }
         for (var name : template.files()) {
             if (!existing.contains(MountTable.parent(name))
-                    || Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
+                    || Files.notExists(Path.of(realRootPath + name), LinkOption.NOFOLLOW_LINKS)) {
                 uncopied.put(
                         name, new FileNode(++lastInodeNumber, HostFileSystem.INITIAL_MTIME_NANOS));
             }
@@ -107,12 +107,12 @@ public final class HostFiles {
     }
 
     /// Copies the root into a new directory.
-    public FileSnapshot save(Path directory) throws IOException {
-        try (var all = Files.walk(Path.of(root))) {
+    public FileSnapshot saveSnapshot(Path directory) throws IOException {
+        try (var all = Files.walk(Path.of(realRootPath))) {
             for (var file : all.toList()) {
                 Files.copy(
                         file,
-                        directory.resolve(Path.of(root).relativize(file)),
+                        directory.resolve(Path.of(realRootPath).relativize(file)),
                         LinkOption.NOFOLLOW_LINKS,
                         StandardCopyOption.COPY_ATTRIBUTES);
             }
@@ -123,8 +123,8 @@ public final class HostFiles {
     /// The files of a container as they are now.
     ///
     /// @param contents a new directory for copies of the files that may have changed
-    public ContainerRoot snapshot(Path contents) throws IOException {
-        return container.snapshot(Files.createDirectories(contents));
+    public ContainerRoot snapshotContainer(Path contents) throws IOException {
+        return containerFiles.snapshot(Files.createDirectories(contents));
     }
 
     /// Replaces the files of a container by those of another image, except for its volumes.
@@ -133,37 +133,37 @@ public final class HostFiles {
     public void replaceImage(ContainerRoot next, Runnable erasure) {
         try {
             var before =
-                    snapshot(
+                    snapshotContainer(
                             Path.of(sharedMemoryDirectory)
                                     .resolveSibling("upgrade" + ++upgradeCount));
             var after = next.copy();
-            before.volumes().forEach(it -> after.mountVolume(it, before));
+            before.volumePaths().forEach(it -> after.mountVolume(it, before));
             erasure.run();
-            image = Optional.of(next);
+            containerImage = Optional.of(next);
             applyTemplate();
-            container = new ContainerFiles(this, after);
+            containerFiles = new ContainerFiles(this, after);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     boolean isContainer() {
-        return container != null;
+        return containerFiles != null;
     }
 
     /// Makes the real directory ready for an operation on a name.
     void materialise(String name) {
-        if (container != null) {
-            container.materialise(name);
+        if (containerFiles != null) {
+            containerFiles.materialise(name);
         }
     }
 
     /// The real file of a container's image that stands for a name, until a guest changes it.
     Optional<String> imagePath(String name) {
         var path =
-                Optional.ofNullable(container)
+                Optional.ofNullable(containerFiles)
                         .filter(_ -> uncopied.containsKey(name))
-                        .map(it -> it.entry(name))
+                        .map(it -> it.uncopiedEntry(name))
                         .filter(it -> it.origin() == ContainerRoot.Origin.IMAGE)
                         .map(ContainerRoot.Entry::source);
         path.ifPresent(it -> guestNames.put(it, name));
@@ -197,7 +197,7 @@ public final class HostFiles {
         uncopied.put(name, node);
     }
 
-    void register(Path real, FileNode node) throws IOException {
+    void registerNode(Path real, FileNode node) throws IOException {
         nodes.put(inode(real), node);
     }
 
@@ -224,7 +224,7 @@ public final class HostFiles {
                 } else {
                     Files.copy(
                             file,
-                            Path.of(root + name),
+                            Path.of(realRootPath + name),
                             LinkOption.NOFOLLOW_LINKS,
                             StandardCopyOption.COPY_ATTRIBUTES);
                 }
@@ -242,7 +242,7 @@ public final class HostFiles {
             for (var name :
                     Stream.concat(template.files().stream(), template.links().keySet().stream())
                             .toList()) {
-                var file = Path.of(root + name);
+                var file = Path.of(realRootPath + name);
                 if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
                         && Files.isDirectory(file.getParent())) {
                     Files.deleteIfExists(file);
@@ -263,9 +263,10 @@ public final class HostFiles {
                         ? "../".repeat(Path.of(name).getNameCount() - 1) + target.substring(1)
                         : target;
         try {
-            if (Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.notExists(Path.of(realRootPath + name), LinkOption.NOFOLLOW_LINKS)) {
                 Files.createSymbolicLink(
-                        Path.of(root + name), Path.of(HostFileSystem.LINK_PREFIX + relative));
+                        Path.of(realRootPath + name),
+                        Path.of(HostFileSystem.SYMLINK_TARGET_PREFIX + relative));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -285,7 +286,7 @@ public final class HostFiles {
     boolean makeDirectory(String name) {
         try {
             Files.createDirectory(
-                    Path.of(root + name),
+                    Path.of(realRootPath + name),
                     PosixFilePermissions.asFileAttribute(PRIVATE_PERMISSIONS));
             return true;
         } catch (FileAlreadyExistsException _) {
@@ -297,21 +298,22 @@ public final class HostFiles {
 
     /// Copies the rest of the template, so that the root is complete, except for the unchanged
     /// files of an image. Guests cannot tell.
-    public void copyAll() {
-        if (container != null) {
-            container.materialiseTree("");
+    public void copyRestOfTemplate() {
+        if (containerFiles != null) {
+            containerFiles.materialiseTree("");
         }
         List.copyOf(uncopied.keySet()).stream()
                 .filter(it ->
-                        container == null
-                                || container.entry(it).origin() != ContainerRoot.Origin.IMAGE)
+                        containerFiles == null
+                                || containerFiles.uncopiedEntry(it).origin()
+                                        != ContainerRoot.Origin.IMAGE)
                 .forEach(this::copyFile);
     }
 
     /// Copies a file, or all files below a directory, if they are not copied yet.
-    void copy(String name) {
-        if (container != null) {
-            container.materialiseTree(name);
+    void ensureCopied(String name) {
+        if (containerFiles != null) {
+            containerFiles.materialiseTree(name);
         }
         copyFile(name);
         List.copyOf(uncopiedBelow(name).keySet()).forEach(this::copyFile);
@@ -321,12 +323,12 @@ public final class HostFiles {
         var node = uncopied.remove(name);
         if (node != null) {
             try {
-                var copy = Files.copy(Path.of(templatePath(name)), Path.of(root + name));
+                var copy = Files.copy(Path.of(templatePath(name)), Path.of(realRootPath + name));
                 var ids = Files.readAttributes(copy, "unix:dev,ino,mode");
                 Files.setAttribute(
                         copy,
                         "unix:mode",
-                        container == null
+                        containerFiles == null
                                 ? visibleMode(name, (Integer) ids.get("mode"))
                                 : ContainerFiles.REAL_PERMISSIONS);
                 restoredPaths.remove(name);
@@ -348,15 +350,15 @@ public final class HostFiles {
     }
 
     String templatePath(String name) {
-        if (container != null) {
-            return container.entry(name).source();
+        if (containerFiles != null) {
+            return containerFiles.uncopiedEntry(name).source();
         }
         var path =
                 (restoredPaths.containsKey(name)
                                 ? restoredPaths.get(name)
                                 : template.realPath(name))
                         .toString();
-        installedFiles.addResolved(path);
+        installedFiles.recordResolvedPath(path);
         return path;
     }
 
@@ -372,7 +374,7 @@ public final class HostFiles {
                 inode,
                 _ -> {
                     var node = new FileNode(++lastInodeNumber, modified);
-                    node.ownership = container == null ? null : Ownership.ROOT_OWNED_DIRECTORY;
+                    node.ownership = containerFiles == null ? null : Ownership.ROOT_OWNED_DIRECTORY;
                     return node;
                 });
     }
@@ -393,24 +395,24 @@ public final class HostFiles {
 
     /// A guest has set the permissions of a directory.
     void onDirectoryModeSet(int mode) {
-        mayDenySearch |= (mode & OWNER_EXECUTE) == 0;
+        mayHaveUnsearchableDirectory |= (mode & OWNER_EXECUTE) == 0;
     }
 
     /// Whether a directory may lack its search permission.
-    boolean mayDenySearch() {
-        return mayDenySearch;
+    boolean mayHaveUnsearchableDirectory() {
+        return mayHaveUnsearchableDirectory;
     }
 
     public InstalledFiles installedFiles() {
         return installedFiles;
     }
 
-    PythonBytecode.Compiler compiler() {
-        return compiler;
+    PythonBytecode.Compiler bytecodeCompiler() {
+        return bytecodeCompiler;
     }
 
-    String root() {
-        return root;
+    String realRootPath() {
+        return realRootPath;
     }
 
     String sharedMemoryDirectory() {

@@ -19,7 +19,7 @@ public final class InetSocket extends GuestSocket {
     private static final int STATE_EVENTS = POLLERR | POLLHUP | POLLRDHUP;
 
     private final SocketCalls socket;
-    private final Runnable listener;
+    private final Runnable readinessListener;
     private final boolean isIpv6;
 
     /// The address that it believes to have, if it is bound for IPv6 only; else null. Nothing can
@@ -29,7 +29,7 @@ public final class InetSocket extends GuestSocket {
     /// What was read with `MSG_PEEK`.
     private byte[] peekedBytes = {};
 
-    private int messageLength;
+    private int lastMessageLength;
     private boolean isListening;
 
     /// The bytes that it has taken from the network, and those that had arrived at the last change.
@@ -39,17 +39,17 @@ public final class InetSocket extends GuestSocket {
     private int lastStateEvents = POLLHUP;
 
     /// `SOCK_NOSPACE`: the program has found no room, so that new room is an edge.
-    private boolean lacksRoom = true;
+    private boolean awaitsSendSpace = true;
 
-    public InetSocket(SocketCalls socket, boolean isIpv6, int flags, Runnable listener) {
-        super(flags, listener);
+    public InetSocket(SocketCalls socket, boolean isIpv6, int flags, Runnable readinessListener) {
+        super(flags, readinessListener);
         this.isIpv6 = isIpv6;
         this.socket = socket;
-        this.listener = listener;
-        socket.addReadinessListener(this::signalEdges);
+        this.readinessListener = readinessListener;
+        socket.addReadinessListener(this::signalEpollEdges);
     }
 
-    private void signalEdges() {
+    private void signalEpollEdges() {
         int events = socket.readyEvents();
         long before = bytesArrived;
         bytesArrived = bytesTaken + socket.available();
@@ -58,8 +58,8 @@ public final class InetSocket extends GuestSocket {
                         || isListening
                         || !isStream()
                         || OpenFlags.has(events, POLLIN) && socket.available() == 0;
-        boolean hasRoom = lacksRoom && OpenFlags.has(events, POLLOUT);
-        lacksRoom &= !hasRoom;
+        boolean hasRoom = awaitsSendSpace && OpenFlags.has(events, POLLOUT);
+        awaitsSendSpace &= !hasRoom;
         if (lastStateEvents == (events & STATE_EVENTS)) {
             recordModification((hasInput ? POLLIN : 0) | (hasRoom ? POLLOUT : 0));
         } else {
@@ -68,7 +68,7 @@ public final class InetSocket extends GuestSocket {
         }
     }
 
-    public SocketCalls calls() {
+    public SocketCalls simulatedSocket() {
         return socket;
     }
 
@@ -91,13 +91,14 @@ public final class InetSocket extends GuestSocket {
         boolean isBuffer = option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF;
         return isBuffer && !isStream()
                 ? super.option(option)
-                : socket.option(option.level.number, option.option);
+                : socket.option(option.level.number, option.numberInLevel);
     }
 
     @Override
     public void setOption(SocketOption option, int value) {
         super.setOption(option, value);
-        ErrnoException.check(socket.setOption(option.level.number, option.option, value));
+        ErrnoException.throwIfErrno(
+                socket.setOption(option.level.number, option.numberInLevel, value));
     }
 
     public int bind(Address address) {
@@ -109,7 +110,7 @@ public final class InetSocket extends GuestSocket {
     }
 
     public int connect(Address address) {
-        lacksRoom = true;
+        awaitsSendSpace = true;
         return socket.connect(address.host(), address.port());
     }
 
@@ -120,10 +121,10 @@ public final class InetSocket extends GuestSocket {
     /// Empty during a handshake, and once the connection has ended.
     public Optional<Address> peerAddress() {
         return Optional.ofNullable(socket.remoteAddress())
-                .filter(_ -> !isStream() || tcp().info().hasPeer());
+                .filter(_ -> !isStream() || asTcp().info().hasPeer());
     }
 
-    public TcpCalls tcp() {
+    public TcpCalls asTcp() {
         ErrnoException.failIf(!isStream(), Errno.EOPNOTSUPP);
         return (TcpCalls) socket;
     }
@@ -138,22 +139,22 @@ public final class InetSocket extends GuestSocket {
     }
 
     public void listen(int backlog) {
-        ErrnoException.check(
+        ErrnoException.throwIfErrno(
                 ipv6OnlyAddress == null
-                        ? tcp().listen(backlog < 0 ? Integer.MAX_VALUE : backlog)
+                        ? asTcp().listen(backlog < 0 ? Integer.MAX_VALUE : backlog)
                         : 0);
         isListening = true;
     }
 
     public InetSocket accept(int flags) {
         ErrnoException.failIf(!isListening, isStream() ? Errno.EINVAL : Errno.EOPNOTSUPP);
-        var connection = ipv6OnlyAddress == null ? tcp().accept() : null;
+        var connection = ipv6OnlyAddress == null ? asTcp().accept() : null;
         ErrnoException.failIf(connection == null, Errno.EAGAIN);
-        var accepted = new InetSocket(connection, isIpv6, flags, listener);
-        accepted.setTimeout(POLLIN, timeout(POLLIN));
-        accepted.setTimeout(POLLOUT, timeout(POLLOUT));
+        var accepted = new InetSocket(connection, isIpv6, flags, readinessListener);
+        accepted.setTimeout(POLLIN, timeoutNanos(POLLIN));
+        accepted.setTimeout(POLLOUT, timeoutNanos(POLLOUT));
         accepted.lastStateEvents = connection.readyEvents() & STATE_EVENTS;
-        accepted.lacksRoom = false;
+        accepted.awaitsSendSpace = false;
         return accepted;
     }
 
@@ -161,18 +162,18 @@ public final class InetSocket extends GuestSocket {
         if (isListening) {
             isListening = !reading;
             recordModification();
-            return ipv6OnlyAddress == null ? tcp().shutdown(reading, writing) : 0;
+            return ipv6OnlyAddress == null ? asTcp().shutdown(reading, writing) : 0;
         }
         if (peerAddress().isEmpty()) {
             return -Errno.ENOTCONN;
         }
-        return isStream() ? tcp().shutdown(reading, writing) : 0;
+        return isStream() ? asTcp().shutdown(reading, writing) : 0;
     }
 
     @Override
     public int readyEvents() {
         int events = ipv6OnlyAddress == null ? socket.readyEvents() : 0;
-        lacksRoom |= !OpenFlags.has(events, POLLOUT);
+        awaitsSendSpace |= !OpenFlags.has(events, POLLOUT);
         return events | (peekedBytes.length > 0 ? POLLIN : 0);
     }
 
@@ -200,24 +201,25 @@ public final class InetSocket extends GuestSocket {
                             ? Math.min(limit - peekedBytes.length, Math.max(1, waiting))
                             : MAX_DATAGRAM_BYTES;
             var more = Arrays.copyOf(peekedBytes, peekedBytes.length + room);
-            int count = (int) ErrnoException.check(socket.read(more, peekedBytes.length, room));
+            int count =
+                    (int) ErrnoException.throwIfErrno(socket.read(more, peekedBytes.length, room));
             peekedBytes = Arrays.copyOf(more, peekedBytes.length + count);
             bytesTaken += count;
         }
-        messageLength = isStream() ? 0 : peekedBytes.length;
+        lastMessageLength = isStream() ? 0 : peekedBytes.length;
         return Arrays.copyOf(peekedBytes, Math.min(limit, peekedBytes.length));
     }
 
     @Override
-    public int messageLength() {
-        return messageLength;
+    public int lastMessageLength() {
+        return lastMessageLength;
     }
 
     @Override
     public int write(byte[] data) {
         int written = socket.write(data, 0, data.length);
-        lacksRoom |= written < data.length;
-        return (int) ErrnoException.check(written);
+        awaitsSendSpace |= written < data.length;
+        return (int) ErrnoException.throwIfErrno(written);
     }
 
     @Override
@@ -229,7 +231,7 @@ public final class InetSocket extends GuestSocket {
 
     @Override
     public int outgoingBytes() {
-        return isStream() ? (int) tcp().info().unacknowledgedBytes() : 0;
+        return isStream() ? (int) asTcp().info().unacknowledgedBytes() : 0;
     }
 
     @Override

@@ -42,10 +42,10 @@ public final class Inotify extends OpenFileDescription {
     private static final int IN_ONESHOT = 0x8000_0000;
     private static final int EVENT_HEADER_SIZE = 16;
 
-    private final List<Inotify> instances;
+    private final List<Inotify> hostInstances;
     private final Map<FileNode, Watch> watches =
             new HashMap<>(); // searched only for unique numbers
-    private final Deque<Event> events = new ArrayDeque<>();
+    private final Deque<Event> queuedEvents = new ArrayDeque<>();
     private int lastWatchDescriptor;
 
     private record Watch(int descriptor, int mask) {}
@@ -58,7 +58,7 @@ public final class Inotify extends OpenFileDescription {
                     name.isEmpty()
                             ? 0
                             : Math.ceilDiv(text.length + 1, EVENT_HEADER_SIZE) * EVENT_HEADER_SIZE;
-            return Abi.struct(EVENT_HEADER_SIZE + length)
+            return Abi.structBuffer(EVENT_HEADER_SIZE + length)
                     .putInt(watchDescriptor)
                     .putInt(mask)
                     .putInt(cookie)
@@ -68,11 +68,11 @@ public final class Inotify extends OpenFileDescription {
         }
     }
 
-    /// @param instances those of the host, which this one joins until it is closed
-    Inotify(List<Inotify> instances, int flags, Runnable listener) {
+    /// @param hostInstances those of the host, which this one joins until it is closed
+    Inotify(List<Inotify> hostInstances, int flags, Runnable listener) {
         super(flags, listener);
-        this.instances = instances;
-        instances.add(this);
+        this.hostInstances = hostInstances;
+        hostInstances.add(this);
     }
 
     /// As `inotify_add_watch(2)`.
@@ -93,7 +93,7 @@ public final class Inotify extends OpenFileDescription {
     public void removeWatch(int number) {
         ErrnoException.failIf(
                 !watches.values().removeIf(it -> it.descriptor == number), Errno.EINVAL);
-        add(new Event(number, IN_IGNORED, 0, ""));
+        enqueue(new Event(number, IN_IGNORED, 0, ""));
     }
 
     /// @param name of an entry of the watched directory; empty for the watched file itself
@@ -104,7 +104,7 @@ public final class Inotify extends OpenFileDescription {
         }
         boolean isWanted = OpenFlags.has(watch.mask & IN_ALL_EVENTS, mask);
         if (isWanted) {
-            add(new Event(watch.descriptor, mask, cookie, name));
+            enqueue(new Event(watch.descriptor, mask, cookie, name));
         }
         if (mask == IN_DELETE_SELF || isWanted && OpenFlags.has(watch.mask, IN_ONESHOT)) {
             removeWatch(watch.descriptor);
@@ -112,31 +112,34 @@ public final class Inotify extends OpenFileDescription {
     }
 
     /// Linux merges an event with an equal one before it.
-    private void add(Event event) {
+    private void enqueue(Event event) {
         var queued =
-                events.size() < MAX_QUEUED_EVENTS ? event : new Event(-1, IN_Q_OVERFLOW, 0, "");
-        if (!queued.equals(events.peekLast())) {
-            events.add(queued);
+                queuedEvents.size() < MAX_QUEUED_EVENTS
+                        ? event
+                        : new Event(-1, IN_Q_OVERFLOW, 0, "");
+        if (!queued.equals(queuedEvents.peekLast())) {
+            queuedEvents.add(queued);
             recordModification(POLLIN);
         }
     }
 
     @Override
     public int readyEvents() {
-        return events.isEmpty() ? 0 : POLLIN;
+        return queuedEvents.isEmpty() ? 0 : POLLIN;
     }
 
     @Override
     public int available() {
-        return events.stream().mapToInt(it -> it.encode().length).sum();
+        return queuedEvents.stream().mapToInt(it -> it.encode().length).sum();
     }
 
     @Override
     public byte[] read(int limit) {
-        ErrnoException.failIf(events.isEmpty(), Errno.EAGAIN);
+        ErrnoException.failIf(queuedEvents.isEmpty(), Errno.EAGAIN);
         var bytes = new ByteArrayOutputStream();
-        while (!events.isEmpty() && bytes.size() + events.getFirst().encode().length <= limit) {
-            bytes.writeBytes(events.remove().encode());
+        while (!queuedEvents.isEmpty()
+                && bytes.size() + queuedEvents.getFirst().encode().length <= limit) {
+            bytes.writeBytes(queuedEvents.remove().encode());
         }
         ErrnoException.failIf(bytes.size() == 0, Errno.EINVAL);
         return bytes.toByteArray();
@@ -144,6 +147,6 @@ public final class Inotify extends OpenFileDescription {
 
     @Override
     protected void onLastClose() {
-        instances.remove(this);
+        hostInstances.remove(this);
     }
 }

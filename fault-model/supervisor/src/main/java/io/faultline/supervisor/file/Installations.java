@@ -17,14 +17,14 @@ public final class Installations {
                     "/sbin",
                     "/lib",
                     "/lib64",
-                    InstalledFiles.LOADER_CACHE,
+                    InstalledFiles.LOADER_CACHE_PATH,
                     "/etc/alternatives",
                     "/etc/ssl");
 
     /// A JDK of Debian links its `conf` to a directory such as `/etc/java-25-openjdk`.
-    private static final String JDK_CONFIGURATION = "/etc/java-";
+    private static final String JDK_CONFIGURATION_PREFIX = "/etc/java-";
 
-    private final Map<String, String> mounts = new LinkedHashMap<>();
+    private final Map<String, String> realPathsByMountPoint = new LinkedHashMap<>();
 
     public Installations(List<Path> directories) {
         for (var directory : directories) {
@@ -32,32 +32,33 @@ public final class Installations {
                     directories.stream()
                             .anyMatch(it -> directory.startsWith(it) && !directory.equals(it));
             if (!isInAnother
-                    && !isSystem(directory.toString())
-                    && !mounts.containsValue(directory.toString())) {
-                mounts.put("/runtimes/" + (mounts.size() + 1), directory.toString());
+                    && !isSystemPath(directory.toString())
+                    && !realPathsByMountPoint.containsValue(directory.toString())) {
+                realPathsByMountPoint.put(
+                        "/runtimes/" + (realPathsByMountPoint.size() + 1), directory.toString());
             }
         }
     }
 
     /// Whether a guest's path belongs to the operating system of the real machine.
-    public static boolean isSystem(String name) {
+    public static boolean isSystemPath(String name) {
         for (var directory : SYSTEM_DIRECTORIES) {
             if (MountTable.isBelow(directory, name)) {
                 return true;
             }
         }
-        return name.startsWith(JDK_CONFIGURATION);
+        return name.startsWith(JDK_CONFIGURATION_PREFIX);
     }
 
     /// The real directories by their names in a guest, without those of the operating system.
-    Map<String, String> mounts() {
-        return mounts;
+    Map<String, String> realPathsByMountPoint() {
+        return realPathsByMountPoint;
     }
 
     /// The guest's name for a real path; the path itself if it is in no mounted directory.
     public String guestName(Path real) {
         var path = real.toString();
-        for (var mount : mounts.entrySet()) {
+        for (var mount : realPathsByMountPoint.entrySet()) {
             if (MountTable.isBelow(mount.getValue(), path)) {
                 return mount.getKey() + path.substring(mount.getValue().length());
             }

@@ -10,7 +10,7 @@ import java.util.Set;
 public final class InstalledFiles {
 
     /// It grows with every library that is installed.
-    public static final String LOADER_CACHE = "/etc/ld.so.cache";
+    public static final String LOADER_CACHE_PATH = "/etc/ld.so.cache";
 
     private final Map<String, String> openedPaths = new HashMap<>();
     private final Set<String> resolvedPaths = new HashSet<>();
@@ -26,14 +26,14 @@ public final class InstalledFiles {
         return Collections.unmodifiableSet(resolvedPaths);
     }
 
-    void addOpened(MountTable.Location location) {
+    void recordOpenedFile(MountTable.Location location) {
         if (location.mount() == MountTable.Mount.INSTALLED
-                && !PythonBytecode.isCachePath(location.name())) {
-            openedPaths.put(location.name(), location.realPath());
+                && !PythonBytecode.isCachePath(location.guestPath())) {
+            openedPaths.put(location.guestPath(), location.realPath());
         }
     }
 
-    void addResolved(String real) {
+    void recordResolvedPath(String real) {
         resolvedPaths.add(real);
     }
 }

@@ -21,15 +21,15 @@ import java.util.Optional;
 /// never resolves a guest's path.
 public final class MountTable {
     private static final String ROOT = "/";
-    private static final String SHARED_MEMORY = "/dev/shm";
+    private static final String SHARED_MEMORY_DIRECTORY = "/dev/shm";
 
     /// Only root could read it.
-    private static final String PRIVATE_KEYS = "/etc/ssl/private";
+    private static final String PRIVATE_KEY_DIRECTORY = "/etc/ssl/private";
 
     /// The real path of a hidden file.
     private static final String HIDDEN_FILE_PATH = "/proc/self/absent";
 
-    private static final List<String> DIRECTORIES =
+    private static final List<String> STANDARD_DIRECTORIES =
             List.of(
                     "/tmp",
                     "/var/tmp",
@@ -58,7 +58,7 @@ public final class MountTable {
     /// The directories of a container that paths have passed through; never iterated.
     private final Map<String, FileNode> directoryCache = new HashMap<>();
 
-    private Credentials caller = Credentials.SERVICE_USER;
+    private Credentials callerCredentials = Credentials.SERVICE_USER;
 
     /// Where a file is.
     public enum Mount {
@@ -73,9 +73,9 @@ public final class MountTable {
         IMAGE
     }
 
-    /// @param name absolute, without `.`, `..` and symbolic links
+    /// @param guestPath absolute, without `.`, `..` and symbolic links
     /// @param realPath where the file really is
-    public record Location(String name, String realPath, Mount mount) {}
+    public record Location(String guestPath, String realPath, Mount mount) {}
 
     /// @param installations as for [Installations]
     public MountTable(RealSystem realSystem, HostFiles files, List<Path> installations) {
@@ -87,23 +87,23 @@ public final class MountTable {
                     Ownership.WORLD_WRITABLE_DIRECTORY;
             return;
         }
-        DIRECTORIES.forEach(this::makeDirectories);
+        STANDARD_DIRECTORIES.forEach(this::makeDirectories);
         files.makeLink("/var/run", "/run");
         files.makeLink("/var/lock", "/run/lock");
-        new Installations(installations).mounts().forEach(this::mount);
+        new Installations(installations).realPathsByMountPoint().forEach(this::mount);
     }
 
     /// Sets the credentials by which the following operations on the host's files are permitted.
-    public void actAs(Credentials credentials) {
-        caller = credentials;
+    public void setCallerCredentials(Credentials credentials) {
+        callerCredentials = credentials;
     }
 
     public boolean isContainer() {
         return files.isContainer();
     }
 
-    public Credentials caller() {
-        return caller;
+    public Credentials callerCredentials() {
+        return callerCredentials;
     }
 
     private void mount(String name, String directory) {
@@ -140,7 +140,7 @@ public final class MountTable {
             var component = rest.remove();
             if (files.isContainer() && !component.isEmpty()) {
                 requireSearchableInContainer(reached);
-            } else if (files.mayDenySearch() && !component.isEmpty()) {
+            } else if (files.mayHaveUnsearchableDirectory() && !component.isEmpty()) {
                 requireSearchable(locate(reached));
             }
             if (component.equals("..")) {
@@ -174,7 +174,7 @@ public final class MountTable {
     }
 
     private void requireSearchableInContainer(String name) {
-        if (!caller.capabilities().has(Capabilities.DAC_OVERRIDE)) {
+        if (!callerCredentials.capabilities().has(Capabilities.DAC_OVERRIDE)) {
             var directory =
                     directoryCache.computeIfAbsent(
                             name,
@@ -185,7 +185,8 @@ public final class MountTable {
                                             .orElse(null));
             ErrnoException.failIf(
                     directory != null
-                            && !caller.mayAccess(directory.ownership, true, Credentials.EXECUTE),
+                            && !callerCredentials.mayAccess(
+                                    directory.ownership, true, Credentials.EXECUTE),
                     Errno.EACCES);
         }
     }
@@ -198,7 +199,8 @@ public final class MountTable {
                                 realSystem.buffer(),
                                 Flag.AT_SYMLINK_NOFOLLOW.bit())
                         == 0
-                ? Optional.of(Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE))))
+                ? Optional.of(
+                        Abi.Stat.decode(Abi.structBuffer(realSystem.copyOfBuffer(Abi.STAT_SIZE))))
                 : Optional.empty();
     }
 
@@ -212,10 +214,10 @@ public final class MountTable {
 
     /// The target of a symbolic link; empty for any other file.
     public Optional<String> linkTarget(String name) {
-        return linkTargetCache.computeIfAbsent(name, this::readLink);
+        return linkTargetCache.computeIfAbsent(name, this::readLinkUncached);
     }
 
-    private Optional<String> readLink(String name) {
+    private Optional<String> readLinkUncached(String name) {
         if (namesByRealPath.containsKey(name)) {
             return Optional.of(namesByRealPath.get(name));
         }
@@ -233,13 +235,13 @@ public final class MountTable {
         directoryCache.clear();
     }
 
-    void forgetDirectory(String name) {
+    void evictCachedDirectory(String name) {
         directoryCache.remove(name);
     }
 
     Location locate(String name) {
         files.materialise(name);
-        if (!files.isContainer() && Installations.isSystem(name)) {
+        if (!files.isContainer() && Installations.isSystemPath(name)) {
             return installedLocation(name, name);
         }
         for (var mount : bindMounts.entrySet()) {
@@ -248,31 +250,36 @@ public final class MountTable {
                         name, mount.getValue() + name.substring(mount.getKey().length()));
             }
         }
-        if (isBelow(SHARED_MEMORY, name)) {
+        if (isBelow(SHARED_MEMORY_DIRECTORY, name)) {
             return new Location(
                     name,
-                    files.sharedMemoryDirectory() + name.substring(SHARED_MEMORY.length()),
+                    files.sharedMemoryDirectory()
+                            + name.substring(SHARED_MEMORY_DIRECTORY.length()),
                     Mount.MEMORY);
         }
         return new Location(
-                name, name.equals(ROOT) ? files.root() : files.root() + name, Mount.DISK);
+                name,
+                name.equals(ROOT) ? files.realRootPath() : files.realRootPath() + name,
+                Mount.DISK);
     }
 
     private Location installedLocation(String name, String path) {
-        if (PythonBytecode.isCachePath(name) || isBelow(PRIVATE_KEYS, name)) {
+        if (PythonBytecode.isCachePath(name) || isBelow(PRIVATE_KEY_DIRECTORY, name)) {
             return new Location(name, HIDDEN_FILE_PATH, Mount.INSTALLED);
         }
-        files.installedFiles().addResolved(path);
+        files.installedFiles().recordResolvedPath(path);
         return new Location(name, path, Mount.INSTALLED);
     }
 
     /// The guest's path for a real path.
     public String guestName(String path) {
-        if (isBelow(files.root(), path)) {
-            return path.equals(files.root()) ? ROOT : path.substring(files.root().length());
+        if (isBelow(files.realRootPath(), path)) {
+            return path.equals(files.realRootPath())
+                    ? ROOT
+                    : path.substring(files.realRootPath().length());
         }
         if (isBelow(files.sharedMemoryDirectory(), path)) {
-            return SHARED_MEMORY + path.substring(files.sharedMemoryDirectory().length());
+            return SHARED_MEMORY_DIRECTORY + path.substring(files.sharedMemoryDirectory().length());
         }
         for (var mount : bindMounts.entrySet()) {
             if (isBelow(mount.getValue(), path)) {

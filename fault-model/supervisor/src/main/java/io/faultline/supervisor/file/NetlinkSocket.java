@@ -35,27 +35,27 @@ public final class NetlinkSocket extends GuestSocket {
     private static final int MAX_BODY_BYTES = 64;
 
     private final List<NetworkInterface> interfaces;
-    private final int port;
+    private final int portId;
     private final IntSupplier unsupportedRequestHandler;
-    private byte[] reply = {};
-    private int messageLength;
+    private byte[] pendingReply = {};
+    private int lastMessageLength;
 
-    /// @param port the id of its process
+    /// @param portId the id of its process
     /// @param unsupportedRequestHandler reports any other request, and returns its error number
     public NetlinkSocket(
             int address,
-            int port,
+            int portId,
             int flags,
             IntSupplier unsupportedRequestHandler,
             Runnable listener) {
         super(flags, listener);
-        this.port = port;
+        this.portId = portId;
         this.unsupportedRequestHandler = unsupportedRequestHandler;
-        interfaces = NetworkInterface.of(address);
+        interfaces = NetworkInterface.loopbackAndEthernet(address);
     }
 
-    public int port() {
-        return port;
+    public int portId() {
+        return portId;
     }
 
     @Override
@@ -69,65 +69,66 @@ public final class NetlinkSocket extends GuestSocket {
     }
 
     @Override
-    public int messageLength() {
-        return messageLength;
+    public int lastMessageLength() {
+        return lastMessageLength;
     }
 
     @Override
     public int readyEvents() {
-        return reply.length > 0 ? POLLIN | POLLOUT : POLLOUT;
+        return pendingReply.length > 0 ? POLLIN | POLLOUT : POLLOUT;
     }
 
     @Override
     public int write(byte[] data) {
         ErrnoException.failIf(data.length < HEADER_SIZE, Errno.EINVAL);
-        var request = Abi.struct(data);
+        var request = Abi.structBuffer(data);
         short type = request.getShort(4);
         int sequence = request.getInt(8);
-        var messages = Abi.struct(Abi.PAGE_SIZE);
+        var messages = Abi.structBuffer(Abi.PAGE_SIZE);
         if (type == RTM_GETLINK || type == RTM_GETADDR) {
             boolean wantsIpv6 =
                     data.length > HEADER_SIZE
                             && data[HEADER_SIZE] == AddressFamily.AF_INET6.number();
             for (var each : interfaces) {
                 if (type == RTM_GETLINK) {
-                    append(messages, RTM_NEWLINK, sequence, linkMessage(each));
+                    appendMessage(messages, RTM_NEWLINK, sequence, linkMessage(each));
                 } else if (!wantsIpv6) {
-                    append(messages, RTM_NEWADDR, sequence, addressMessage(each));
+                    appendMessage(messages, RTM_NEWADDR, sequence, addressMessage(each));
                 }
             }
-            append(messages, NLMSG_DONE, sequence, Abi.struct(Integer.BYTES).putInt(0));
+            appendMessage(
+                    messages, NLMSG_DONE, sequence, Abi.structBuffer(Integer.BYTES).putInt(0));
         } else {
-            append(
+            appendMessage(
                     messages,
                     NLMSG_ERROR,
                     sequence,
-                    Abi.struct(MAX_BODY_BYTES)
+                    Abi.structBuffer(MAX_BODY_BYTES)
                             .putInt(-unsupportedRequestHandler.getAsInt())
                             .put(data, 0, HEADER_SIZE));
         }
-        reply = Arrays.copyOf(messages.array(), messages.position());
+        pendingReply = Arrays.copyOf(messages.array(), messages.position());
         recordModification(POLLIN);
         return data.length;
     }
 
     private static ByteBuffer linkMessage(NetworkInterface each) {
         var body =
-                Abi.struct(MAX_BODY_BYTES)
+                Abi.structBuffer(MAX_BODY_BYTES)
                         .putShort((short) 0)
                         .putShort((short) each.hardwareType())
                         .putInt(each.index())
                         .putInt(each.flags())
                         .putInt(0);
         addAttribute(body, IFLA_IFNAME, GuestText.encode(each.name() + '\0'));
-        addAttribute(body, IFLA_MTU, Abi.struct(Integer.BYTES).putInt(each.mtu()).array());
+        addAttribute(body, IFLA_MTU, Abi.structBuffer(Integer.BYTES).putInt(each.mtu()).array());
         addAttribute(body, IFA_ADDRESS, each.hardwareAddress());
         return body;
     }
 
     private static ByteBuffer addressMessage(NetworkInterface each) {
         var body =
-                Abi.struct(MAX_BODY_BYTES)
+                Abi.structBuffer(MAX_BODY_BYTES)
                         .put((byte) AddressFamily.AF_INET.number())
                         .put((byte) NetworkInterface.PREFIX_LENGTH)
                         .putShort((short) 0)
@@ -146,22 +147,22 @@ public final class NetlinkSocket extends GuestSocket {
                 .put(new byte[-value.length & Integer.BYTES - 1]);
     }
 
-    private void append(ByteBuffer messages, short type, int sequence, ByteBuffer body) {
+    private void appendMessage(ByteBuffer messages, short type, int sequence, ByteBuffer body) {
         messages.putInt(HEADER_SIZE + body.position()).putShort(type).putShort(NLM_F_MULTI);
-        messages.putInt(sequence).putInt(port).put(body.flip());
+        messages.putInt(sequence).putInt(portId).put(body.flip());
     }
 
     @Override
     public byte[] peek(int limit) {
-        ErrnoException.failIf(reply.length == 0, Errno.EAGAIN);
-        messageLength = reply.length;
-        return Arrays.copyOf(reply, Math.min(limit, reply.length));
+        ErrnoException.failIf(pendingReply.length == 0, Errno.EAGAIN);
+        lastMessageLength = pendingReply.length;
+        return Arrays.copyOf(pendingReply, Math.min(limit, pendingReply.length));
     }
 
     @Override
     public byte[] read(int limit) {
         var bytes = peek(limit);
-        reply = new byte[0];
+        pendingReply = new byte[0];
         return bytes;
     }
 }

@@ -24,7 +24,7 @@ public record NetworkInterface(
     private static final int ARPHRD_LOOPBACK = 772;
 
     /// `lo` and `eth0`.
-    public static List<NetworkInterface> of(int address) {
+    public static List<NetworkInterface> loopbackAndEthernet(int address) {
         return List.of(
                 new NetworkInterface(
                         1, "lo", LOOPBACK_FLAGS, Address.LOOPBACK, 65_536, ARPHRD_LOOPBACK),
@@ -33,7 +33,7 @@ public record NetworkInterface(
 
     /// The interface through which a host reaches a peer.
     public static NetworkInterface forPeer(int peer, int ownAddress) {
-        return of(ownAddress).get(Address.isLoopback(peer) ? 0 : 1);
+        return loopbackAndEthernet(ownAddress).get(Address.isLoopback(peer) ? 0 : 1);
     }
 
     /// Zeros for `lo`; else derived from the IP address, as Docker does.

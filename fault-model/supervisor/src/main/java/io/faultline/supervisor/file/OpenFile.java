@@ -21,7 +21,7 @@ import java.util.function.IntConsumer;
 public final class OpenFile extends SeekableFile implements Directory {
     private final GuestFileSystem fileSystem;
     private final RealSystem realSystem;
-    private final long descriptor;
+    private final long realDescriptor;
     private final Disk.Inode inode;
     private final FileNode node;
     private final Mount mount;
@@ -31,15 +31,15 @@ public final class OpenFile extends SeekableFile implements Directory {
 
     OpenFile(
             GuestFileSystem fileSystem,
-            long descriptor,
+            long realDescriptor,
             int flags,
             Abi.Stat stat,
             FileNode node,
             Mount mount) {
-        super(flags & ~(OpenFlags.CREATE | OpenFlags.EXCLUSIVE | OpenFlags.TRUNCATE));
+        super(flags & ~(OpenFlags.O_CREAT | OpenFlags.O_EXCL | OpenFlags.O_TRUNC));
         this.fileSystem = fileSystem;
         this.realSystem = fileSystem.realSystem();
-        this.descriptor = descriptor;
+        this.realDescriptor = realDescriptor;
         this.inode = GuestFileSystem.inode(stat);
         this.node = node;
         this.mount = mount;
@@ -56,17 +56,17 @@ public final class OpenFile extends SeekableFile implements Directory {
     }
 
     /// A real path by which this JVM reaches the file, even if it is deleted.
-    public String path() {
-        return "/proc/self/fd/" + descriptor;
+    public String realPath() {
+        return "/proc/self/fd/" + realDescriptor;
     }
 
     /// The same for a child process of this JVM.
-    public String pathForChildren() {
-        return "/proc/" + realSystem.call(SystemCall.GETPID) + "/fd/" + descriptor;
+    public String realPathForChildProcess() {
+        return "/proc/" + realSystem.call(SystemCall.GETPID) + "/fd/" + realDescriptor;
     }
 
     public FileHandle handle() {
-        return new FileHandle(path(), node, mount);
+        return new FileHandle(realPath(), node, mount);
     }
 
     public boolean isDirectory() {
@@ -75,16 +75,16 @@ public final class OpenFile extends SeekableFile implements Directory {
 
     /// Linux names a file of `O_TMPFILE` after its real inode number.
     @Override
-    public String name() {
+    public String guestPath() {
         return fileSystem
                 .mounts()
-                .guestName(realSystem.readLink(path()).orElseThrow())
+                .guestName(realSystem.readLink(realPath()).orElseThrow())
                 .replace("/#" + inode.number() + " ", "/#" + node.inodeNumber() + " ");
     }
 
     @Override
-    public String linkText() {
-        return name();
+    public String procLinkTarget() {
+        return guestPath();
     }
 
     /// Releases the locks of a process or description.
@@ -95,23 +95,23 @@ public final class OpenFile extends SeekableFile implements Directory {
     }
 
     void emitEvent(int event) {
-        fileSystem.emitEvent(node, path(), event);
+        fileSystem.emitEvent(node, realPath(), event);
     }
 
     @Override
     public long size() {
-        return realSystem.checkedCall(SystemCall.LSEEK, descriptor, 0, 2);
+        return realSystem.checkedCall(SystemCall.LSEEK, realDescriptor, 0, 2);
     }
 
     @Override
     public Abi.Stat stat() {
-        return fileSystem.guestStat(fileSystem.realStat(descriptor), node, mount);
+        return fileSystem.guestStat(fileSystem.realStat(realDescriptor), node, mount);
     }
 
     @Override
     public byte[] readAt(long from, int limit) {
         if (mount == Mount.DISK) {
-            ErrnoException.check(fileSystem.operations().beforeReading(inode, path()));
+            ErrnoException.throwIfErrno(fileSystem.operations().checkRead(inode, realPath()));
         }
         var first = readChunk(from, limit);
         if (first.length > 0) {
@@ -133,7 +133,7 @@ public final class OpenFile extends SeekableFile implements Directory {
         return realSystem.copyOfBuffer(
                 realSystem.checkedCall(
                         SystemCall.PREAD64,
-                        descriptor,
+                        realDescriptor,
                         realSystem.buffer(),
                         Math.min(limit, RealSystem.BUFFER_SIZE),
                         from));
@@ -149,7 +149,7 @@ public final class OpenFile extends SeekableFile implements Directory {
                                         .operations()
                                         .write(
                                                 inode,
-                                                path(),
+                                                realPath(),
                                                 from,
                                                 data.length,
                                                 length -> writeToRealFile(from, data, (int) length))
@@ -159,11 +159,11 @@ public final class OpenFile extends SeekableFile implements Directory {
     private int writeToRealFile(long from, byte[] data, int length) {
         for (int done = 0; done < length; ) {
             int count = Math.min(length - done, RealSystem.BUFFER_SIZE);
-            realSystem.fillBuffer(data, done, count);
+            realSystem.copyToBuffer(data, done, count);
             long written =
                     realSystem.call(
                             SystemCall.PWRITE64,
-                            descriptor,
+                            realDescriptor,
                             realSystem.buffer(),
                             count,
                             from + done);
@@ -182,23 +182,24 @@ public final class OpenFile extends SeekableFile implements Directory {
     public void truncate(long length) {
         ErrnoException.failIf(length < 0 || !isWritable(), Errno.EINVAL);
         FileOperations.Call<RuntimeException> call =
-                () -> realSystem.checkedCall(SystemCall.FTRUNCATE, descriptor, length);
+                () -> realSystem.checkedCall(SystemCall.FTRUNCATE, realDescriptor, length);
         recordModification(
                 mount == Mount.DISK
-                        ? fileSystem.operations().resize(inode, path(), length, call)
+                        ? fileSystem.operations().resize(inode, realPath(), length, call)
                         : call.run());
     }
 
     /// Reserves the blocks of a range, without changing the length.
-    public void reserve(long from, long length) {
+    public void reserveBlocks(long from, long length) {
         if (mount == Mount.DISK) {
-            ErrnoException.check(fileSystem.operations().reserve(inode, path(), from, length));
+            ErrnoException.throwIfErrno(
+                    fileSystem.operations().reserveBlocks(inode, realPath(), from, length));
         }
     }
 
     private long recordModification(long result) {
-        ErrnoException.check(result);
-        node.touch(fileSystem.now());
+        ErrnoException.throwIfErrno(result);
+        node.markContentChanged(fileSystem.now());
         emitEvent(Inotify.IN_MODIFY);
         return result;
     }
@@ -207,14 +208,14 @@ public final class OpenFile extends SeekableFile implements Directory {
     ///
     /// @param finished receives 0 or a negated error number, in a later event
     public void sync(Disk.SyncMode mode, long from, long length, IntConsumer finished) {
-        diskFile.fsync(inode, path(), mode, from, length, finished);
+        diskFile.fsync(inode, realPath(), mode, from, length, finished);
     }
 
     /// Notifies the disk that a guest has mapped a part of the file for writing.
     ///
     /// @param key stands for the mapping's address, and is unique on the host
     public void registerMapping(long from, long length, long key) {
-        diskFile.map(inode, path(), from, length, key);
+        diskFile.registerMapping(inode, realPath(), from, length, key);
     }
 
     /// The listing is taken when reading begins.
@@ -222,7 +223,7 @@ public final class OpenFile extends SeekableFile implements Directory {
     public byte[] readEntries(int limit) {
         ErrnoException.failIf(!isDirectory, Errno.ENOTDIR);
         if (position() == 0) {
-            entries = fileSystem.list(this, descriptor, inode.device());
+            entries = fileSystem.listDirectory(this, realDescriptor, inode.device());
         }
         return readEntries(entries, limit);
     }
@@ -230,7 +231,7 @@ public final class OpenFile extends SeekableFile implements Directory {
     @Override
     protected void onLastClose() {
         emitEvent(isWritable() ? Inotify.IN_CLOSE_WRITE : Inotify.IN_CLOSE_NOWRITE);
-        fileSystem.close(descriptor);
+        fileSystem.close(realDescriptor);
         unlockAll(this);
     }
 }

@@ -14,12 +14,12 @@ import java.util.function.LongSupplier;
 /// descriptors, blocked calls and mappings share it, and reports its readiness for `poll`.
 public abstract class OpenFileDescription {
     /// The events of `poll(2)`.
-    public static final int POLLIN = SocketCalls.IN;
+    public static final int POLLIN = SocketCalls.POLLIN;
 
-    public static final int POLLOUT = SocketCalls.OUT;
-    public static final int POLLERR = SocketCalls.ERROR;
-    public static final int POLLHUP = SocketCalls.HANGUP;
-    public static final int POLLRDHUP = SocketCalls.PEER_CLOSED;
+    public static final int POLLOUT = SocketCalls.POLLOUT;
+    public static final int POLLERR = SocketCalls.POLLERR;
+    public static final int POLLHUP = SocketCalls.POLLHUP;
+    public static final int POLLRDHUP = SocketCalls.POLLRDHUP;
 
     /// `POLLRDNORM` and `POLLWRNORM`, which accompany [#POLLIN] and [#POLLOUT].
     private static final int POLLRDNORM = 0x40;
@@ -28,25 +28,25 @@ public abstract class OpenFileDescription {
 
     private static final int OWNER_ONLY_MODE = 0x180;
 
-    private final Runnable listener;
+    private final Runnable readinessListener;
     private int flags;
-    private int references;
+    private int referenceCount;
     private boolean isClosed;
     private long inode;
 
     /// The process or group of `F_SETOWN`.
-    private int owner;
+    private int signalOwner;
 
     /// How often it has signalled new input, new room, and a change of state.
-    private long inputEdges;
+    private long inputEdgeCount;
 
-    private long outputEdges;
-    private long stateEdges;
+    private long outputEdgeCount;
+    private long stateEdgeCount;
 
-    /// @param listener notified whenever [#readyEvents] may have changed
-    protected OpenFileDescription(int flags, Runnable listener) {
-        this.flags = flags & ~OpenFlags.CLOSE_ON_EXEC;
-        this.listener = listener;
+    /// @param readinessListener notified whenever [#readyEvents] may have changed
+    protected OpenFileDescription(int flags, Runnable readinessListener) {
+        this.flags = flags & ~OpenFlags.O_CLOEXEC;
+        this.readinessListener = readinessListener;
     }
 
     /// Creates a description that is always ready.
@@ -100,7 +100,7 @@ public abstract class OpenFileDescription {
     }
 
     public Abi.Stat stat() {
-        return type().stat(OWNER_ONLY_MODE, inode());
+        return type().syntheticStat(OWNER_ONLY_MODE, inode());
     }
 
     /// Its inode number, unless it is a file, which has its own.
@@ -114,7 +114,7 @@ public abstract class OpenFileDescription {
     }
 
     /// The target of its link in `/proc/PID/fd`.
-    public String linkText() {
+    public String procLinkTarget() {
         return switch (type()) {
             case SOCKET -> "socket:[" + inode() + "]";
             case PIPE -> "pipe:[" + inode() + "]";
@@ -123,12 +123,12 @@ public abstract class OpenFileDescription {
         };
     }
 
-    public final int owner() {
-        return owner;
+    public final int signalOwner() {
+        return signalOwner;
     }
 
-    public final void setOwner(int id) {
-        owner = id;
+    public final void setSignalOwner(int id) {
+        signalOwner = id;
     }
 
     protected FileType type() {
@@ -146,58 +146,60 @@ public abstract class OpenFileDescription {
 
     /// Sets the flags that `fcntl` can change.
     public final void setFlags(int wanted) {
-        int changeable = OpenFlags.NON_BLOCKING | OpenFlags.APPEND | OpenFlags.ASYNC | Abi.O_DIRECT;
+        int changeable =
+                OpenFlags.O_NONBLOCK | OpenFlags.O_APPEND | OpenFlags.O_ASYNC | Abi.O_DIRECT;
         flags = flags & ~changeable | wanted & changeable;
     }
 
     public final boolean isBlocking() {
-        return !OpenFlags.has(flags, OpenFlags.NON_BLOCKING);
+        return !OpenFlags.has(flags, OpenFlags.O_NONBLOCK);
     }
 
     public final boolean isWritable() {
-        return (flags & OpenFlags.ACCESS_MODE) != OpenFlags.READ_ONLY;
+        return (flags & OpenFlags.O_ACCMODE) != OpenFlags.O_RDONLY;
     }
 
     public final boolean isReadable() {
-        return (flags & OpenFlags.ACCESS_MODE) != OpenFlags.WRITE_ONLY
-                && !OpenFlags.has(flags, OpenFlags.PATH);
+        return (flags & OpenFlags.O_ACCMODE) != OpenFlags.O_WRONLY
+                && !OpenFlags.has(flags, OpenFlags.O_PATH);
     }
 
     /// Signals a change of state, which is an edge for every event.
     public final void recordModification() {
-        stateEdges++;
-        listener.run();
+        stateEdgeCount++;
+        readinessListener.run();
     }
 
     /// Signals new input or new room, as Linux wakes only the waiters for that event.
     ///
     /// @param events [#POLLIN], [#POLLOUT], both or none
     public final void recordModification(int events) {
-        inputEdges += OpenFlags.has(events, POLLIN) ? 1 : 0;
-        outputEdges += OpenFlags.has(events, POLLOUT) ? 1 : 0;
-        listener.run();
+        inputEdgeCount += OpenFlags.has(events, POLLIN) ? 1 : 0;
+        outputEdgeCount += OpenFlags.has(events, POLLOUT) ? 1 : 0;
+        readinessListener.run();
     }
 
     /// Counts the signals for some events, for edge-triggered `epoll`.
     long edgeCount(int wanted) {
-        return stateEdges
-                + (OpenFlags.has(wanted, POLLIN | POLLRDNORM) ? inputEdges : 0)
-                + (OpenFlags.has(wanted, POLLOUT | POLLWRNORM) ? outputEdges : 0);
+        return stateEdgeCount
+                + (OpenFlags.has(wanted, POLLIN | POLLRDNORM) ? inputEdgeCount : 0)
+                + (OpenFlags.has(wanted, POLLOUT | POLLWRNORM) ? outputEdgeCount : 0);
     }
 
     public final boolean isOpen() {
-        return references > 0;
+        return referenceCount > 0;
     }
 
     public final void retain() {
         Invariants.check(!isClosed, "a closed file description is never used again");
-        references++;
+        referenceCount++;
     }
 
     public final void release() {
-        Invariants.check(references > 0, "a file description is released once for each reference");
-        references--;
-        if (references == 0) {
+        Invariants.check(
+                referenceCount > 0, "a file description is released once for each reference");
+        referenceCount--;
+        if (referenceCount == 0) {
             isClosed = true;
             onLastClose();
         }

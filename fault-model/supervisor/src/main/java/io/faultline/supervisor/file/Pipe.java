@@ -30,19 +30,19 @@ public final class Pipe {
     private long inode;
 
     /// The reading end and the writing end of a new pipe.
-    public static List<End> create(int flags, Runnable listener) {
+    public static List<End> createEnds(int flags, Runnable listener) {
         var pipe = new Pipe();
         return List.of(
-                pipe.open(flags | OpenFlags.READ_ONLY, listener),
-                pipe.open(flags | OpenFlags.WRITE_ONLY, listener));
+                pipe.openEnd(flags | OpenFlags.O_RDONLY, listener),
+                pipe.openEnd(flags | OpenFlags.O_WRONLY, listener));
     }
 
     /// Opens a further end, without waiting for a peer.
-    public End open(int flags, Runnable listener) {
+    public End openEnd(int flags, Runnable listener) {
         var end = new End(flags, listener);
         ends.add(end);
         if (hasReader() && hasWriter()) {
-            ends.forEach(it -> it.hasMetPeer = true);
+            ends.forEach(it -> it.hasPeerOpened = true);
         }
         listener.run();
         return end;
@@ -71,15 +71,15 @@ public final class Pipe {
 
     /// One open file description of the pipe.
     public final class End extends OpenFileDescription {
-        private boolean hasMetPeer;
+        private boolean hasPeerOpened;
 
         private End(int flags, Runnable listener) {
             super(flags, listener);
         }
 
         /// Whether the other side has been open at the same time, which ends a blocking `open`.
-        public boolean hasMetPeer() {
-            return hasMetPeer;
+        public boolean hasPeerOpened() {
+            return hasPeerOpened;
         }
 
         public int capacity() {
@@ -93,11 +93,11 @@ public final class Pipe {
             int rounded = Integer.highestOneBit(Math.max(wanted, PIPE_BUF) * 2 - 1);
             ErrnoException.failIf(rounded < bufferedBytes, Errno.EBUSY);
             capacity = rounded;
-            signal(POLLOUT);
+            notifyAllEnds(POLLOUT);
             return capacity;
         }
 
-        private void signal(int event) {
+        private void notifyAllEnds(int event) {
             ends.forEach(it -> it.recordModification(event));
         }
 
@@ -107,7 +107,7 @@ public final class Pipe {
             if (isReadable()) {
                 events |=
                         (bufferedBytes > 0 ? POLLIN : 0)
-                                | (hasMetPeer && !hasWriter() ? POLLHUP : 0);
+                                | (hasPeerOpened && !hasWriter() ? POLLHUP : 0);
             }
             if (isWritable()) {
                 events |= (hasRoom() ? POLLOUT : 0) | (hasReader() ? 0 : POLLERR);
@@ -143,7 +143,7 @@ public final class Pipe {
             }
             bufferedBytes -= bytes.length;
             if (wasFull) {
-                signal(POLLOUT);
+                notifyAllEnds(POLLOUT);
             }
             return bytes;
         }
@@ -157,7 +157,7 @@ public final class Pipe {
             if (count > 0) {
                 chunks.add(ByteBuffer.wrap(data, 0, count));
                 bufferedBytes += count;
-                signal(POLLIN);
+                notifyAllEnds(POLLIN);
             }
             return count;
         }

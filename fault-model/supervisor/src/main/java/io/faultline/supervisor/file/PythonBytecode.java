@@ -10,10 +10,10 @@ import java.util.Optional;
 /// outside the simulation. Instead, every such file exists, as in an image that was compiled when
 /// it was built.
 ///
-/// @param source the guest's name of the module's source
-/// @param tag names the interpreter, as in `cpython-311`
-/// @param optimization the number of `-O` options
-public record PythonBytecode(String source, String tag, int optimization) {
+/// @param sourcePath the guest's name of the module's source
+/// @param interpreterTag names the interpreter, as in `cpython-311`
+/// @param optimizationLevel the number of `-O` options
+public record PythonBytecode(String sourcePath, String interpreterTag, int optimizationLevel) {
 
     public static final String CACHE_DIRECTORY = "__pycache__";
 
@@ -63,7 +63,7 @@ public record PythonBytecode(String source, String tag, int optimization) {
 
     /// The system's interpreter of this version, for a program that embeds Python.
     String systemInterpreter() {
-        var version = tag.substring(TAG_PREFIX.length());
+        var version = interpreterTag.substring(TAG_PREFIX.length());
         return "/usr/bin/python" + version.charAt(0) + "." + version.substring(1);
     }
 }

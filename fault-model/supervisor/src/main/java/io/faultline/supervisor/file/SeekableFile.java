@@ -81,7 +81,7 @@ public abstract class SeekableFile extends OpenFileDescription {
         return position;
     }
 
-    public final void moveTo(long target) {
+    public final void setPosition(long target) {
         position = target;
     }
 }

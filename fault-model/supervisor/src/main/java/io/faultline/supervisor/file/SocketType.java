@@ -24,7 +24,7 @@ public enum SocketType {
     /// @param argument of `socket`, which may include `SOCK_NONBLOCK` and `SOCK_CLOEXEC`
     public static SocketType of(int argument) {
         ErrnoException.failIf(
-                (argument & ~(TYPE_MASK | OpenFlags.NON_BLOCKING | OpenFlags.CLOSE_ON_EXEC)) != 0,
+                (argument & ~(TYPE_MASK | OpenFlags.O_NONBLOCK | OpenFlags.O_CLOEXEC)) != 0,
                 Errno.EINVAL);
         return Stream.of(values())
                 .filter(it -> it.code == (argument & TYPE_MASK))

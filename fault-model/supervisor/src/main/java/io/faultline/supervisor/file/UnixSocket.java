@@ -19,7 +19,7 @@ public final class UnixSocket extends GuestSocket {
     private static final int MAX_BACKLOG = 4096;
 
     private final SocketType type;
-    private final Runnable listener;
+    private final Runnable readinessListener;
     private final Deque<Message> receiveQueue = new ArrayDeque<>();
 
     /// The connections that wait for `accept`; null unless it listens.
@@ -30,11 +30,11 @@ public final class UnixSocket extends GuestSocket {
     /// The process that has connected it, or made it listen (`SO_PEERCRED`).
     private int ownerPid;
 
-    private int error;
-    private int messageLength;
+    private int pendingError;
+    private int lastMessageLength;
     private UnixSocket peer;
     private String name = "";
-    private Runnable unbind = () -> {};
+    private Runnable unbindCallback = () -> {};
     private int bufferedBytes;
     private boolean isReadShutDown;
     private boolean isWriteShutDown;
@@ -45,16 +45,17 @@ public final class UnixSocket extends GuestSocket {
     private List<OpenFileDescription> outgoingRights = List.of();
     private String lastSenderName = "";
 
-    /// @param rights the descriptions that travel with its first byte
-    private record Message(ByteBuffer data, List<OpenFileDescription> rights, String sender) {}
+    /// @param passedDescriptions the descriptions that travel with its first byte
+    private record Message(
+            ByteBuffer data, List<OpenFileDescription> passedDescriptions, String senderName) {}
 
-    public UnixSocket(SocketType type, int flags, Runnable listener) {
-        super(flags, listener);
+    public UnixSocket(SocketType type, int flags, Runnable readinessListener) {
+        super(flags, readinessListener);
         this.type = type == SocketType.RAW ? SocketType.DATAGRAM : type;
-        this.listener = listener;
+        this.readinessListener = readinessListener;
     }
 
-    public static List<UnixSocket> pair(
+    public static List<UnixSocket> connectedPair(
             SocketType type, int flags, int process, Runnable listener) {
         var one = new UnixSocket(type, flags, listener);
         var other = new UnixSocket(type, flags, listener);
@@ -71,8 +72,8 @@ public final class UnixSocket extends GuestSocket {
     }
 
     @Override
-    public int messageLength() {
-        return messageLength;
+    public int lastMessageLength() {
+        return lastMessageLength;
     }
 
     /// The process id of `SO_PEERCRED`; 0 if it has no peer.
@@ -82,8 +83,8 @@ public final class UnixSocket extends GuestSocket {
 
     @Override
     public int takeError() {
-        int taken = error;
-        error = 0;
+        int taken = pendingError;
+        pendingError = 0;
         return taken;
     }
 
@@ -119,7 +120,7 @@ public final class UnixSocket extends GuestSocket {
     /// @param release frees the name when the socket is closed
     public void bind(String wanted, Runnable release) {
         name = wanted;
-        unbind = release;
+        unbindCallback = release;
     }
 
     @Override
@@ -151,7 +152,7 @@ public final class UnixSocket extends GuestSocket {
         ErrnoException.failIf(!server.isListening() || server.isReadShutDown, Errno.ECONNREFUSED);
         ErrnoException.failIf(server.isBacklogFull(), Errno.EAGAIN);
         ownerPid = connectingProcess;
-        peer = new UnixSocket(type, 0, listener);
+        peer = new UnixSocket(type, 0, readinessListener);
         peer.peer = this;
         peer.name = server.name;
         peer.ownerPid = server.ownerPid;
@@ -180,7 +181,7 @@ public final class UnixSocket extends GuestSocket {
         boolean hasRoom = peer == null || isOutputClosed() || peer.bufferedBytes <= capacity() / 4;
         return (receiveQueue.isEmpty() ? 0 : POLLIN)
                 | (hasRoom ? POLLOUT : 0)
-                | (error == 0 ? 0 : POLLERR)
+                | (pendingError == 0 ? 0 : POLLERR)
                 | (isInputClosed() ? POLLIN | POLLRDHUP : 0)
                 | (isInputClosed() && isOutputClosed()
                                 || peer == null && type != SocketType.DATAGRAM
@@ -214,12 +215,12 @@ public final class UnixSocket extends GuestSocket {
                             : first.data.remaining();
             first.data.position(first.data.position() + count);
             if (first.data.hasRemaining()) {
-                receiveQueue.addFirst(new Message(first.data, List.of(), first.sender));
+                receiveQueue.addFirst(new Message(first.data, List.of(), first.senderName));
             }
             bufferedBytes -= count;
             left -= count;
         } while (left > 0);
-        incomingRights = first.rights;
+        incomingRights = first.passedDescriptions;
         (peer == null ? this : peer).recordModification(POLLOUT);
         return bytes;
     }
@@ -231,18 +232,20 @@ public final class UnixSocket extends GuestSocket {
                 type == SocketType.STREAM ? Errno.EINVAL : Errno.ENOTCONN);
         ErrnoException.failIf(
                 receiveQueue.isEmpty() && limit > 0 && !isInputClosed(), Errno.EAGAIN);
-        if (receiveQueue.isEmpty() && error != 0) {
+        if (receiveQueue.isEmpty() && pendingError != 0) {
             throw new ErrnoException(takeError());
         }
-        lastSenderName = receiveQueue.isEmpty() ? "" : receiveQueue.getFirst().sender;
-        messageLength = type == SocketType.STREAM ? 0 : available();
+        lastSenderName = receiveQueue.isEmpty() ? "" : receiveQueue.getFirst().senderName;
+        lastMessageLength = type == SocketType.STREAM ? 0 : available();
         var bytes = new ByteArrayOutputStream();
         for (var message : receiveQueue) {
             bytes.write(
                     message.data.array(),
                     message.data.position(),
                     Math.min(message.data.remaining(), limit - bytes.size()));
-            if (type != SocketType.STREAM || !message.rights.isEmpty() || bytes.size() == limit) {
+            if (type != SocketType.STREAM
+                    || !message.passedDescriptions.isEmpty()
+                    || bytes.size() == limit) {
                 break;
             }
         }
@@ -250,7 +253,7 @@ public final class UnixSocket extends GuestSocket {
     }
 
     /// The descriptions that came with the last read. The caller must release each.
-    public List<OpenFileDescription> takeRights() {
+    public List<OpenFileDescription> takePassedDescriptions() {
         var rights = incomingRights;
         incomingRights = List.of();
         return rights;
@@ -270,7 +273,7 @@ public final class UnixSocket extends GuestSocket {
     }
 
     /// Whether a datagram for a socket need not wait.
-    public boolean fits(int length, UnixSocket to) {
+    public boolean hasRoomForDatagram(int length, UnixSocket to) {
         return to.isReadShutDown || to.bufferedBytes + length <= capacity();
     }
 
@@ -309,13 +312,13 @@ public final class UnixSocket extends GuestSocket {
 
     @Override
     protected void onLastClose() {
-        unbind.run();
+        unbindCallback.run();
         if (type != SocketType.DATAGRAM && peer != null && !receiveQueue.isEmpty()) {
-            peer.error = Errno.ECONNRESET;
+            peer.pendingError = Errno.ECONNRESET;
         }
         shutdown(true, true);
         while (!receiveQueue.isEmpty()) {
-            receiveQueue.remove().rights.forEach(OpenFileDescription::release);
+            receiveQueue.remove().passedDescriptions.forEach(OpenFileDescription::release);
         }
         while (isListening() && !backlog.isEmpty()) {
             backlog.remove().onLastClose();

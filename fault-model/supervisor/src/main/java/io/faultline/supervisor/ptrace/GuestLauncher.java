@@ -42,7 +42,7 @@ public final class GuestLauncher {
     /// The real descriptors of a guest begin here.
     public static final int FIRST_FREE_DESCRIPTOR = SharedPages.DESCRIPTOR + 1;
 
-    private static final String SHELL = "/bin/sh";
+    private static final String SHELL_PATH = "/bin/sh";
     private static final long STRING_TABLES_ADDRESS = SharedPages.SCRATCH_ADDRESS + Abi.PAGE_SIZE;
 
     /// `POSIX_SPAWN_` `SETPGROUP` keeps the terminal's signals away; also `SETSIGDEF`.
@@ -65,18 +65,18 @@ public final class GuestLauncher {
     private static final int AT_SYSINFO_EHDR = 33;
     private static final int AT_MINSIGSTKSZ = 51;
 
-    private static final MethodHandle SPAWN = RealSystem.downcallHandle("posix_spawn", 6);
-    private static final MethodHandle INIT_ACTIONS =
+    private static final MethodHandle POSIX_SPAWN = RealSystem.downcallHandle("posix_spawn", 6);
+    private static final MethodHandle SPAWN_ACTIONS_INIT =
             RealSystem.downcallHandle("posix_spawn_file_actions_init", 1);
-    private static final MethodHandle DESTROY_ACTIONS =
+    private static final MethodHandle SPAWN_ACTIONS_DESTROY =
             RealSystem.downcallHandle("posix_spawn_file_actions_destroy", 1);
-    private static final MethodHandle ADD_DUP2 =
+    private static final MethodHandle SPAWN_ACTIONS_ADD_DUP2 =
             RealSystem.downcallHandle("posix_spawn_file_actions_adddup2", 3);
-    private static final MethodHandle INIT_ATTRIBUTES =
+    private static final MethodHandle SPAWN_ATTR_INIT =
             RealSystem.downcallHandle("posix_spawnattr_init", 1);
-    private static final MethodHandle SET_FLAGS =
+    private static final MethodHandle SPAWN_ATTR_SET_FLAGS =
             RealSystem.downcallHandle("posix_spawnattr_setflags", 2);
-    private static final MethodHandle SET_DEFAULTS =
+    private static final MethodHandle SPAWN_ATTR_SET_SIGDEFAULT =
             RealSystem.downcallHandle("posix_spawnattr_setsigdefault", 2);
 
     private final RealSystem realSystem;
@@ -85,22 +85,27 @@ public final class GuestLauncher {
 
     /// An ELF file.
     ///
-    /// @param isPrivate whether its real path must not reach the guest
-    /// @param relink if its dynamic linker is not where the real kernel would look for it
-    /// @param ids the real and effective user, and the real and effective group, of its process
+    /// @param hidesRealPath whether its real path must not reach the guest
+    /// @param linkerReplacement if its dynamic linker is not where the real kernel would look for
+    ///   it
+    /// @param userAndGroupIds the real and effective user, and the real and effective group, of its
+    ///   process
     public record Binary(
-            String path, boolean isPrivate, Optional<Relink> relink, List<Integer> ids) {}
+            String path,
+            boolean hidesRealPath,
+            Optional<Relink> linkerReplacement,
+            List<Integer> userAndGroupIds) {}
 
     /// Replaces the name of a dynamic linker in a copy of its executable.
     @FunctionalInterface
     public interface LinkerEditor {
-        void replace(FileChannel copy, String name) throws IOException;
+        void replaceLinkerPath(FileChannel copy, String name) throws IOException;
     }
 
-    /// @param linker the real path of a dynamic linker
+    /// @param linkerPath the real path of a dynamic linker
     /// @param cachePath where the edited copy stays for later executions, if neither file can
     ///   change
-    public record Relink(String linker, LinkerEditor editor, Optional<Path> cachePath) {}
+    public record Relink(String linkerPath, LinkerEditor editor, Optional<Path> cachePath) {}
 
     /// An array of strings in a guest, and the address after it.
     private record Table(long address, long end) {}
@@ -121,19 +126,19 @@ public final class GuestLauncher {
         this.random = random;
     }
 
-    /// A process that is ready to [load][#load] its program.
+    /// A process that is ready to [load][#loadProgram] its program.
     ///
     /// @param harmless the calls that need not stop
     /// @throws DeniedException if this machine does not allow it
     public Tracee spawn(Set<SystemCall> harmless) {
-        realSystem.checkedCall(SystemCall.PIPE2, realSystem.words(), OpenFlags.CLOSE_ON_EXEC);
+        realSystem.checkedCall(SystemCall.PIPE2, realSystem.words(), OpenFlags.O_CLOEXEC);
         long pipe = realSystem.readWords(1)[0];
         try {
             var tracee = new Tracee(realSystem, spawnShell((int) pipe), false);
             try {
-                confine(tracee, harmless);
+                attachAndConfine(tracee, harmless);
             } catch (RuntimeException e) {
-                tracee.kill();
+                tracee.killProcess();
                 tracee.reap();
                 throw e;
             }
@@ -151,38 +156,38 @@ public final class GuestLauncher {
             long attributes = arena.allocate(OPAQUE_STRUCT_SIZE, Long.BYTES).address();
             long allSignals =
                     arena.allocate(OPAQUE_STRUCT_SIZE, Long.BYTES).fill((byte) -1).address();
-            long shell = arena.allocateFrom(SHELL).address();
+            long shell = arena.allocateFrom(SHELL_PATH).address();
             long arguments = arena.allocateFrom(ValueLayout.JAVA_LONG, shell, 0).address();
-            long _ = (long) INIT_ACTIONS.invokeExact(actions);
-            long _ = (long) ADD_DUP2.invokeExact(actions, input, 0L);
+            long _ = (long) SPAWN_ACTIONS_INIT.invokeExact(actions);
+            long _ = (long) SPAWN_ACTIONS_ADD_DUP2.invokeExact(actions, input, 0L);
             long _ =
                     (long)
-                            ADD_DUP2.invokeExact(
+                            SPAWN_ACTIONS_ADD_DUP2.invokeExact(
                                     actions, sharedPages.file(), (long) SharedPages.DESCRIPTOR);
-            long _ = (long) INIT_ATTRIBUTES.invokeExact(attributes);
-            long _ = (long) SET_FLAGS.invokeExact(attributes, (long) SPAWN_FLAGS);
-            long _ = (long) SET_DEFAULTS.invokeExact(attributes, allSignals);
+            long _ = (long) SPAWN_ATTR_INIT.invokeExact(attributes);
+            long _ = (long) SPAWN_ATTR_SET_FLAGS.invokeExact(attributes, (long) SPAWN_FLAGS);
+            long _ = (long) SPAWN_ATTR_SET_SIGDEFAULT.invokeExact(attributes, allSignals);
             error =
                     (int)
                             (long)
-                                    SPAWN.invokeExact(
+                                    POSIX_SPAWN.invokeExact(
                                             realSystem.words(),
                                             shell,
                                             actions,
                                             attributes,
                                             arguments,
                                             arguments + Long.BYTES);
-            long _ = (long) DESTROY_ACTIONS.invokeExact(actions);
+            long _ = (long) SPAWN_ACTIONS_DESTROY.invokeExact(actions);
         } catch (Throwable e) {
             throw new IllegalStateException("cannot call posix_spawn", e);
         }
         if (error != 0) {
-            throw new DeniedException(SHELL + " does not start: " + Errno.message(error));
+            throw new DeniedException(SHELL_PATH + " does not start: " + Errno.message(error));
         }
         return (int) realSystem.readWords(1)[0];
     }
 
-    private void confine(Tracee tracee, Set<SystemCall> harmless) {
+    private void attachAndConfine(Tracee tracee, Set<SystemCall> harmless) {
         try {
             tracee.seize();
         } catch (ErrnoException e) {
@@ -208,7 +213,8 @@ public final class GuestLauncher {
             requireSuccess("executable shared memory", -e.errno());
         }
         requireSuccess(
-                "a stack limit of 8 MB", tracee.setLimit(Resource.RLIMIT_STACK, STACK_LIMIT_BYTES));
+                "a stack limit of 8 MB",
+                tracee.setSoftLimit(Resource.RLIMIT_STACK, STACK_LIMIT_BYTES));
         realSystem.call(
                 SystemCall.PRLIMIT64,
                 tracee.tid(),
@@ -222,7 +228,7 @@ public final class GuestLauncher {
                             .formatted(
                                     System.getProperty("os.version"),
                                     Errno.message((int) -trap),
-                                    Abi.ARCHITECTURE.oldestKernel()));
+                                    Abi.ARCHITECTURE.minKernelVersion()));
         }
         requireSuccess(
                 "no_new_privs",
@@ -242,7 +248,7 @@ public final class GuestLauncher {
     ///
     /// @param environment each as `NAME=value`
     /// @throws ErrnoException as `execve` fails
-    public void load(
+    public void loadProgram(
             Tracee tracee, Binary binary, List<String> arguments, List<String> environment) {
         var memory = tracee.memory();
         var table = writeStringTable(memory, STRING_TABLES_ADDRESS, arguments, new long[0]);
@@ -257,7 +263,7 @@ public final class GuestLauncher {
     ///
     /// @param leading if there are any, they replace the first argument
     /// @throws ErrnoException as `execve` fails
-    public void load(
+    public void loadProgram(
             Tracee tracee, Binary binary, List<String> leading, long arguments, long environment) {
         var memory = tracee.memory();
         if (leading.isEmpty()) {
@@ -296,17 +302,17 @@ public final class GuestLauncher {
 
     private void execute(Tracee tracee, Binary binary, long arguments, long environment) {
         long result;
-        if (binary.relink.flatMap(Relink::cachePath).isPresent()) {
+        if (binary.linkerReplacement.flatMap(Relink::cachePath).isPresent()) {
             result =
-                    executePrivate(
+                    executeHidingPath(
                             tracee,
-                            cachedCopy(binary.path, binary.relink.get()),
+                            cachedCopy(binary.path, binary.linkerReplacement.get()),
                             arguments,
                             environment);
-        } else if (binary.relink.isPresent()) {
+        } else if (binary.linkerReplacement.isPresent()) {
             result = executeCopy(tracee, binary, arguments, environment);
-        } else if (binary.isPrivate) {
-            result = executePrivate(tracee, binary.path, arguments, environment);
+        } else if (binary.hidesRealPath) {
+            result = executeHidingPath(tracee, binary.path, arguments, environment);
             if (result == -Errno.ETXTBSY) {
                 result = executeCopy(tracee, binary, arguments, environment);
             }
@@ -318,8 +324,8 @@ public final class GuestLauncher {
                             arguments,
                             environment);
         }
-        ErrnoException.check(result);
-        rewriteAuxiliaryVector(tracee, binary.ids);
+        ErrnoException.throwIfErrno(result);
+        rewriteAuxiliaryVector(tracee, binary.userAndGroupIds);
         sharedPages.mapInto(tracee);
         requireSuccess(
                 "trapping the processor's instructions",
@@ -332,7 +338,7 @@ public final class GuestLauncher {
         try {
             if (Files.notExists(copy)) {
                 Files.createDirectories(copy.getParent());
-                copyAndEdit(executable, copy, relink, relink.linker);
+                copyWithLinker(executable, copy, relink, relink.linkerPath);
             }
             return copy.toString();
         } catch (IOException e) {
@@ -340,17 +346,17 @@ public final class GuestLauncher {
         }
     }
 
-    private static void copyAndEdit(String executable, Path copy, Relink relink, String linker)
+    private static void copyWithLinker(String executable, Path copy, Relink relink, String linker)
             throws IOException {
         Files.copy(Path.of(executable), copy);
         Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwx------"));
         try (var channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-            relink.editor.replace(channel, linker);
+            relink.editor.replaceLinkerPath(channel, linker);
         }
     }
 
     /// Linux puts the path on the new stack, so a private one is replaced by a descriptor.
-    private long executePrivate(Tracee tracee, String path, long arguments, long environment) {
+    private long executeHidingPath(Tracee tracee, String path, long arguments, long environment) {
         long file = openInGuest(tracee, path);
         long result =
                 tracee.execute(
@@ -368,12 +374,12 @@ public final class GuestLauncher {
 
     /// Makes a guest open a real file, until its next `execve`.
     private long openInGuest(Tracee tracee, String path) {
-        return ErrnoException.check(
+        return ErrnoException.throwIfErrno(
                 tracee.execute(
                         SystemCall.OPENAT,
                         RealSystem.AT_FDCWD,
                         sharedPages.storePath(path),
-                        OpenFlags.CLOSE_ON_EXEC));
+                        OpenFlags.O_CLOEXEC));
     }
 
     /// Executes a copy, which can name another dynamic linker. A copy is also needed while the file
@@ -385,17 +391,17 @@ public final class GuestLauncher {
             var copy = directory.resolve("copy");
             var linker = directory.resolve("linker");
             try {
-                if (binary.relink.isPresent()) {
-                    Files.copy(Path.of(binary.relink.get().linker), linker);
-                    copyAndEdit(
+                if (binary.linkerReplacement.isPresent()) {
+                    Files.copy(Path.of(binary.linkerReplacement.get().linkerPath), linker);
+                    copyWithLinker(
                             binary.path,
                             copy,
-                            binary.relink.get(),
+                            binary.linkerReplacement.get(),
                             "/proc/self/fd/" + openInGuest(tracee, linker.toString()));
                 } else {
                     Files.copy(Path.of(binary.path), copy);
                 }
-                return executePrivate(tracee, copy.toString(), arguments, environment);
+                return executeHidingPath(tracee, copy.toString(), arguments, environment);
             } finally {
                 Files.deleteIfExists(copy);
                 Files.deleteIfExists(linker);
@@ -420,7 +426,7 @@ public final class GuestLauncher {
             if (key == AT_SYSINFO_EHDR) {
                 long kernels = memory.readLong(value);
                 tracee.setCallAddress(findSystemCall(memory, kernels));
-                memory.writeLongs(value, SharedPages.VDSO);
+                memory.writeLongs(value, SharedPages.VDSO_ADDRESS);
             } else if (key == AT_RANDOM) {
                 memory.writeLongs(memory.readLong(value), random.getAsLong(), random.getAsLong());
             } else if (key >= AT_UID && key <= AT_EGID) {
@@ -433,7 +439,7 @@ public final class GuestLauncher {
                 memory.writeLongs(
                         value,
                         Math.max(
-                                Abi.ARCHITECTURE.conventions().signalFrameSize(),
+                                Abi.ARCHITECTURE.abiConventions().signalFrameSize(),
                                 memory.readLong(value)));
             }
             at += 2 * Long.BYTES;
@@ -443,7 +449,7 @@ public final class GuestLauncher {
     /// The address of a system call instruction in the kernel's vDSO, which may have only one page.
     private static long findSystemCall(GuestMemory memory, long vdso) {
         for (long page = vdso; ; page += Abi.PAGE_SIZE) {
-            int offset = Abi.INSTRUCTIONS.findSystemCall(memory.read(page, Abi.PAGE_SIZE));
+            int offset = Abi.INSTRUCTION_SET.findSystemCall(memory.read(page, Abi.PAGE_SIZE));
             if (offset >= 0) {
                 return page + offset;
             }

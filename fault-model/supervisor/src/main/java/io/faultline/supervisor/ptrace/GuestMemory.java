@@ -14,7 +14,7 @@ public final class GuestMemory {
     private static final int PATH_MAX = 4096;
 
     /// Most strings are shorter.
-    private static final int STRING_CHUNK = 256;
+    private static final int STRING_CHUNK_SIZE = 256;
 
     private final RealSystem realSystem;
     private final int tid;
@@ -34,14 +34,14 @@ public final class GuestMemory {
         for (int done = 0; done < length; done += RealSystem.BUFFER_SIZE) {
             int count = Math.min(RealSystem.BUFFER_SIZE, length - done);
             transfer(SystemCall.PROCESS_VM_READV, address + done, count);
-            realSystem.drainBuffer(to, offset + done, count);
+            realSystem.copyFromBuffer(to, offset + done, count);
         }
     }
 
     public void write(long address, byte[] from, int offset, int length) {
         for (int done = 0; done < length; done += RealSystem.BUFFER_SIZE) {
             int count = Math.min(RealSystem.BUFFER_SIZE, length - done);
-            realSystem.fillBuffer(from, offset + done, count);
+            realSystem.copyToBuffer(from, offset + done, count);
             transfer(SystemCall.PROCESS_VM_WRITEV, address + done, count);
         }
     }
@@ -54,7 +54,7 @@ public final class GuestMemory {
     }
 
     /// Reads up to a page, with zeros for what is not mapped.
-    public byte[] readMapped(long address, int length) {
+    public byte[] readZeroFillingUnmapped(long address, int length) {
         var bytes = new byte[length];
         int first = (int) Math.min(length, Abi.PAGE_SIZE - (address & Abi.PAGE_SIZE - 1));
         try {
@@ -67,7 +67,7 @@ public final class GuestMemory {
     }
 
     public ByteBuffer readStruct(long address, int size) {
-        return Abi.struct(read(address, size));
+        return Abi.structBuffer(read(address, size));
     }
 
     public long readLong(long address) {
@@ -86,7 +86,10 @@ public final class GuestMemory {
             var chunk =
                     read(
                             at,
-                            (int) Math.min(STRING_CHUNK, Abi.PAGE_SIZE - (at & Abi.PAGE_SIZE - 1)));
+                            (int)
+                                    Math.min(
+                                            STRING_CHUNK_SIZE,
+                                            Abi.PAGE_SIZE - (at & Abi.PAGE_SIZE - 1)));
             for (int i = 0; i < chunk.length; i++) {
                 if (chunk[i] == 0) {
                     text.write(chunk, 0, i);
@@ -110,11 +113,11 @@ public final class GuestMemory {
     }
 
     public void writeInt(long address, int value) {
-        write(address, Abi.struct(Integer.BYTES).putInt(value));
+        write(address, Abi.structBuffer(Integer.BYTES).putInt(value));
     }
 
     public void writeLongs(long address, long... values) {
-        var struct = Abi.struct(Long.BYTES * values.length);
+        var struct = Abi.structBuffer(Long.BYTES * values.length);
         struct.asLongBuffer().put(values);
         write(address, struct);
     }

@@ -11,13 +11,13 @@ public final class GuestText {
     /// The character for the byte 0; only those for 0x80 to 0xFF occur.
     private static final char ESCAPE_BASE = 0xEF00;
 
-    private static final char REPLACEMENT = 0xFFFD;
+    private static final char REPLACEMENT_CHARACTER = 0xFFFD;
 
     private GuestText() {}
 
     public static String decode(byte[] bytes) {
         var text = new String(bytes, StandardCharsets.UTF_8);
-        if (text.indexOf(REPLACEMENT) < 0) {
+        if (text.indexOf(REPLACEMENT_CHARACTER) < 0) {
             return text;
         }
         var input = ByteBuffer.wrap(bytes);

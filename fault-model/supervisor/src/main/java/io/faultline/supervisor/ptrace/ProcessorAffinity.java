@@ -13,91 +13,94 @@ import java.util.concurrent.locks.LockSupport;
 /// processor if its own is busy, so several workers spread over the machine. A call that fails only
 /// costs time.
 public final class ProcessorAffinity {
-    private static final MethodHandle GET_PROCESSOR = RealSystem.downcallHandle("sched_getcpu", 0);
-    private static final MethodHandle GET_AFFINITY =
+    private static final MethodHandle SCHED_GETCPU = RealSystem.downcallHandle("sched_getcpu", 0);
+    private static final MethodHandle SCHED_GETAFFINITY =
             RealSystem.downcallHandle("sched_getaffinity", 3);
-    private static final MethodHandle SET_AFFINITY =
+    private static final MethodHandle SCHED_SETAFFINITY =
             RealSystem.downcallHandle("sched_setaffinity", 3);
 
     /// The size of `cpu_set_t`.
     private static final long CPU_SET_SIZE = 128;
 
     private static final long REPIN_PERIOD_NANOS = 100_000_000;
-    private static final long SLEEP_NANOS = 20_000;
+    private static final long REPIN_SLEEP_NANOS = 20_000;
 
     private static final ThreadLocal<ProcessorAffinity> PER_THREAD =
             ThreadLocal.withInitial(ProcessorAffinity::new);
 
     private final MemorySegment allowedCpuSet = Arena.ofAuto().allocate(CPU_SET_SIZE, Long.BYTES);
     private final MemorySegment pinnedCpuSet = Arena.ofAuto().allocate(CPU_SET_SIZE, Long.BYTES);
-    private boolean isUsable;
-    private int users;
+    private boolean canPin;
+    private int userCount;
 
     /// -1 while the thread is not pinned.
-    private int processor = -1;
+    private int pinnedProcessor = -1;
 
-    private long pinnedAt;
+    private long pinnedAtNanos;
 
     private ProcessorAffinity() {}
 
     /// The affinity of the calling thread, which must [#release] it.
     public static ProcessorAffinity acquire() {
         var affinity = PER_THREAD.get();
-        if (affinity.users++ == 0) {
-            affinity.isUsable = invoke(GET_AFFINITY, 0, affinity.allowedCpuSet) == 0;
+        if (affinity.userCount++ == 0) {
+            affinity.canPin =
+                    callAffinityFunction(SCHED_GETAFFINITY, 0, affinity.allowedCpuSet) == 0;
         }
         return affinity;
     }
 
     /// The last user's release unpins the thread.
     public void release() {
-        if (--users == 0) {
+        if (--userCount == 0) {
             unpin();
         }
     }
 
     /// Moves a guest to the processor of the calling thread, before a step.
     public void pinGuest(Tracee tracee) {
-        if (isUsable && (processor < 0 || System.nanoTime() - pinnedAt > REPIN_PERIOD_NANOS)) {
+        if (canPin
+                && (pinnedProcessor < 0
+                        || System.nanoTime() - pinnedAtNanos > REPIN_PERIOD_NANOS)) {
             pin();
         }
-        if (tracee.processor != processor) {
-            tracee.processor = processor;
-            invoke(SET_AFFINITY, tracee.tid(), pinnedCpuSet);
+        if (tracee.pinnedProcessor != pinnedProcessor) {
+            tracee.pinnedProcessor = pinnedProcessor;
+            callAffinityFunction(SCHED_SETAFFINITY, tracee.tid(), pinnedCpuSet);
         }
     }
 
     private void pin() {
         unpin();
-        LockSupport.parkNanos(SLEEP_NANOS);
+        LockSupport.parkNanos(REPIN_SLEEP_NANOS);
         int current = currentProcessor();
-        isUsable = current >= 0;
-        if (isUsable) {
-            processor = current;
-            pinnedAt = System.nanoTime();
+        canPin = current >= 0;
+        if (canPin) {
+            pinnedProcessor = current;
+            pinnedAtNanos = System.nanoTime();
             pinnedCpuSet
                     .fill((byte) 0)
                     .setAtIndex(ValueLayout.JAVA_LONG, current / Long.SIZE, 1L << current);
-            invoke(SET_AFFINITY, 0, pinnedCpuSet);
+            callAffinityFunction(SCHED_SETAFFINITY, 0, pinnedCpuSet);
         }
     }
 
     private void unpin() {
-        if (processor >= 0) {
-            processor = -1;
-            invoke(SET_AFFINITY, 0, allowedCpuSet);
+        if (pinnedProcessor >= 0) {
+            pinnedProcessor = -1;
+            callAffinityFunction(SCHED_SETAFFINITY, 0, allowedCpuSet);
         }
     }
 
     private static int currentProcessor() {
         try {
-            return (int) (long) GET_PROCESSOR.invokeExact();
+            return (int) (long) SCHED_GETCPU.invokeExact();
         } catch (Throwable e) {
             throw new AssertionError(e);
         }
     }
 
-    private static int invoke(MethodHandle function, long tid, MemorySegment set) {
+    private static int callAffinityFunction(MethodHandle function, long tid, MemorySegment set) {
         try {
             return (int) (long) function.invokeExact(tid, CPU_SET_SIZE, set.address());
         } catch (Throwable e) {

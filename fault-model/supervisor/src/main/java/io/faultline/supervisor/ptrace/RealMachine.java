@@ -21,7 +21,7 @@ public record RealMachine(String kernel, Architecture.Processor real) {
     private static RealMachine examine() {
         try (var system = new RealSystem()) {
             var fields = new HashMap<String, String>();
-            for (var line : system.readText("/proc/cpuinfo").split("\n")) {
+            for (var line : system.readProcFile("/proc/cpuinfo").split("\n")) {
                 int colon = line.indexOf(':');
                 if (colon < 0) {
                     break; // The first processor's entry ends here.

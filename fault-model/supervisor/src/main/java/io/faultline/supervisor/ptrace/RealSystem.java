@@ -31,7 +31,8 @@ public final class RealSystem implements AutoCloseable {
     private static final int PATH_MAX = 4096;
     private static final int MAX_ARGUMENTS = 6;
 
-    /// The size of the longest structure of [#words(long...)], which a [#iovecAddress] follows.
+    /// The size of the longest structure of [#words(long...)], which an [iovec][#iovecAddress]
+    /// follows.
     private static final int MAX_STRUCT_WORDS = 80;
 
     private static final int EDQUOT = 122;
@@ -56,13 +57,15 @@ public final class RealSystem implements AutoCloseable {
             arena.allocate(Linker.Option.captureStateLayout());
     private final MemorySegment buffer = arena.allocate(BUFFER_SIZE, Long.BYTES);
     private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, MAX_STRUCT_WORDS + 2);
-    private final MemorySegment[] paths = {arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)};
-    private int nextPath;
+    private final MemorySegment[] pathBuffers = {
+        arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)
+    };
+    private int nextPathIndex;
 
     /// Views for bulk copies, which C1 compiles to faster code than copies of segments.
-    private final ByteBuffer bufferBytes = buffer.asByteBuffer();
+    private final ByteBuffer bufferView = buffer.asByteBuffer();
 
-    private final LongBuffer wordLongs =
+    private final LongBuffer wordsView =
             words.asByteBuffer().order(ByteOrder.nativeOrder()).asLongBuffer();
     private final long bufferAddress = buffer.address();
     private final long wordsAddress = words.address();
@@ -111,7 +114,7 @@ public final class RealSystem implements AutoCloseable {
                     return result;
                 }
                 int errno = capturedCallState.get(ValueLayout.JAVA_INT, ERRNO_OFFSET);
-                requireResources(errno);
+                throwIfResourceExhausted(errno);
                 if (errno != Errno.EINTR) {
                     return -errno;
                 }
@@ -123,7 +126,7 @@ public final class RealSystem implements AutoCloseable {
         }
     }
 
-    private static void requireResources(int errno) {
+    private static void throwIfResourceExhausted(int errno) {
         if (errno == Errno.EMFILE || errno == Errno.ENFILE) {
             throw new ExhaustedException(
                     "the simulated hosts need more open files than this machine allows; raise the"
@@ -155,16 +158,16 @@ public final class RealSystem implements AutoCloseable {
     ///
     /// @throws ErrnoException if it fails
     public long checkedCall(SystemCall call, long... arguments) {
-        return ErrnoException.check(call(call, arguments));
+        return ErrnoException.throwIfErrno(call(call, arguments));
     }
 
     /// The processor time of a process in nanoseconds, as from `clock_getcpuclockid(3)`; 0 if it
     /// has ended.
-    public long processorTime(int pid) {
+    public long cpuTimeNanos(int pid) {
         long clock = ~pid << CPUCLOCK_BITS | CPUCLOCK_SCHED;
         return fastCall(SystemCall.CLOCK_GETTIME, clock, wordsAddress, 0, 0, 0) < 0
                 ? 0
-                : TimeUnit.SECONDS.toNanos(wordLongs.get(0)) + wordLongs.get(1);
+                : TimeUnit.SECONDS.toNanos(wordsView.get(0)) + wordsView.get(1);
     }
 
     /// The address of native memory for the data of one call.
@@ -173,31 +176,31 @@ public final class RealSystem implements AutoCloseable {
     }
 
     /// Copies bytes to the beginning of the [#buffer].
-    public void fillBuffer(byte[] from, int offset, int length) {
-        bufferBytes.put(0, from, offset, length);
+    public void copyToBuffer(byte[] from, int offset, int length) {
+        bufferView.put(0, from, offset, length);
     }
 
     /// Copies bytes from the beginning of the [#buffer].
-    void drainBuffer(byte[] to, int offset, int length) {
-        bufferBytes.get(0, to, offset, length);
+    void copyFromBuffer(byte[] to, int offset, int length) {
+        bufferView.get(0, to, offset, length);
     }
 
     /// A copy of the beginning of the [#buffer].
     public byte[] copyOfBuffer(long length) {
         var bytes = new byte[(int) length];
-        drainBuffer(bytes, 0, bytes.length);
+        copyFromBuffer(bytes, 0, bytes.length);
         return bytes;
     }
 
     /// Stores a small structure, and returns its address. The next one replaces it.
     public long words(long... values) {
-        wordLongs.put(0, values);
+        wordsView.put(0, values);
         return wordsAddress;
     }
 
     /// The address of a `struct iovec` for the first words of that structure.
     long iovecAddress(int count) {
-        wordLongs
+        wordsView
                 .put(MAX_STRUCT_WORDS, wordsAddress)
                 .put(MAX_STRUCT_WORDS + 1, (long) count * Long.BYTES);
         return wordsAddress + MAX_STRUCT_WORDS * Long.BYTES;
@@ -206,7 +209,7 @@ public final class RealSystem implements AutoCloseable {
     /// The first words of the structure at [#words(long...)].
     long[] readWords(int count) {
         var values = new long[count];
-        wordLongs.get(0, values);
+        wordsView.get(0, values);
         return values;
     }
 
@@ -214,9 +217,10 @@ public final class RealSystem implements AutoCloseable {
     public long storePath(String path) {
         var bytes = (path + '\0').getBytes(StandardCharsets.UTF_8);
         ErrnoException.failIf(bytes.length > PATH_MAX, Errno.ENAMETOOLONG);
-        nextPath ^= 1;
-        MemorySegment.copy(bytes, 0, paths[nextPath], ValueLayout.JAVA_BYTE, 0, bytes.length);
-        return paths[nextPath].address();
+        nextPathIndex ^= 1;
+        MemorySegment.copy(
+                bytes, 0, pathBuffers[nextPathIndex], ValueLayout.JAVA_BYTE, 0, bytes.length);
+        return pathBuffers[nextPathIndex].address();
     }
 
     /// The target of a symbolic link; empty for any other file.
@@ -229,7 +233,7 @@ public final class RealSystem implements AutoCloseable {
     }
 
     /// The text of a file in `/proc`.
-    public String readText(String path) {
+    public String readProcFile(String path) {
         long file = checkedCall(SystemCall.OPENAT, AT_FDCWD, storePath(path), 0);
         long length = 0;
         for (long read = 1; read > 0; length += Math.max(0, read)) {

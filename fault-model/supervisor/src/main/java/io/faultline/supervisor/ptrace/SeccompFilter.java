@@ -39,10 +39,10 @@ final class SeccompFilter {
     private final List<Long> instructions = new ArrayList<>();
 
     private SeccompFilter() {
-        add(LOAD, 0, 0, ARCHITECTURE_OFFSET);
-        add(JUMP_IF_EQUAL, 1, 0, Abi.ARCHITECTURE.conventions().auditArch());
-        add(RETURN, 0, 0, KILL_PROCESS);
-        add(LOAD, 0, 0, SYSCALL_NUMBER_OFFSET);
+        addInstruction(LOAD, 0, 0, ARCHITECTURE_OFFSET);
+        addInstruction(JUMP_IF_EQUAL, 1, 0, Abi.ARCHITECTURE.abiConventions().auditArch());
+        addInstruction(RETURN, 0, 0, KILL_PROCESS);
+        addInstruction(LOAD, 0, 0, SYSCALL_NUMBER_OFFSET);
     }
 
     /// The filter of every guest.
@@ -51,39 +51,40 @@ final class SeccompFilter {
     ///   `rt_sigaction` for `SIGSEGV` stops nevertheless
     static SeccompFilter allowing(Set<SystemCall> harmless) {
         var filter = new SeccompFilter();
-        filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.RT_SIGACTION.number());
-        filter.add(LOAD, 0, 0, FIRST_ARGUMENT_OFFSET);
-        filter.add(JUMP_IF_EQUAL, 0, 1, SIGSEGV);
-        filter.add(RETURN, 0, 0, TRACE);
-        filter.add(RETURN, 0, 0, ALLOW);
+        filter.addInstruction(JUMP_IF_EQUAL, 0, 4, SystemCall.RT_SIGACTION.number());
+        filter.addInstruction(LOAD, 0, 0, FIRST_ARGUMENT_OFFSET);
+        filter.addInstruction(JUMP_IF_EQUAL, 0, 1, SIGSEGV);
+        filter.addInstruction(RETURN, 0, 0, TRACE);
+        filter.addInstruction(RETURN, 0, 0, ALLOW);
         harmless.stream()
                 .filter(call -> call.number() != SystemCall.ABSENT)
                 .forEach(call -> filter.addRule(call, ALLOW));
-        filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.MMAP.number());
-        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT_OFFSET);
-        filter.add(AND, 0, 0, MAP_TYPE | Flag.MAP_ANONYMOUS.bit());
-        filter.add(JUMP_IF_EQUAL, 0, 1, Flag.MAP_PRIVATE.bit() | Flag.MAP_ANONYMOUS.bit());
-        filter.add(RETURN, 0, 0, ALLOW);
-        filter.add(RETURN, 0, 0, TRACE);
+        filter.addInstruction(JUMP_IF_EQUAL, 0, 4, SystemCall.MMAP.number());
+        filter.addInstruction(LOAD, 0, 0, FOURTH_ARGUMENT_OFFSET);
+        filter.addInstruction(AND, 0, 0, MAP_TYPE | Flag.MAP_ANONYMOUS.bit());
+        filter.addInstruction(
+                JUMP_IF_EQUAL, 0, 1, Flag.MAP_PRIVATE.bit() | Flag.MAP_ANONYMOUS.bit());
+        filter.addInstruction(RETURN, 0, 0, ALLOW);
+        filter.addInstruction(RETURN, 0, 0, TRACE);
         return filter;
     }
 
     /// A further filter for a process with shared mappings. It stops the calls that can change one.
-    static SeccompFilter forMappings() {
+    static SeccompFilter interceptingMappingChanges() {
         var filter = new SeccompFilter();
         Stream.of(SystemCall.MUNMAP, SystemCall.MPROTECT, SystemCall.MREMAP)
                 .forEach(call -> filter.addRule(call, TRACE));
-        filter.add(JUMP_IF_EQUAL, 0, 3, SystemCall.MMAP.number());
-        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT_OFFSET);
-        filter.add(JUMP_IF_SET, 0, 1, Flag.MAP_FIXED.bit());
-        filter.add(RETURN, 0, 0, TRACE);
-        filter.add(RETURN, 0, 0, ALLOW);
+        filter.addInstruction(JUMP_IF_EQUAL, 0, 3, SystemCall.MMAP.number());
+        filter.addInstruction(LOAD, 0, 0, FOURTH_ARGUMENT_OFFSET);
+        filter.addInstruction(JUMP_IF_SET, 0, 1, Flag.MAP_FIXED.bit());
+        filter.addInstruction(RETURN, 0, 0, TRACE);
+        filter.addInstruction(RETURN, 0, 0, ALLOW);
         return filter;
     }
 
     private void addRule(SystemCall call, int action) {
-        add(JUMP_IF_EQUAL, 0, 1, call.number());
-        add(RETURN, 0, 0, action);
+        addInstruction(JUMP_IF_EQUAL, 0, 1, call.number());
+        addInstruction(RETURN, 0, 0, action);
     }
 
     /// Adds the filter to all threads of a process, and to its future children.
@@ -99,7 +100,7 @@ final class SeccompFilter {
                 SharedPages.SCRATCH_ADDRESS);
     }
 
-    private void add(int code, int ifTrue, int ifFalse, int operand) {
+    private void addInstruction(int code, int ifTrue, int ifFalse, int operand) {
         instructions.add((long) operand << 32 | (long) ifFalse << 24 | ifTrue << 16 | code);
     }
 

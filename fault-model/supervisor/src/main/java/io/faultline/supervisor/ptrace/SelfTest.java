@@ -23,27 +23,28 @@ public final class SelfTest {
         try (var real = new RealSystem();
                 var shared = new SharedPages(real)) {
             // Only an address at the start of a page is valid here.
-            if (real.call(SystemCall.MADVISE, shared.address() + Abi.PAGE_SIZE, 0, 0) < 0) {
+            if (real.call(SystemCall.MADVISE, shared.supervisorAddress() + Abi.PAGE_SIZE, 0, 0)
+                    < 0) {
                 throw new GuestLauncher.DeniedException(
                         "this kernel's memory pages are larger than 4 kB; use a kernel with pages"
                                 + " of 4 kB, for example in a virtual machine");
             }
-            long code = shared.code(Abi.INSTRUCTIONS.selfTestCode());
+            long code = shared.code(Abi.INSTRUCTION_SET.selfTestCode());
             var tracee = new GuestLauncher(real, shared, () -> 0).spawn(harmless);
             try {
-                tracee.jump(code);
+                tracee.jumpTo(code);
                 require(
                         "a read of the processor's counter was not trapped",
                         tracee.resume(0).signal() == SIGSEGV
-                                && tracee.emulateTrapped(TEST_COUNTER_VALUE)
+                                && tracee.emulateTrappedInstruction(TEST_COUNTER_VALUE)
                                         == InstructionSet.Trap.COUNTER);
                 require(
                         "a system call was not intercepted",
-                        tracee.resume(0).isIntercepted()
+                        tracee.resume(0).isSeccompStop()
                                 && tracee.registers().callNumber() == SystemCall.CLOCK_SPIN.number()
                                 && tracee.registers().argument(0) == TEST_COUNTER_VALUE);
             } finally {
-                tracee.kill();
+                tracee.killProcess();
                 tracee.reap();
             }
         }
@@ -53,7 +54,7 @@ public final class SelfTest {
         if (!holds) {
             throw new GuestLauncher.DeniedException(
                     "the supervisor's self-test has failed: %s, so runs would not repeat; use Linux %s or later on a real or virtual machine, without a sandbox or emulator of system calls"
-                            .formatted(failure, Abi.ARCHITECTURE.oldestKernel()));
+                            .formatted(failure, Abi.ARCHITECTURE.minKernelVersion()));
         }
     }
 }

@@ -19,11 +19,11 @@ public final class SharedPages implements AutoCloseable {
     static final int DESCRIPTOR = 3;
 
     /// The address of the room for arguments, in a guest.
-    public static final long SCRATCH_ADDRESS = Abi.FREE_ADDRESS + 2 * Abi.PAGE_SIZE;
+    public static final long SCRATCH_ADDRESS = Abi.UNUSED_ADDRESS + 2 * Abi.PAGE_SIZE;
 
-    static final long VDSO = Abi.FREE_ADDRESS + Abi.PAGE_SIZE;
+    static final long VDSO_ADDRESS = Abi.UNUSED_ADDRESS + Abi.PAGE_SIZE;
 
-    /// The offset of the last page, which holds the code of [#countingTrampoline] functions.
+    /// The offset of the last page, which holds the code of each [#countingTrampoline].
     private static final int JUMP_PAGE_OFFSET = 64 * Abi.PAGE_SIZE;
 
     private static final int SIZE = JUMP_PAGE_OFFSET + Abi.PAGE_SIZE;
@@ -34,8 +34,8 @@ public final class SharedPages implements AutoCloseable {
     private static final int READ_WRITE = 3;
     private static final int READ_WRITE_EXECUTE = 7;
 
-    private static final byte[] VDSO_IMAGE = Abi.INSTRUCTIONS.vdso().image();
-    private static final int JUMP_SIZE = Abi.INSTRUCTIONS.countingJumpCode(0).length;
+    private static final byte[] VDSO_IMAGE = Abi.INSTRUCTION_SET.vdso().buildImage();
+    private static final int JUMP_CODE_SIZE = Abi.INSTRUCTION_SET.countingJumpCode(0).length;
 
     /// Only their targets change later: new code could miss the processor's instruction cache.
     private static final byte[] JUMP_CODE = jumpCode();
@@ -71,17 +71,17 @@ public final class SharedPages implements AutoCloseable {
     }
 
     private static byte[] jumpCode() {
-        var page = Abi.struct(Abi.PAGE_SIZE);
+        var page = Abi.structBuffer(Abi.PAGE_SIZE);
         while (page.hasRemaining()) {
             page.put(
-                    Abi.INSTRUCTIONS.countingJumpCode(
+                    Abi.INSTRUCTION_SET.countingJumpCode(
                             CALL_BUDGET_OFFSET - JUMP_PAGE_OFFSET - page.position()));
         }
         return page.array();
     }
 
     /// Their address in the supervisor.
-    long address() {
+    long supervisorAddress() {
         return pages.address();
     }
 
@@ -90,10 +90,10 @@ public final class SharedPages implements AutoCloseable {
     }
 
     void mapInto(Tracee tracee) {
-        ErrnoException.check(
+        ErrnoException.throwIfErrno(
                 tracee.execute(
                         SystemCall.MMAP,
-                        Abi.FREE_ADDRESS,
+                        Abi.UNUSED_ADDRESS,
                         SIZE,
                         READ_WRITE_EXECUTE,
                         Flag.MAP_SHARED.bit() | Flag.MAP_FIXED.bit(),
@@ -104,7 +104,7 @@ public final class SharedPages implements AutoCloseable {
     /// Sets the clock that guests read, in nanoseconds.
     ///
     /// @param reads how often they may read it before they stop
-    /// @param calls how often they may call a [#countingTrampoline] function before they stop
+    /// @param calls how often they may call a [#countingTrampoline] before they stop
     public void setClock(long monotonic, long realtimeOffset, long reads, long calls) {
         clock.putLong(CALL_BUDGET_OFFSET, calls);
         clock.putLong(Vdso.MONOTONIC_SLOT, monotonic);
@@ -124,26 +124,26 @@ public final class SharedPages implements AutoCloseable {
                 countedFunctions.contains(function)
                         ? countedFunctions.indexOf(function)
                         : countedFunctions.size();
-        int offset = JUMP_PAGE_OFFSET + index * JUMP_SIZE;
+        int offset = JUMP_PAGE_OFFSET + index * JUMP_CODE_SIZE;
         if (offset == SIZE) {
             return function;
         }
         if (index == countedFunctions.size()) {
             countedFunctions.add(function);
-            clock.putLong(offset + JUMP_SIZE - Long.BYTES, function);
+            clock.putLong(offset + JUMP_CODE_SIZE - Long.BYTES, function);
         }
-        return Abi.FREE_ADDRESS + offset;
+        return Abi.UNUSED_ADDRESS + offset;
     }
 
     /// Stores code before any guest maps the pages, and returns its address in a guest.
     long code(byte[] code) {
         clock.put(JUMP_PAGE_OFFSET - Abi.PAGE_SIZE, code);
-        return Abi.FREE_ADDRESS + JUMP_PAGE_OFFSET - Abi.PAGE_SIZE;
+        return Abi.UNUSED_ADDRESS + JUMP_PAGE_OFFSET - Abi.PAGE_SIZE;
     }
 
     /// Stores a path, and returns its address in a guest.
     public long storePath(String path) {
-        pages.setString(SCRATCH_ADDRESS - Abi.FREE_ADDRESS, path);
+        pages.setString(SCRATCH_ADDRESS - Abi.UNUSED_ADDRESS, path);
         return SCRATCH_ADDRESS;
     }
 

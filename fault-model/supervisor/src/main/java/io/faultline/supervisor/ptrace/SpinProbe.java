@@ -23,27 +23,27 @@ public final class SpinProbe {
     public static final int MAX_CYCLE_LENGTH = 2000;
 
     /// How often a round must repeat.
-    private static final int REPETITIONS = 3;
+    private static final int REQUIRED_REPETITIONS = 3;
 
     private static final long SIGTRAP_BIT = 1L << Tracee.SIGTRAP - 1;
 
     private final Tracee tracee;
     private int cycleLength;
-    private Optional<PtraceStop> stop = Optional.empty();
+    private Optional<PtraceStop> terminatingStop = Optional.empty();
 
     public SpinProbe(Tracee tracee) {
         this.tracee = tracee;
     }
 
     /// The signal or exit that has ended the probe, if one has.
-    public Optional<PtraceStop> stop() {
-        return stop;
+    public Optional<PtraceStop> terminatingStop() {
+        return terminatingStop;
     }
 
     /// Whether the thread is in a loop that changes nothing.
     ///
     /// @param longest in instructions, at most [#MAX_CYCLE_LENGTH]
-    public boolean findCycle(int longest) {
+    public boolean detectBusyWait(int longest) {
         return withSingleStepping(() -> traceCycle(longest));
     }
 
@@ -54,7 +54,7 @@ public final class SpinProbe {
 
     /// The addresses of the loop that the thread is in, whatever it changes; empty unless the loop
     /// is short.
-    public Set<Long> findLoop() {
+    public Set<Long> findLoopAddresses() {
         var addresses = new HashSet<Long>();
         return withSingleStepping(() ->
                 visitsOnly(it -> {
@@ -73,7 +73,8 @@ public final class SpinProbe {
 
     private boolean visitsOnly(LongPredicate accepts) {
         for (int i = 0; i < MAX_CYCLE_LENGTH; i++) {
-            if (step().length == 0 || !accepts.test(tracee.readRegisters().instructionPointer())) {
+            if (stepAndReadState().length == 0
+                    || !accepts.test(tracee.readRegisters().instructionPointer())) {
                 return false;
             }
         }
@@ -81,41 +82,41 @@ public final class SpinProbe {
     }
 
     private boolean withSingleStepping(BooleanSupplier probe) {
-        if (stop.isPresent()) {
+        if (terminatingStop.isPresent()) {
             return false;
         }
         long mask = tracee.signalMask();
         if ((mask & SIGTRAP_BIT) == 0) {
-            return prepare() && probe.getAsBoolean();
+            return prepareSingleStepping() && probe.getAsBoolean();
         }
         tracee.setSignalMask(mask & ~SIGTRAP_BIT); // Else Linux would reset the guest's handler.
-        boolean found = prepare() && probe.getAsBoolean();
-        if (stop.filter(PtraceStop::isExit).isEmpty()) {
+        boolean found = prepareSingleStepping() && probe.getAsBoolean();
+        if (terminatingStop.filter(PtraceStop::isExit).isEmpty()) {
             tracee.setSignalMask(mask);
         }
         return found;
     }
 
-    private boolean prepare() {
-        return Abi.INSTRUCTIONS.prepareSteps(tracee.state(), this::singleStep);
+    private boolean prepareSingleStepping() {
+        return Abi.INSTRUCTION_SET.prepareSingleStepping(tracee.state(), this::singleStep);
     }
 
     private boolean traceCycle(int longest) {
         var round = new ArrayList<long[]>();
-        var state = step();
+        var state = stepAndReadState();
         while (state.length > 0
                 && round.size() < longest
                 && (round.isEmpty() || !Arrays.equals(state, round.getFirst()))) {
             round.add(state);
-            state = step();
+            state = stepAndReadState();
         }
         if (state.length == 0 || round.size() == longest) {
             return false;
         }
         cycleLength = round.size();
-        int smallest = round.indexOf(Collections.min(round, SpinProbe::compare));
-        for (int i = 1; i <= (REPETITIONS - 1) * round.size() + smallest; i++) {
-            if (!Arrays.equals(step(), round.get(i % round.size()))) {
+        int smallest = round.indexOf(Collections.min(round, SpinProbe::compareStates));
+        for (int i = 1; i <= (REQUIRED_REPETITIONS - 1) * round.size() + smallest; i++) {
+            if (!Arrays.equals(stepAndReadState(), round.get(i % round.size()))) {
                 return false;
             }
         }
@@ -124,26 +125,26 @@ public final class SpinProbe {
 
     /// The state after one step: all registers, and the memory that it has changed in place. There
     /// is none at a system call or another stop.
-    private long[] step() {
-        return Abi.INSTRUCTIONS.step(tracee.state(), this::singleStep);
+    private long[] stepAndReadState() {
+        return Abi.INSTRUCTION_SET.stepInstruction(tracee.state(), this::singleStep);
     }
 
     private boolean singleStep() {
-        var stepped = tracee.step();
+        var stepped = tracee.singleStep();
         if (stepped.signal() == Tracee.SIGTRAP && tracee.signalCode() == Tracee.TRAP_TRACE) {
             return true;
         }
-        stop = Optional.of(stepped).filter(it -> it.signal() != Tracee.SIGSTOP);
+        terminatingStop = Optional.of(stepped).filter(it -> it.signal() != Tracee.SIGSTOP);
         return false;
     }
 
     /// Orders states by their bytes in memory.
-    private static int compare(long[] one, long[] other) {
-        return Arrays.compare(bytes(one), bytes(other));
+    private static int compareStates(long[] one, long[] other) {
+        return Arrays.compare(toBytes(one), toBytes(other));
     }
 
-    private static byte[] bytes(long... words) {
-        var bytes = Abi.struct(words.length * Long.BYTES);
+    private static byte[] toBytes(long... words) {
+        var bytes = Abi.structBuffer(words.length * Long.BYTES);
         bytes.asLongBuffer().put(words);
         return bytes.array();
     }

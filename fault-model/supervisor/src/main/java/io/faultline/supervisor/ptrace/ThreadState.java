@@ -23,7 +23,7 @@ record ThreadState(RealSystem realSystem, Tracee tracee) implements StoppedThrea
 
     @Override
     public byte[] read(long address, int length) {
-        return tracee.memory().readMapped(address, length);
+        return tracee.memory().readZeroFillingUnmapped(address, length);
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class Tracee {
     /// The `si_code` of a single step.
     static final int TRAP_TRACE = 2;
 
-    private static final MethodHandle RAW_CALL =
+    private static final MethodHandle RAW_SYSCALL =
             RealSystem.downcallHandle("syscall", 3, Linker.Option.firstVariadicArg(1));
 
     private static final int PEEKTEXT = 1;
@@ -45,7 +45,7 @@ public final class Tracee {
 
     /// `PTRACE_O_` `TRACESYSGOOD`, `TRACEFORK`, `TRACEVFORK`, `TRACECLONE`, `TRACEEXEC`,
     /// `TRACEEXIT`, `TRACESECCOMP` and `EXITKILL`.
-    private static final int OPTIONS = 0x10_00DF;
+    private static final int PTRACE_OPTIONS = 0x10_00DF;
 
     private static final int WAIT_ALL = 0x4000_0000;
     private static final int SIGKILL = 9;
@@ -60,16 +60,16 @@ public final class Tracee {
     private Registers registers;
 
     /// The address of a system call instruction, for calls that the supervisor injects.
-    private long callAddress;
+    private long syscallInstructionAddress;
 
     /// Whether it is stopped at the entry of a call, which can still be replaced.
-    private boolean isAtEntry;
+    private boolean isAtSyscallEntry;
 
     private boolean isFiltered;
     private Tracee clone;
 
     /// The processor to which [ProcessorAffinity] has pinned it; -1 for none.
-    int processor = -1;
+    int pinnedProcessor = -1;
 
     Tracee(RealSystem realSystem, int tid, boolean isFiltered) {
         this.realSystem = realSystem;
@@ -94,14 +94,14 @@ public final class Tracee {
 
     /// Attaches to a running process, and stops it at the entry of its next system call.
     void seize() {
-        realSystem.checkedCall(SystemCall.PTRACE, SEIZE, tid, 0, OPTIONS);
+        realSystem.checkedCall(SystemCall.PTRACE, SEIZE, tid, 0, PTRACE_OPTIONS);
         ptrace(INTERRUPT, 0, 0);
-        await();
+        awaitStop();
         do {
-            advance(SYSCALL, PtraceStop::isCallBoundary);
+            resumeUntil(SYSCALL, PtraceStop::isSystemCallStop);
             loadRegisters();
         } while (!registers.isAtCallEntry());
-        isAtEntry = true;
+        isAtSyscallEntry = true;
     }
 
     void markFilterInstalled() {
@@ -112,9 +112,9 @@ public final class Tracee {
     ///
     /// @param signal to deliver; 0 for none
     public PtraceStop resume(int signal) {
-        var stop = request(CONT, signal);
-        isAtEntry = stop.isIntercepted();
-        if (isAtEntry) {
+        var stop = resumeAndAwaitStop(CONT, signal);
+        isAtSyscallEntry = stop.isSeccompStop();
+        if (isAtSyscallEntry) {
             loadRegisters();
         }
         return stop;
@@ -125,15 +125,15 @@ public final class Tracee {
         try {
             long _ =
                     (long)
-                            RAW_CALL.invokeExact(
+                            RAW_SYSCALL.invokeExact(
                                     (long) SystemCall.TKILL.number(), (long) tid, (long) SIGSTOP);
         } catch (Throwable e) {
             throw new AssertionError(e);
         }
     }
 
-    PtraceStop step() {
-        return request(SINGLESTEP, 0);
+    PtraceStop singleStep() {
+        return resumeAndAwaitStop(SINGLESTEP, 0);
     }
 
     StoppedThread state() {
@@ -141,9 +141,9 @@ public final class Tracee {
     }
 
     /// Makes the thread continue at an address.
-    void jump(long address) {
+    void jumpTo(long address) {
         writeRegisters(registers.copy().jumpToCall(address, 0));
-        isAtEntry = false;
+        isAtSyscallEntry = false;
     }
 
     /// Makes the real kernel execute a call for this thread. The thread then needs [#finishCall] or
@@ -153,20 +153,20 @@ public final class Tracee {
     public long execute(SystemCall call, long... arguments) {
         advanceToCallEntry();
         writeRegisters(registers.copy().replaceCall(call, arguments));
-        isAtEntry = false;
-        var stop = request(SYSCALL, 0);
-        if (stop.hasCloned()) {
+        isAtSyscallEntry = false;
+        var stop = resumeAndAwaitStop(SYSCALL, 0);
+        if (stop.isForkOrCloneEvent()) {
             adoptClone((int) eventMessage());
         }
-        if (!stop.isCallBoundary()) {
+        if (!stop.isSystemCallStop()) {
             requireAlive(stop);
-            advance(SYSCALL, PtraceStop::isCallBoundary);
+            resumeUntil(SYSCALL, PtraceStop::isSystemCallStop);
         }
         var after = readRegisters();
-        if (stop.hasExecuted()) {
+        if (stop.isExecEvent()) {
             registers = after;
         }
-        return after.result();
+        return after.callResult();
     }
 
     /// Makes the real kernel execute a call while the thread is stopped at a signal, and leaves the
@@ -180,7 +180,7 @@ public final class Tracee {
 
     /// From now on, the calls that can change a shared mapping stop in all threads of the process.
     public void interceptMappingChanges() {
-        long result = SeccompFilter.forMappings().install(this);
+        long result = SeccompFilter.interceptingMappingChanges().install(this);
         if (result != 0) {
             throw new IllegalStateException(
                     "cannot add a seccomp filter: " + Errno.message((int) -result));
@@ -190,7 +190,7 @@ public final class Tracee {
     /// Sets a soft limit of the real process.
     ///
     /// @return 0, or a negated error number if the real hard limit is lower
-    public long setLimit(Resource resource, long soft) {
+    public long setSoftLimit(Resource resource, long soft) {
         realSystem.call(SystemCall.PRLIMIT64, tid, resource.number(), 0, realSystem.words());
         return realSystem.call(
                 SystemCall.PRLIMIT64,
@@ -201,7 +201,7 @@ public final class Tracee {
     }
 
     /// The address of its `struct robust_list_head`; 0 if it has none.
-    public long robustList() {
+    public long robustListAddress() {
         long result =
                 realSystem.call(
                         SystemCall.GET_ROBUST_LIST,
@@ -213,20 +213,23 @@ public final class Tracee {
 
     /// Brings the thread to the entry of a harmless call, without running any of its own code.
     private void advanceToCallEntry() {
-        if (!isAtEntry) {
+        if (!isAtSyscallEntry) {
             long mask = signalMask();
             setSignalMask(-1);
-            writeRegisters(registers.copy().jumpToCall(callAddress, SystemCall.GETPID.number()));
-            advance(
+            writeRegisters(
+                    registers
+                            .copy()
+                            .jumpToCall(syscallInstructionAddress, SystemCall.GETPID.number()));
+            resumeUntil(
                     isFiltered ? CONT : SYSCALL,
-                    isFiltered ? PtraceStop::isIntercepted : PtraceStop::isCallBoundary);
+                    isFiltered ? PtraceStop::isSeccompStop : PtraceStop::isSystemCallStop);
             setSignalMask(mask);
         }
     }
 
     private void adoptClone(int child) {
         clone = new Tracee(realSystem, child, true);
-        clone.await();
+        clone.awaitStop();
         clone.loadRegisters();
         clone.writeRegisters(clone.registers.withArgumentsOf(registers));
     }
@@ -238,20 +241,22 @@ public final class Tracee {
 
     /// After `execve`, names a system call instruction in the new program.
     void setCallAddress(long address) {
-        callAddress = address;
+        syscallInstructionAddress = address;
     }
 
     /// Makes the intercepted call return a result.
     public void finishCall(long result) {
         writeRegisters(registers.copy().withResult(result));
-        isAtEntry = false;
+        isAtSyscallEntry = false;
     }
 
     /// Makes the thread repeat the intercepted call.
     public void restartCall() {
         writeRegisters(
-                registers.copy().jumpToCall(registers.callAddress(), registers.callNumber()));
-        isAtEntry = false;
+                registers
+                        .copy()
+                        .jumpToCall(registers.callInstructionAddress(), registers.callNumber()));
+        isAtSyscallEntry = false;
     }
 
     /// Lets a pending signal interrupt the intercepted call. Linux then restarts the call or fails
@@ -259,16 +264,16 @@ public final class Tracee {
     ///
     /// The thread is left inside the kernel's signal handling, which restarts the call if the
     /// signal is gone by then.
-    public void interrupt() {
+    public void interruptSyscall() {
         // Where the result overwrites the first argument, a restart takes that from this call.
         execute(SystemCall.GETPID, registers.argument(0));
         writeRegisters(registers.copy().withRestartableResult(-ERESTARTSYS));
         ptrace(INTERRUPT, 0, 0);
-        advance(CONT, PtraceStop::isInterruption);
+        resumeUntil(CONT, PtraceStop::isInterruptStop);
     }
 
     /// Ends this thread alone. It must not be the first thread of its process.
-    public void exit() {
+    public void exitThread() {
         advanceToCallEntry();
         writeRegisters(registers.copy().replaceCall(SystemCall.EXIT, 0));
         ptrace(CONT, 0, 0);
@@ -277,39 +282,39 @@ public final class Tracee {
 
     /// Kills the whole process. Each of its threads must then be [reaped][#reap], the first one
     /// last.
-    public void kill() {
+    public void killProcess() {
         realSystem.call(SystemCall.KILL, tid, SIGKILL);
     }
 
     /// Resumes a dying thread, if it is stopped.
-    public void release() {
+    public void resumeDyingThread() {
         realSystem.call(SystemCall.PTRACE, CONT, tid, 0, 0);
     }
 
     /// Waits until a dying thread is gone.
     public void reap() {
-        while (!await().isGone()) {
-            release();
+        while (!awaitStop().isThreadGone()) {
+            resumeDyingThread();
         }
     }
 
     /// The wait status of a process whose thread has stopped at its exit.
     public int exitStatus(PtraceStop stop) {
-        return stop.isGone() ? stop.status() : (int) eventMessage();
+        return stop.isThreadGone() ? stop.waitStatus() : (int) eventMessage();
     }
 
     /// If the thread's `SIGSEGV` is the trap of an instruction, completes that instruction.
     ///
     /// @param counter the value of the processor's counter
-    public InstructionSet.Trap emulateTrapped(long counter) {
-        return Abi.INSTRUCTIONS.emulate(state, counter);
+    public InstructionSet.Trap emulateTrappedInstruction(long counter) {
+        return Abi.INSTRUCTION_SET.emulateTrappedInstruction(state, counter);
     }
 
     /// Overwrites code, which the thread itself cannot write.
-    public void patch(long address, byte[] code) {
+    public void patchCode(long address, byte[] code) {
         for (int done = 0; done < code.length; done += Long.BYTES) {
             ptrace(PEEKTEXT, address + done, realSystem.words());
-            var word = Abi.struct(Long.BYTES).putLong(0, realSystem.readWords(1)[0]);
+            var word = Abi.structBuffer(Long.BYTES).putLong(0, realSystem.readWords(1)[0]);
             word.put(code, done, Math.min(Long.BYTES, code.length - done));
             ptrace(POKETEXT, address + done, word.getLong(0));
         }
@@ -343,8 +348,10 @@ public final class Tracee {
         return realSystem.readWords(1)[0];
     }
 
-    private void advance(int how, Predicate<PtraceStop> target) {
-        for (var stop = request(how, 0); !target.test(stop); stop = request(how, 0)) {
+    private void resumeUntil(int how, Predicate<PtraceStop> target) {
+        for (var stop = resumeAndAwaitStop(how, 0);
+                !target.test(stop);
+                stop = resumeAndAwaitStop(how, 0)) {
             requireAlive(stop);
         }
     }
@@ -363,12 +370,12 @@ public final class Tracee {
                         + " was killed from outside the simulation, possibly for lack of memory");
     }
 
-    private PtraceStop request(int how, int signal) {
+    private PtraceStop resumeAndAwaitStop(int how, int signal) {
         ptrace(how, 0, signal);
-        return await();
+        return awaitStop();
     }
 
-    private PtraceStop await() {
+    private PtraceStop awaitStop() {
         long result =
                 realSystem.fastCall(SystemCall.WAIT4, tid, realSystem.words(), WAIT_ALL, 0, 0);
         return new PtraceStop(result < 0 ? SIGKILL : (int) realSystem.readWords(1)[0]);
@@ -376,7 +383,7 @@ public final class Tracee {
 
     private void loadRegisters() {
         registers = readRegisters();
-        callAddress = registers.callAddress();
+        syscallInstructionAddress = registers.callInstructionAddress();
     }
 
     Registers readRegisters() {

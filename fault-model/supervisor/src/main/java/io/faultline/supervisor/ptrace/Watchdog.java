@@ -16,7 +16,7 @@ public final class Watchdog {
     private Watchdog() {}
 
     /// @return ends the checks
-    public static synchronized Runnable watch(Runnable check) {
+    public static synchronized Runnable addCheck(Runnable check) {
         CHECKS.add(check);
         if (!isRunning) {
             isRunning = true;
@@ -29,13 +29,13 @@ public final class Watchdog {
     }
 
     private static void run() {
-        while (isNeeded()) {
+        while (continueIfChecksRemain()) {
             LockSupport.parkNanos(PERIOD_NANOS);
             CHECKS.forEach(Runnable::run);
         }
     }
 
-    private static synchronized boolean isNeeded() {
+    private static synchronized boolean continueIfChecksRemain() {
         isRunning = !CHECKS.isEmpty();
         return isRunning;
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /// The references to a file description are counted, and a mistake in that ends the run.
 class DescriptorTableTest {
     private final DescriptorTable table = new DescriptorTable(() -> 2, _ -> {});
-    private final OpenFileDescription description = Device.zero(0);
+    private final OpenFileDescription description = Device.devZero(0);
 
     @Test
     void aDescriptionStaysOpenUntilItsLastDescriptorIsClosed() {
@@ -22,7 +22,7 @@ class DescriptorTableTest {
     }
 
     @Test
-    void aSecondReleaseOrALaterUseViolatesAnInvariant() {
+    void aDoubleReleaseOrUseAfterReleaseViolatesAnInvariant() {
         table.close(table.add(description, 0));
 
         assertThatThrownBy(description::release).hasMessageContaining("released once");

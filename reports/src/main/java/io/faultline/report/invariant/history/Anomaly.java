@@ -21,15 +21,15 @@ public record Anomaly(
     static Anomaly of(Call call, List<Call> others, String sentence) {
         var calls = Stream.concat(Stream.of(call), others.stream()).toList();
         return new Anomaly(
-                call.end(),
+                call.responseIndex(),
                 sentence,
-                calls.stream().map(Call::begin).distinct().toList(),
+                calls.stream().map(Call::invocationIndex).distinct().toList(),
                 calls.stream().flatMap(it -> it.value().stream()).distinct().toList(),
                 hosts(calls));
     }
 
     private static Set<String> hosts(List<Call> calls) {
-        var servers = calls.stream().flatMap(Call::servers).collect(Collectors.toSet());
+        var servers = calls.stream().flatMap(Call::namesInAddress).collect(Collectors.toSet());
         return servers.isEmpty()
                 ? calls.stream().map(Call::client).collect(Collectors.toSet())
                 : servers;
@@ -39,7 +39,7 @@ public record Anomaly(
     static Anomaly noValidOrder(Call call, List<Call> others) {
         var names =
                 others.stream()
-                        .sorted(Comparator.comparingInt(Call::begin))
+                        .sorted(Comparator.comparingInt(Call::invocationIndex))
                         .map(Call::describe)
                         .toList();
         if (names.isEmpty()) {

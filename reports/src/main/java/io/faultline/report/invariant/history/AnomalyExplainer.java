@@ -22,7 +22,8 @@ final class AnomalyExplainer {
         earlierCalls =
                 calls.reversed().stream()
                         .filter(call ->
-                                call.begin() < failingCall.end() && !call.equals(failingCall))
+                                call.invocationIndex() < failingCall.responseIndex()
+                                        && !call.equals(failingCall))
                         .toList();
     }
 
@@ -34,8 +35,8 @@ final class AnomalyExplainer {
 
     /// For a list that only grows, an acknowledged item that a read lacks says it all.
     private Anomaly explainValue() {
-        var seen = Set.copyOf(failingCall.items());
-        return lastReturned(call -> call.is(Operation.APPEND) && !seen.contains(call.item()))
+        var seen = Set.copyOf(failingCall.snapshotItems());
+        return lastReturnedCall(call -> call.is(Operation.APPEND) && !seen.contains(call.item()))
                 .filter(_ ->
                         failingCall.is(Operation.READ)
                                 && earlierCalls.stream().noneMatch(it -> it.is(Operation.WRITE)))
@@ -44,27 +45,29 @@ final class AnomalyExplainer {
     }
 
     private Anomaly explainSnapshot() {
-        var added = items(call -> call.is(Operation.ADD));
+        var added = itemsOfEarlierCalls(call -> call.is(Operation.ADD));
         var unwritten =
-                failingCall.items().stream().filter(item -> !added.contains(item)).findFirst();
+                failingCall.snapshotItems().stream()
+                        .filter(item -> !added.contains(item))
+                        .findFirst();
         if (unwritten.isPresent()) {
             return new Anomaly(
-                    failingCall.end(),
+                    failingCall.responseIndex(),
                     "%s saw '%s', which no call had added"
                             .formatted(failingCall.describe(), unwritten.get()),
-                    List.of(failingCall.begin()),
+                    List.of(failingCall.invocationIndex()),
                     List.of(unwritten.get()),
-                    failingCall.servers().collect(Collectors.toSet()));
+                    failingCall.namesInAddress().collect(Collectors.toSet()));
         }
-        var listed = Set.copyOf(failingCall.items());
-        var removed = items(call -> call.mutates() && !call.is(Operation.ADD));
+        var listed = Set.copyOf(failingCall.snapshotItems());
+        var removed = itemsOfEarlierCalls(call -> call.mayMutate() && !call.is(Operation.ADD));
         Predicate<String> isMissing = item -> !listed.contains(item) && !removed.contains(item);
-        return lastReturned(call -> call.is(Operation.ADD) && isMissing.test(call.item()))
+        return lastReturnedCall(call -> call.is(Operation.ADD) && isMissing.test(call.item()))
                 .map(add -> anomalyCiting(add::equals))
                 .or(() ->
-                        lastReturned(call -> call.is(Operation.LIST))
+                        lastReturnedCall(call -> call.is(Operation.LIST))
                                 .flatMap(list ->
-                                        list.items().stream()
+                                        list.snapshotItems().stream()
                                                 .filter(isMissing)
                                                 .findFirst()
                                                 .map(item ->
@@ -75,13 +78,13 @@ final class AnomalyExplainer {
                 .orElseGet(() -> anomalyCiting(_ -> true));
     }
 
-    private Set<String> items(Predicate<Call> filter) {
+    private Set<String> itemsOfEarlierCalls(Predicate<Call> filter) {
         return earlierCalls.stream().filter(filter).map(Call::item).collect(Collectors.toSet());
     }
 
-    private Optional<Call> lastReturned(Predicate<Call> filter) {
+    private Optional<Call> lastReturnedCall(Predicate<Call> filter) {
         return earlierCalls.stream()
-                .filter(call -> call.end() < failingCall.begin())
+                .filter(call -> call.responseIndex() < failingCall.invocationIndex())
                 .filter(filter)
                 .findFirst();
     }
@@ -91,20 +94,20 @@ final class AnomalyExplainer {
                 failingCall,
                 earlierCalls.stream()
                         .filter(filter)
-                        .filter(this::isRelated)
+                        .filter(this::isRelatedToFailingCall)
                         .limit(MAX_CITED_CALLS)
                         .toList());
     }
 
-    private boolean isRelated(Call call) {
+    private boolean isRelatedToFailingCall(Call call) {
         if (failingCall.operation().isOfLocks()) {
-            return call.end() < failingCall.end();
+            return call.responseIndex() < failingCall.responseIndex();
         }
         if (failingCall.operation().isOfSets()
                 && !failingCall.isSnapshot()
                 && !call.item().equals(failingCall.item())) {
             return false;
         }
-        return call.mutates() || call.end() < failingCall.begin();
+        return call.mayMutate() || call.responseIndex() < failingCall.invocationIndex();
     }
 }

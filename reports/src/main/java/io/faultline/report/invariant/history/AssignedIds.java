@@ -21,28 +21,28 @@ final class AssignedIds {
     private static final int MAX_CITED = 3;
 
     private final ClientHistory history;
-    private final ObjectHistory set;
-    private final Set<String> acknowledged;
+    private final ObjectHistory setHistory;
+    private final Set<String> acknowledgedIds;
 
     /// The writes with more than one attempt that may have taken effect.
     private final List<Call> resentWrites;
 
-    private AssignedIds(ClientHistory history, ObjectHistory set) {
+    private AssignedIds(ClientHistory history, ObjectHistory setHistory) {
         this.history = history;
-        this.set = set;
-        acknowledged =
-                set.answeredCalls(Operation.ADD).stream()
+        this.setHistory = setHistory;
+        acknowledgedIds =
+                setHistory.answeredCalls(Operation.ADD).stream()
                         .map(Call::item)
                         .collect(Collectors.toSet());
         resentWrites =
-                set.callsOf(Operation.ADD).stream()
-                        .filter(it -> history.receivers(it).size() > 1)
+                setHistory.callsOf(Operation.ADD).stream()
+                        .filter(it -> history.receivingHosts(it).size() > 1)
                         .toList();
     }
 
     private static List<AssignedIds> forEachSet(ClientHistory log) {
-        return log.collections().stream()
-                .filter(it -> log.assignsIds(it.object()))
+        return log.collectionHistories().stream()
+                .filter(it -> log.serviceAssignsIds(it.object()))
                 .map(it -> new AssignedIds(log, it))
                 .toList();
     }
@@ -53,8 +53,8 @@ final class AssignedIds {
         for (var ids : forEachSet(log)) {
             var owners = new HashMap<String, Call>(); // looked up, never iterated
             for (var write :
-                    ids.set.answeredCalls(Operation.ADD).stream()
-                            .sorted(Comparator.comparingInt(Call::end))
+                    ids.setHistory.answeredCalls(Operation.ADD).stream()
+                            .sorted(Comparator.comparingInt(Call::responseIndex))
                             .toList()) {
                 var earlier = owners.put(write.item(), write);
                 if (earlier != null) {
@@ -65,8 +65,8 @@ final class AssignedIds {
                                     "the id '%s' was assigned to two writes, acknowledged at %s and %s"
                                             .formatted(
                                                     write.item(),
-                                                    log.time(earlier.end()),
-                                                    log.time(write.end()))));
+                                                    log.timeOfEntry(earlier.responseIndex()),
+                                                    log.timeOfEntry(write.responseIndex()))));
                 }
             }
         }
@@ -77,7 +77,7 @@ final class AssignedIds {
     static List<Anomaly> surplusItems(ClientHistory log) {
         return forEachSet(log).stream()
                 .flatMap(ids ->
-                        ids.set.answeredCalls(Operation.LIST).stream()
+                        ids.setHistory.answeredCalls(Operation.LIST).stream()
                                 .flatMap(read -> ids.surplusItems(read).stream())
                                 .limit(1))
                 .toList();
@@ -87,7 +87,7 @@ final class AssignedIds {
     static Optional<String> inconclusiveReason(ClientHistory log) {
         return forEachSet(log).stream()
                 .flatMap(ids ->
-                        ids.set.answeredCalls(Operation.LIST).stream()
+                        ids.setHistory.answeredCalls(Operation.LIST).stream()
                                 .flatMap(read -> ids.inconclusiveReason(read).stream()))
                 .findFirst();
     }
@@ -101,28 +101,31 @@ final class AssignedIds {
                         || resentWrites.isEmpty()
                                 && unnamed.size()
                                         <= countOpenWrites(
-                                                set.firstAcknowledged(Operation.ADD), read);
+                                                setHistory.firstResponseIndex(Operation.ADD), read);
         return isExplained
                 ? Optional.empty()
                 : Optional.of(
                         "%s may be duplicates%s, or belong to writes without a response; store and list the client's $id to tell"
                                 .formatted(
-                                        describe(unnamed),
+                                        describeUnnamedIds(unnamed),
                                         resentWrites.isEmpty() ? "" : " from retries"));
     }
 
     /// The writes without a response that began after a trace index, and before the end of a read.
     private long countOpenWrites(int after, Call read) {
-        return set.callsOf(Operation.ADD).stream()
-                .filter(it -> it.isOpen() && it.begin() > after && it.begin() < read.end())
+        return setHistory.callsOf(Operation.ADD).stream()
+                .filter(it ->
+                        it.hasNoResponse()
+                                && it.invocationIndex() > after
+                                && it.invocationIndex() < read.responseIndex())
                 .count();
     }
 
     private List<String> unacknowledgedIds(Call read) {
-        return read.items().stream().filter(it -> !acknowledged.contains(it)).toList();
+        return read.snapshotItems().stream().filter(it -> !acknowledgedIds.contains(it)).toList();
     }
 
-    private static String describe(List<String> unnamed) {
+    private static String describeUnnamedIds(List<String> unnamed) {
         return "%s that no response named (%s%s)"
                 .formatted(
                         Quantity.count(unnamed.size(), "stored id"),
@@ -146,8 +149,12 @@ final class AssignedIds {
         if (unnamed.size() <= open) {
             return Optional.empty();
         }
-        var retried = resentWrites.stream().filter(it -> it.begin() < read.end()).toList();
-        long repetitions = retried.stream().mapToLong(it -> history.receivers(it).size() - 1).sum();
+        var retried =
+                resentWrites.stream()
+                        .filter(it -> it.invocationIndex() < read.responseIndex())
+                        .toList();
+        long repetitions =
+                retried.stream().mapToLong(it -> history.receivingHosts(it).size() - 1).sum();
         return Optional.of(
                 anomaly(
                         read,
@@ -155,8 +162,8 @@ final class AssignedIds {
                         unnamed.stream().limit(MAX_CITED).toList(),
                         "%s has duplicates: %s, but %s without a response%s"
                                 .formatted(
-                                        set.object(),
-                                        describe(unnamed),
+                                        setHistory.object(),
+                                        describeUnnamedIds(unnamed),
                                         open == 0
                                                 ? "no write"
                                                 : "only " + Quantity.count(open, "write"),
@@ -175,12 +182,12 @@ final class AssignedIds {
 
     private Anomaly anomaly(Call read, List<Call> writes, List<String> ids, String sentence) {
         return new Anomaly(
-                read.end(),
+                read.responseIndex(),
                 sentence,
-                Stream.concat(Stream.of(read), writes.stream()).map(Call::begin).toList(),
+                Stream.concat(Stream.of(read), writes.stream()).map(Call::invocationIndex).toList(),
                 ids,
                 writes.stream()
-                        .flatMap(it -> history.receivers(it).stream())
+                        .flatMap(it -> history.receivingHosts(it).stream())
                         .collect(Collectors.toSet()));
     }
 }

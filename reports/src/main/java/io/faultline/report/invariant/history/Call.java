@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /// @param client the program or actor that made the call
 /// @param id the number that the client gave it
 /// @param values its arguments; for a lock, the holder
-/// @param begin the index of the invocation in the trace
-/// @param end the index of the response; [#NEVER] for an open call, which may take effect at any
-///   later time, or not at all
+/// @param invocationIndex the index of the invocation in the trace
+/// @param responseIndex the index of the response; [#NEVER] for an open call, which may take effect
+///   at any later time, or not at all
 /// @param result empty if the call returned nothing or is open
 record Call(
         String client,
@@ -24,8 +24,8 @@ record Call(
         Operation operation,
         String object,
         List<String> values,
-        int begin,
-        int end,
+        int invocationIndex,
+        int responseIndex,
         String result) {
 
     static final int NEVER = Integer.MAX_VALUE;
@@ -36,16 +36,25 @@ record Call(
     private static final Pattern ADDRESS_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}_-]+");
 
     Call withResponse(int entry, String response) {
-        return new Call(client, id, operation, object, values, begin, entry, response);
+        return new Call(client, id, operation, object, values, invocationIndex, entry, response);
     }
 
     Call withArguments(List<String> arguments) {
-        return new Call(client, id, operation, object, arguments, begin, end, result);
+        return new Call(
+                client, id, operation, object, arguments, invocationIndex, responseIndex, result);
     }
 
     /// The same call as an operation on another object.
     Call asOperation(Operation kind, String other, String argument, String response) {
-        return new Call(client, id, kind, other, List.of(argument), begin, end, response);
+        return new Call(
+                client,
+                id,
+                kind,
+                other,
+                List.of(argument),
+                invocationIndex,
+                responseIndex,
+                response);
     }
 
     /// The client, and the part of the call's number before a dot: `2.17` belongs to session 2.
@@ -57,8 +66,8 @@ record Call(
         return withResponse(NEVER, "");
     }
 
-    boolean isOpen() {
-        return end == NEVER;
+    boolean hasNoResponse() {
+        return responseIndex == NEVER;
     }
 
     boolean is(Operation kind) {
@@ -67,7 +76,7 @@ record Call(
 
     /// Whether it reports the whole contents of a collection: a list, or a take that found nothing.
     boolean isSnapshot() {
-        return !isOpen() && (is(Operation.LIST) || is(Operation.TAKE) && result.isEmpty());
+        return !hasNoResponse() && (is(Operation.LIST) || is(Operation.TAKE) && result.isEmpty());
     }
 
     /// The item that it adds, removes, takes or looks up; empty for a snapshot or an open take.
@@ -91,19 +100,19 @@ record Call(
 
     /// The names in the address that it asked, such as `db1` in `jdbc:h2:tcp://db1/shop`. The
     /// client chooses the form of the address, so they need not all be hosts.
-    Stream<String> servers() {
+    Stream<String> namesInAddress() {
         return is(Operation.LIST) || is(Operation.SCAN) || is(Operation.BALANCES)
                 ? ADDRESS_SEPARATOR.splitAsStream(values.getFirst())
                 : Stream.empty();
     }
 
     /// The items of a snapshot, with duplicates.
-    List<String> items() {
+    List<String> snapshotItems() {
         return result.isEmpty() ? List.of() : List.of(result.split(" "));
     }
 
     /// Whether it may change its object.
-    boolean mutates() {
+    boolean mayMutate() {
         return switch (operation) {
             case READ, CONTAINS, LIST, SCAN, BALANCES -> false;
             case WRITE, ACQUIRE, RELEASE, APPEND, TRANSFER, TRANSACTION -> true;
@@ -113,8 +122,8 @@ record Call(
     }
 
     /// Whether its response tells something about the state of its object.
-    boolean observes() {
-        return !isOpen()
+    boolean observesState() {
+        return !hasNoResponse()
                 && switch (operation) {
                     case READ, LIST, TAKE, ACQUIRE, SCAN, BALANCES -> true;
                     case WRITE, RELEASE, APPEND, TRANSFER -> false;
@@ -128,11 +137,12 @@ record Call(
         if (!operation.isOfLocks()) {
             values.forEach(value -> text.append(' ').append(abbreviate(value, MAX_QUOTE_LENGTH)));
         }
-        if (observes() && !operation.isOfLocks()) {
+        if (observesState() && !operation.isOfLocks()) {
             text.append(" → ")
                     .append(result.isEmpty() ? "nothing" : abbreviate(result, MAX_QUOTE_LENGTH));
         }
-        return "'%s' (%s, call %s%s)".formatted(text, client, id, isOpen() ? ", no response" : "");
+        return "'%s' (%s, call %s%s)"
+                .formatted(text, client, id, hasNoResponse() ? ", no response" : "");
     }
 
     static String abbreviate(String text, int length) {

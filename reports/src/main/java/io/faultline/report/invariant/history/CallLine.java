@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 /// A parsed line of a client program's output that reports an invocation or a response, such as
 /// `call 7: write x 3` or `call 7 returned`. Client histories are built from these lines.
 ///
-/// @param style the word before `call` without its digits, which tells a client's call lines from
-///   the log lines of its libraries; empty at the start of a line
-record CallLine(String style, String id, Content content) {
+/// @param prefixWord the word before `call` without its digits, which tells a client's call lines
+///   from the log lines of its libraries; empty at the start of a line
+record CallLine(String prefixWord, String id, Content content) {
 
     /// The part of a line after the call's number.
     sealed interface Content {}
@@ -38,23 +38,25 @@ record CallLine(String style, String id, Content content) {
     /// @param isInvocation whether it has the form of an invocation
     record Unknown(String text, boolean isInvocation) implements Content {}
 
-    private static final Map<String, Operation> VERBS =
+    private static final Map<String, Operation> OPERATIONS_BY_VERB =
             Arrays.stream(Operation.values()).collect(Collectors.toMap(Kind::name, it -> it));
 
     /// An identifier has a digit or is followed by a colon.
     private static final Pattern CALL =
-            pattern(
+            compileIgnoringCase(
                     "\\bcall(?:\\s*+#?((?=[\\w.-]*\\d)[\\w.-]++)|\\s++([\\w.-]++)(?=:)|(?=:))\\s*+(:?)\\s*+");
 
-    private static final Pattern RESPONSE = pattern("return(?:ed|s)?(?::\\s|:?$|\\s)(.*)");
-    private static final Pattern ASSIGNMENT = pattern("was assigned (\\S+)");
-    private static final Pattern REFUSAL = pattern("(?:was )?refused(?:[.:,]?|[:,]?\\s.*)");
+    private static final Pattern RESPONSE =
+            compileIgnoringCase("return(?:ed|s)?(?::\\s|:?$|\\s)(.*)");
+    private static final Pattern ASSIGNMENT = compileIgnoringCase("was assigned (\\S+)");
+    private static final Pattern REFUSAL =
+            compileIgnoringCase("(?:was )?refused(?:[.:,]?|[:,]?\\s.*)");
     private static final Pattern NO_ANSWER =
-            pattern("(?:has no answer|no answer|timed out|timeout|failed|threw)\\b.*");
+            compileIgnoringCase("(?:has no answer|no answer|timed out|timeout|failed|threw)\\b.*");
     private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final Pattern DIGITS = Pattern.compile("\\d+");
 
-    private static Pattern pattern(String regex) {
+    private static Pattern compileIgnoringCase(String regex) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     }
 
@@ -69,8 +71,10 @@ record CallLine(String style, String id, Content content) {
             var id = call.group(1) == null ? call.group(2) : call.group(1);
             var text = line.substring(call.end()).strip();
             boolean hasColon = !call.group(3).isEmpty();
-            var content = id == null ? new Unknown(text, isVerb(text)) : content(text, hasColon);
-            var parsed = new CallLine(style(line, call.start()), id == null ? "" : id, content);
+            var content =
+                    id == null ? new Unknown(text, isOperationVerb(text)) : content(text, hasColon);
+            var parsed =
+                    new CallLine(prefixWord(line, call.start()), id == null ? "" : id, content);
             if (!(content instanceof Unknown)) {
                 return Optional.of(parsed);
             }
@@ -79,13 +83,13 @@ record CallLine(String style, String id, Content content) {
         return Optional.ofNullable(malformed);
     }
 
-    private static String style(String line, int start) {
+    private static String prefixWord(String line, int start) {
         var before = line.substring(0, start).stripTrailing();
         return DIGITS.matcher(before.substring(before.lastIndexOf(' ') + 1)).replaceAll("0");
     }
 
-    private static boolean isVerb(String text) {
-        return VERBS.containsKey(SPACE.split(text, 2)[0].toLowerCase(Locale.ROOT));
+    private static boolean isOperationVerb(String text) {
+        return OPERATIONS_BY_VERB.containsKey(SPACE.split(text, 2)[0].toLowerCase(Locale.ROOT));
     }
 
     private static Content content(String text, boolean hasColon) {
@@ -104,17 +108,18 @@ record CallLine(String style, String id, Content content) {
             return new NoAnswer();
         }
         var words = SPACE.split(text, 3);
-        var operation = VERBS.get(words[0].toLowerCase(Locale.ROOT));
+        var operation = OPERATIONS_BY_VERB.get(words[0].toLowerCase(Locale.ROOT));
         if (operation == null || words.length < 2 || !hasColon) {
             return new Unknown(text, hasColon || operation != null);
         }
-        return values(operation, words[1], words.length > 2 ? words[2] : "")
+        return parseArguments(operation, words[1], words.length > 2 ? words[2] : "")
                 .<Content>map(values -> new Invocation(operation, words[1], values))
                 .orElseGet(() -> new Unknown(text, true));
     }
 
     /// The arguments of an operation. A single argument may contain spaces.
-    private static Optional<List<String>> values(Operation operation, String object, String text) {
+    private static Optional<List<String>> parseArguments(
+            Operation operation, String object, String text) {
         var values =
                 switch (operation) {
                     case READ, TAKE, ACQUIRE, RELEASE -> text.isEmpty() ? List.<String>of() : null;

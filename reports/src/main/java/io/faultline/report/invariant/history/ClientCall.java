@@ -24,12 +24,12 @@ public final class ClientCall {
 
     private final Call call;
     private final Status status;
-    private final Optional<Integer> end;
+    private final Optional<Integer> endIndex;
 
-    ClientCall(Call call, Status status, Optional<Integer> end) {
+    ClientCall(Call call, Status status, Optional<Integer> endIndex) {
         this.call = call;
         this.status = status;
-        this.end = end;
+        this.endIndex = endIndex;
     }
 
     public String client() {
@@ -49,7 +49,7 @@ public final class ClientCall {
     }
 
     /// The kind of operation, such as `add`.
-    public String operation() {
+    public String operationName() {
         return Kind.name(call.operation());
     }
 
@@ -64,29 +64,29 @@ public final class ClientCall {
 
     /// The value or item that it writes; empty if it only reads.
     public Optional<String> writtenValue() {
-        return call.mutates() ? call.value() : Optional.empty();
+        return call.mayMutate() ? call.value() : Optional.empty();
     }
 
     /// Whether it may change its object.
-    public boolean mutates() {
-        return call.mutates();
+    public boolean mayMutate() {
+        return call.mayMutate();
     }
 
     /// Whether it asks for a change, whatever its result. A transaction does only if it appends.
-    public boolean writes() {
+    public boolean requestsChange() {
         return call.is(Operation.TRANSACTION)
                 ? !Transaction.of(call.withoutResponse()).steps().isEmpty()
-                : call.withoutResponse().mutates();
+                : call.withoutResponse().mayMutate();
     }
 
     /// The server that a `list` asked.
-    public Optional<String> server() {
+    public Optional<String> listedServer() {
         return call.is(Operation.LIST) ? call.values().stream().findFirst() : Optional.empty();
     }
 
     /// The items that a `list` returned.
-    public List<String> items() {
-        return call.items();
+    public List<String> listedItems() {
+        return call.snapshotItems();
     }
 
     public Status status() {
@@ -94,24 +94,25 @@ public final class ClientCall {
     }
 
     /// The trace index of the invocation.
-    public int begin() {
-        return call.begin();
+    public int invocationIndex() {
+        return call.invocationIndex();
     }
 
     /// The trace index of the response, or of the moment when the client stopped waiting; empty if
     /// it was still waiting at the end of the run.
-    public Optional<Integer> end() {
-        return end;
+    public Optional<Integer> endIndex() {
+        return endIndex;
     }
 
     /// For example `call 7: read x → 3`.
     @Override
     public String toString() {
-        var text = new StringBuilder("call %s: %s %s".formatted(call.id(), operation(), object()));
+        var text =
+                new StringBuilder("call %s: %s %s".formatted(call.id(), operationName(), object()));
         if (!call.operation().isOfLocks()) {
             call.values()
                     .forEach(it -> text.append(' ').append(Call.abbreviate(it, MAX_QUOTE_LENGTH)));
-            if (call.observes()) {
+            if (call.observesState()) {
                 var result = call.result();
                 text.append(" → ")
                         .append(

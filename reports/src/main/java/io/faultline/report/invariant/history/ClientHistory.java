@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /// once per run and shared by all consistency checks, metrics and reports.
 public final class ClientHistory {
 
-    private static final Comparator<Call> BY_BEGIN = Comparator.comparingInt(Call::begin);
+    private static final Comparator<Call> BY_INVOCATION =
+            Comparator.comparingInt(Call::invocationIndex);
 
     /// Objects of different types may share a name.
     private record Key(String object, ObjectHistory.Type type) {}
@@ -65,7 +66,7 @@ public final class ClientHistory {
                         .collect(Collectors.groupingBy(it -> List.of(it.client(), it.call())));
         this.trace = trace;
         entryCount = trace.size();
-        var logs = read();
+        var logs = readClientLogs();
         var listeners = new HashSet<String>();
         trace.only(PortOpened.class).forEach(entry -> listeners.add(entry.actor()));
         for (var server : servers.selectServers(logs, listeners)) {
@@ -77,12 +78,12 @@ public final class ClientHistory {
         logs.forEach(log -> unparsedLines.addAll(log.unparsed()));
         logs.forEach(log -> objectsWithAssignedIds.addAll(log.objectsWithAssignedIds()));
         histories = histories(logs, trace, unparsedLines);
-        unparsedLines.sort(Comparator.comparingInt(UnparsedLine::entry));
-        refusedCalls = merge(logs, log -> log.calls(true));
+        unparsedLines.sort(Comparator.comparingInt(UnparsedLine::entryIndex));
+        refusedCalls = mergeCalls(logs, log -> log.calls(true));
         calls =
                 logs.stream()
                         .flatMap(ClientLog::asReported)
-                        .sorted(Comparator.comparingInt(ClientCall::begin))
+                        .sorted(Comparator.comparingInt(ClientCall::invocationIndex))
                         .toList();
     }
 
@@ -96,7 +97,7 @@ public final class ClientHistory {
         return of(trace, Servers.UNDECLARED, RecordedRequests.NONE);
     }
 
-    private Collection<ClientLog> read() {
+    private Collection<ClientLog> readClientLogs() {
         var clients = new LinkedHashMap<String, ClientLog>();
         for (var entry :
                 trace.only(
@@ -145,19 +146,22 @@ public final class ClientHistory {
     public List<RequestAttempt> attempts(ClientCall call) {
         // A restarted client counts its calls from 1 again.
         return attempts.getOrDefault(List.of(call.client(), call.id()), List.of()).stream()
-                .filter(it -> !time(call.begin()).isAfter(it.sent()))
-                .filter(it -> call.end().filter(end -> it.sent().isAfter(time(end))).isEmpty())
+                .filter(it -> !timeOfEntry(call.invocationIndex()).isAfter(it.sent()))
+                .filter(it ->
+                        call.endIndex()
+                                .filter(end -> it.sent().isAfter(timeOfEntry(end)))
+                                .isEmpty())
                 .toList();
     }
 
     /// The hosts of the attempts of a call that may have taken effect.
-    List<String> receivers(Call call) {
+    List<String> receivingHosts(Call call) {
         var reported =
                 calls.get(
                         Collections.binarySearch(
                                 calls,
                                 new ClientCall(call, ClientCall.Status.OK, Optional.empty()),
-                                Comparator.comparingInt(ClientCall::begin)));
+                                Comparator.comparingInt(ClientCall::invocationIndex)));
         return attempts(reported).stream()
                 .filter(RequestAttempt::mayHaveEffect)
                 .map(RequestAttempt::host)
@@ -165,11 +169,11 @@ public final class ClientHistory {
     }
 
     /// Whether the service assigns the ids of the items of an object.
-    boolean assignsIds(String object) {
+    boolean serviceAssignsIds(String object) {
         return objectsWithAssignedIds.contains(object);
     }
 
-    SimTime time(int entry) {
+    SimTime timeOfEntry(int entry) {
         return trace.get(entry).time();
     }
 
@@ -183,29 +187,29 @@ public final class ClientHistory {
         return histories;
     }
 
-    private static List<Call> merge(
+    private static List<Call> mergeCalls(
             Collection<ClientLog> logs, Function<ClientLog, List<Call>> calls) {
-        return logs.stream().map(calls).flatMap(List::stream).sorted(BY_BEGIN).toList();
+        return logs.stream().map(calls).flatMap(List::stream).sorted(BY_INVOCATION).toList();
     }
 
     private static List<ObjectHistory> histories(
             Collection<ClientLog> logs, Trace trace, List<UnparsedLine> unread) {
         var objects = new LinkedHashMap<Key, List<Call>>();
-        for (var call : merge(logs, log -> log.calls(false))) {
+        for (var call : mergeCalls(logs, log -> log.calls(false))) {
             var key = new Key(call.object(), ObjectHistory.Type.of(call.operation()));
             objects.computeIfAbsent(key, _ -> new ArrayList<>()).add(call);
         }
-        var releases = merge(logs, ClientLog::releases);
+        var releases = mergeCalls(logs, ClientLog::implicitReleases);
         var malformed = List.copyOf(unread);
         var histories = new ArrayList<ObjectHistory>();
         objects.forEach((key, calls) -> {
             var responses = new Responses(calls, trace);
-            var understood = responses.calls();
+            var understood = responses.normalisedCalls();
             unread.addAll(responses.unparsedLines());
             var history =
                     ObjectHistory.of(
                             key.type() == ObjectHistory.Type.LOCK
-                                    ? withReleases(understood, releases)
+                                    ? withImplicitReleases(understood, releases)
                                     : understood,
                             calls.getFirst());
             // From a call that was not understood on, the state of its object is unknown.
@@ -213,14 +217,14 @@ public final class ClientHistory {
                     history.truncatedBefore(
                             Stream.concat(malformed.stream(), responses.unparsedLines().stream())
                                     .filter(line -> line.mayChange(key.object()))
-                                    .mapToInt(UnparsedLine::entry)
+                                    .mapToInt(UnparsedLine::entryIndex)
                                     .min()
                                     .orElse(Call.NEVER)));
         });
         return histories;
     }
 
-    private static List<Call> withReleases(List<Call> calls, List<Call> releases) {
+    private static List<Call> withImplicitReleases(List<Call> calls, List<Call> releases) {
         var holders =
                 calls.stream()
                         .filter(call -> call.is(Operation.ACQUIRE))
@@ -229,7 +233,7 @@ public final class ClientHistory {
         return Stream.concat(
                         calls.stream(),
                         releases.stream().filter(it -> holders.contains(it.values())))
-                .sorted(BY_BEGIN)
+                .sorted(BY_INVOCATION)
                 .toList();
     }
 
@@ -238,25 +242,25 @@ public final class ClientHistory {
     }
 
     /// The sets, the queues, and the lists that only grow.
-    List<ObjectHistory> collections() {
+    List<ObjectHistory> collectionHistories() {
         return histories.stream().flatMap(history -> history.asCollection().stream()).toList();
     }
 
     /// The calls that ask for all items of a collection or of a copy of it, in order of invocation.
-    List<Call> listings(ObjectHistory collection) {
+    List<Call> listCalls(ObjectHistory collection) {
         return Stream.concat(
                         collection.callsOf(Operation.LIST).stream(),
                         histories(ObjectHistory.Type.COPY).stream()
                                 .filter(copy -> copy.object().equals(collection.object()))
                                 .flatMap(copy -> copy.calls().stream()))
-                .sorted(BY_BEGIN)
+                .sorted(BY_INVOCATION)
                 .toList();
     }
 
     /// Why the histories are incomplete, if they are.
     Optional<String> incompletenessReason() {
         if (unparsedLines.isEmpty()) {
-            return silentServer();
+            return unresponsiveServer();
         }
 
         return Optional.of(
@@ -270,13 +274,13 @@ public final class ClientHistory {
 
     /// A server that was asked for its entries and has not answered since they were first written,
     /// or since it last crashed.
-    private Optional<String> silentServer() {
+    private Optional<String> unresponsiveServer() {
         var refusedLists =
                 refusedCalls.stream()
                         .filter(call -> call.is(Operation.LIST))
                         .collect(Collectors.groupingBy(Call::object));
         for (var history : histories) {
-            int written = history.firstAcknowledged(Operation.ADD);
+            int written = history.firstResponseIndex(Operation.ADD);
             var servers = new LinkedHashMap<String, List<Call>>();
             Stream.concat(
                             history.calls().stream(),
@@ -299,8 +303,8 @@ public final class ClientHistory {
     private Optional<String> describeSilence(String server, List<Call> lists, int written) {
         int crashed = lastCrashEntries.getOrDefault(server.split(":", 2)[0], -1);
         int since = Math.max(written, crashed);
-        var asked = lists.stream().filter(call -> call.end() > since).toList();
-        if (asked.isEmpty() || !asked.stream().allMatch(Call::isOpen)) {
+        var asked = lists.stream().filter(call -> call.responseIndex() > since).toList();
+        if (asked.isEmpty() || !asked.stream().allMatch(Call::hasNoResponse)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 /// reported with their responses, by call number, and collects the lines that cannot be parsed.
 final class ClientLog {
 
-    private static final String NO_CALL =
+    private static final String NOT_A_CALL_MESSAGE =
             "is not a call; write 'call N: OPERATION OBJECT VALUES' as in docs/guide/histories.md";
-    private static final String NO_RESPONSE =
+    private static final String NOT_A_RESPONSE_MESSAGE =
             "is not a response; write 'call N returned VALUE', 'call N was refused' or 'call N has"
                     + " no answer'";
-    private static final String NO_INVOCATION =
+    private static final String NO_PENDING_CALL_MESSAGE =
             "matches no pending call; print each call once before its response, in the same"
                     + " program";
-    private static final String AMBIGUOUS =
+    private static final String AMBIGUOUS_RESPONSE_MESSAGE =
             "matches several pending calls; concurrent calls must have different numbers";
 
     /// A reported call.
@@ -49,9 +49,9 @@ final class ClientLog {
 
     /// The calls that wait for a response under one number.
     private static final class Waiting {
-        private int unanswered;
+        private int unansweredCount;
         private Attempt latest;
-        private Suspect malformed;
+        private Suspect malformedLine;
         private boolean isAbandoned;
         private boolean isAmbiguous;
     }
@@ -59,22 +59,22 @@ final class ClientLog {
     /// A line that is a malformed call line or an unrelated log line.
     private static final class Suspect {
         private final UnparsedLine line;
-        private final String style;
-        private boolean isCertain;
+        private final String prefixWord;
+        private boolean isCertainlyCallLine;
 
-        Suspect(UnparsedLine line, String style, boolean isCertain) {
+        Suspect(UnparsedLine line, String prefixWord, boolean isCertainlyCallLine) {
             this.line = line;
-            this.style = style;
-            this.isCertain = isCertain;
+            this.prefixWord = prefixWord;
+            this.isCertainlyCallLine = isCertainlyCallLine;
         }
     }
 
     private final String name;
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Suspect> suspectLines = new ArrayList<>();
-    private final List<Call> releases = new ArrayList<>();
+    private final List<Call> implicitReleases = new ArrayList<>();
     private final Map<String, Waiting> pendingById = new HashMap<>(); // order does not matter
-    private final Set<String> styles = new HashSet<>(); // looked up, never iterated
+    private final Set<String> prefixWords = new HashSet<>(); // looked up, never iterated
     private final Set<String> objectsWithAssignedIds = new HashSet<>(); // looked up, never iterated
     private int startCount = 1;
     private boolean hasOnlyPrefixedLines = true;
@@ -115,7 +115,7 @@ final class ClientLog {
     }
 
     private void read(Trace.Entry entry, CallLine line) {
-        hasOnlyPrefixedLines &= !line.style().isEmpty();
+        hasOnlyPrefixedLines &= !line.prefixWord().isEmpty();
         if (line.content() instanceof NoAnswer || line.content() instanceof Refusal) {
             failureEntriesById.computeIfAbsent(line.id(), _ -> new TreeSet<>()).add(entry.index());
         }
@@ -125,30 +125,39 @@ final class ClientLog {
             case NoAnswer _ -> {
                 var open = pendingById.get(line.id());
                 if (open != null) {
-                    open.isAbandoned = open.unanswered == 1;
-                    open.unanswered = Math.max(1, open.unanswered - 1);
-                    styles.add(line.style());
+                    open.isAbandoned = open.unansweredCount == 1;
+                    open.unansweredCount = Math.max(1, open.unansweredCount - 1);
+                    prefixWords.add(line.prefixWord());
                 }
             }
-            case Unknown unknown -> readUnknown(entry, line, unknown);
+            case Unknown unknown -> readUnrecognisedLine(entry, line, unknown);
         }
     }
 
     /// The client has ended. It releases its locks, and may count its calls from 1 again.
     void onClientEnded(int entry) {
         pendingById.values().forEach(open -> open.isAbandoned = true);
-        releases.add(new Call(name, "", Operation.RELEASE, "", holder(), entry, Call.NEVER, ""));
+        implicitReleases.add(
+                new Call(
+                        name,
+                        "",
+                        Operation.RELEASE,
+                        "",
+                        lockHolderArguments(),
+                        entry,
+                        Call.NEVER,
+                        ""));
         exitEntries.add(entry);
         startCount++;
     }
 
-    private List<String> holder() {
+    private List<String> lockHolderArguments() {
         return List.of(name + "#" + startCount);
     }
 
     private void recordInvocation(Trace.Entry entry, String id, Invocation invocation) {
         var operation = invocation.operation();
-        var values = operation.isOfLocks() ? holder() : invocation.values();
+        var values = operation.isOfLocks() ? lockHolderArguments() : invocation.values();
         var attempt = new Attempt();
         attempt.call =
                 new Call(
@@ -165,14 +174,14 @@ final class ClientLog {
         if (open == null || open.isAbandoned || open.latest == null) {
             open = new Waiting();
             pendingById.put(id, open);
-        } else if (entry.what() instanceof Printed && open.latest.call.isOpen()) {
+        } else if (entry.what() instanceof Printed && open.latest.call.hasNoResponse()) {
             // The same call again is a retry. An actor has no way to say that it has given up.
             var earlier = open.latest.call;
             open.isAmbiguous |=
                     !open.latest.isRefused && !invocation(earlier).equals(invocation(attempt.call));
         }
         open.latest = attempt;
-        open.unanswered++;
+        open.unansweredCount++;
     }
 
     private static Invocation invocation(Call call) {
@@ -182,24 +191,26 @@ final class ClientLog {
     private void recordResponse(Trace.Entry entry, CallLine line) {
         var open = pendingById.get(line.id());
         if (open == null) {
-            suspect(entry, line, NO_INVOCATION, "").isCertain = line.style().isEmpty();
+            recordSuspectLine(entry, line, NO_PENDING_CALL_MESSAGE, "").isCertainlyCallLine =
+                    line.prefixWord().isEmpty();
             return;
         }
-        if (--open.unanswered == 0) {
+        if (--open.unansweredCount == 0) {
             pendingById.remove(line.id());
         }
         var attempt = open.latest;
         if (attempt == null) {
-            open.malformed.isCertain = true;
+            open.malformedLine.isCertainlyCallLine = true;
             return;
         }
-        styles.add(line.style());
-        if (open.isAmbiguous || attempt.isRefused || !attempt.call.isOpen()) {
+        prefixWords.add(line.prefixWord());
+        if (open.isAmbiguous || attempt.isRefused || !attempt.call.hasNoResponse()) {
             // Whichever call was answered, it is safe to leave them all open.
             attempt.call = attempt.call.withoutResponse();
             attempt.isRefused = false;
             open.isAmbiguous = true;
-            suspect(entry, line, AMBIGUOUS, "").isCertain = true;
+            recordSuspectLine(entry, line, AMBIGUOUS_RESPONSE_MESSAGE, "").isCertainlyCallLine =
+                    true;
         } else if (line.content() instanceof Response(var result)) {
             attempt.call = attempt.call.withResponse(entry.index(), result);
         } else if (line.content() instanceof Assignment(var id)) {
@@ -208,39 +219,42 @@ final class ClientLog {
                         attempt.call.withArguments(List.of(id)).withResponse(entry.index(), "");
                 objectsWithAssignedIds.add(attempt.call.object());
             } else {
-                suspect(entry, line, NO_RESPONSE, "").isCertain = true;
+                recordSuspectLine(entry, line, NOT_A_RESPONSE_MESSAGE, "").isCertainlyCallLine =
+                        true;
             }
         } else {
             attempt.isRefused = true;
         }
     }
 
-    private void readUnknown(Trace.Entry entry, CallLine line, Unknown unknown) {
+    private void readUnrecognisedLine(Trace.Entry entry, CallLine line, Unknown unknown) {
         var open = pendingById.get(line.id());
         boolean isOpen = open != null && !open.isAbandoned && open.latest != null;
         if (unknown.isInvocation()) {
-            var suspect = suspect(entry, line, NO_CALL, unknown.text());
+            var suspect = recordSuspectLine(entry, line, NOT_A_CALL_MESSAGE, unknown.text());
             if (!isOpen) {
                 var malformed = new Waiting();
-                malformed.malformed = suspect;
-                malformed.unanswered = 1;
+                malformed.malformedLine = suspect;
+                malformed.unansweredCount = 1;
                 pendingById.put(line.id(), malformed);
             }
         } else if (isOpen) {
-            suspect(entry, line, NO_RESPONSE, "").isCertain = line.style().isEmpty();
+            recordSuspectLine(entry, line, NOT_A_RESPONSE_MESSAGE, "").isCertainlyCallLine =
+                    line.prefixWord().isEmpty();
         } else if (!line.id().isEmpty() && open == null) {
             // It counts only if a response follows, as after 'call 1 put x 3'.
             var malformed = new Waiting();
-            malformed.malformed =
-                    new Suspect(unparsed(entry, NO_CALL, unknown.text()), null, false);
-            malformed.unanswered = 1;
-            suspectLines.add(malformed.malformed);
+            malformed.malformedLine =
+                    new Suspect(unparsed(entry, NOT_A_CALL_MESSAGE, unknown.text()), null, false);
+            malformed.unansweredCount = 1;
+            suspectLines.add(malformed.malformedLine);
             pendingById.put(line.id(), malformed);
         }
     }
 
-    private Suspect suspect(Trace.Entry entry, CallLine line, String problem, String invocation) {
-        var suspect = new Suspect(unparsed(entry, problem, invocation), line.style(), false);
+    private Suspect recordSuspectLine(
+            Trace.Entry entry, CallLine line, String problem, String invocation) {
+        var suspect = new Suspect(unparsed(entry, problem, invocation), line.prefixWord(), false);
         suspectLines.add(suspect);
         return suspect;
     }
@@ -261,8 +275,8 @@ final class ClientLog {
 
     private ClientCall asReported(Attempt attempt) {
         var call = attempt.call;
-        if (!attempt.isRefused && !call.isOpen()) {
-            return new ClientCall(call, ClientCall.Status.OK, Optional.of(call.end()));
+        if (!attempt.isRefused && !call.hasNoResponse()) {
+            return new ClientCall(call, ClientCall.Status.OK, Optional.of(call.responseIndex()));
         }
         return new ClientCall(
                 call,
@@ -271,7 +285,8 @@ final class ClientLog {
                                 exitEntries,
                                 failureEntriesById.getOrDefault(
                                         call.id(), Collections.emptyNavigableSet()))
-                        .flatMap(entries -> Stream.ofNullable(entries.higher(call.begin())))
+                        .flatMap(entries ->
+                                Stream.ofNullable(entries.higher(call.invocationIndex())))
                         .min(Comparator.naturalOrder()));
     }
 
@@ -281,14 +296,14 @@ final class ClientLog {
     }
 
     /// One open release, of no lock in particular, for each time that the client ended.
-    List<Call> releases() {
-        return releases;
+    List<Call> implicitReleases() {
+        return implicitReleases;
     }
 
     /// The malformed lines that were answered, or that look like this client's other call lines.
     List<UnparsedLine> unparsed() {
         return suspectLines.stream()
-                .filter(it -> it.isCertain || styles.contains(it.style))
+                .filter(it -> it.isCertainlyCallLine || prefixWords.contains(it.prefixWord))
                 .map(it -> it.line)
                 .toList();
     }

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 /// trying are those on the item of the due call, and those that lead up to a snapshot.
 final class CollectionModel implements Model<Map<String, Integer>> {
 
-    private static final int IMPOSSIBLE = -1;
+    private static final int IMPOSSIBLE_COUNT = -1;
 
     /// The key of open takes, each of which may have removed one copy of any item.
     private static final String ANY_ITEM = "";
@@ -29,24 +29,24 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     private final boolean isQueue;
     private final Map<String, Integer> baseCounts = new LinkedHashMap<>();
     // The state that each snapshot in progress reports. Order does not matter.
-    private final Map<Call, Map<String, Integer>> snapshots = new IdentityHashMap<>();
+    private final Map<Call, Map<String, Integer>> itemCountsBySnapshot = new IdentityHashMap<>();
     // How many copies of each item are left for open takes, at most. Looked up, never iterated.
     private final Map<String, Integer> untakenCounts = new HashMap<>();
 
     CollectionModel(List<Call> calls, boolean isQueue) {
         this.isQueue = isQueue;
         for (var call : calls) {
-            if (call.is(Operation.ADD) && call.mutates()) {
+            if (call.is(Operation.ADD) && call.mayMutate()) {
                 untakenCounts.merge(call.item(), 1, Integer::sum);
-            } else if (!call.isOpen() && isUnconditional(call)) {
+            } else if (!call.hasNoResponse() && alwaysChangesCount(call)) {
                 untakenCounts.merge(call.item(), -1, Integer::sum);
             }
         }
     }
 
     /// Whether a call on a queue always changes the count of its item by one.
-    private static boolean isUnconditional(Call call) {
-        return call.mutates() && (!call.is(Operation.REMOVE) || call.result().equals(Call.TRUE));
+    private static boolean alwaysChangesCount(Call call) {
+        return call.mayMutate() && (!call.is(Operation.REMOVE) || call.result().equals(Call.TRUE));
     }
 
     @Override
@@ -55,7 +55,7 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     }
 
     @Override
-    public String key(Call call) {
+    public String availabilityKey(Call call) {
         return call.item();
     }
 
@@ -63,21 +63,22 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     public void onInvocation(Call call) {
         if (call.isSnapshot()) {
             var listed = new HashMap<String, Integer>(); // order does not matter
-            call.items().forEach(item -> listed.merge(item, 1, (a, b) -> isQueue ? a + b : 1));
+            call.snapshotItems()
+                    .forEach(item -> listed.merge(item, 1, (a, b) -> isQueue ? a + b : 1));
             baseCounts.forEach((item, count) -> adjustCount(listed, item, -count));
-            snapshots.put(call, new TreeMap<>(listed));
+            itemCountsBySnapshot.put(call, new TreeMap<>(listed));
         }
     }
 
     @Override
     public UnaryOperator<Map<String, Integer>> onResponse(Call call, Map<String, Integer> sample) {
-        snapshots.remove(call);
+        itemCountsBySnapshot.remove(call);
         if (sample.isEmpty()) {
             return UnaryOperator.identity();
         }
         sample.forEach((item, count) -> {
             adjustCount(baseCounts, item, count);
-            snapshots.values().forEach(snapshot -> adjustCount(snapshot, item, -count));
+            itemCountsBySnapshot.values().forEach(snapshot -> adjustCount(snapshot, item, -count));
         });
         return state -> {
             var rebased = new TreeMap<>(state);
@@ -90,16 +91,16 @@ final class CollectionModel implements Model<Map<String, Integer>> {
         counts.merge(item, by, (a, b) -> a + b == 0 ? null : a + b);
     }
 
-    private int count(Map<String, Integer> state, String item) {
+    private int countOf(Map<String, Integer> state, String item) {
         return baseCounts.getOrDefault(item, 0) + state.getOrDefault(item, 0);
     }
 
     @Override
-    public boolean accepts(Map<String, Integer> state, Call call) {
+    public boolean acceptsWithoutChange(Map<String, Integer> state, Call call) {
         if (call.isSnapshot()) {
-            return state.equals(snapshots.get(call));
+            return state.equals(itemCountsBySnapshot.get(call));
         }
-        int count = count(state, call.item());
+        int count = countOf(state, call.item());
         return countAfter(call, count) == count;
     }
 
@@ -107,14 +108,14 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     private int countAfter(Call call, int count) {
         boolean isPresent = count > 0;
         if (call.is(Operation.TAKE)) {
-            return isPresent ? count - 1 : IMPOSSIBLE;
+            return isPresent ? count - 1 : IMPOSSIBLE_COUNT;
         }
-        if (call.is(Operation.ADD) && isQueue && call.mutates()) {
+        if (call.is(Operation.ADD) && isQueue && call.mayMutate()) {
             return count + 1;
         }
         boolean answer = call.is(Operation.ADD) != isPresent;
         if (!call.result().isEmpty() && call.result().equals(Call.TRUE) != answer) {
-            return IMPOSSIBLE;
+            return IMPOSSIBLE_COUNT;
         }
         if (!answer || call.is(Operation.CONTAINS)) {
             return count;
@@ -125,33 +126,33 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     @Override
     public void offerSteps(Position<Map<String, Integer>> position) {
         var state = position.state();
-        if (position.goal() != null) {
-            var snapshot = snapshots.get(position.goal().call());
-            var item = firstDifference(state, snapshot);
-            offerStepsFor(position, item, count(snapshot, item) - count(state, item));
+        if (position.goalCall() != null) {
+            var snapshot = itemCountsBySnapshot.get(position.goalCall().call());
+            var item = firstDifferingItem(state, snapshot);
+            offerStepsFor(position, item, countOf(snapshot, item) - countOf(state, item));
             return;
         }
         var due = position.returningCall().call();
         var item = due.item();
-        int count = count(state, item);
+        int count = countOf(state, item);
         if (!due.isSnapshot()) {
             offerStepsFor(position, item, due.is(Operation.ADD) || count == 0 ? 1 : -1);
         }
         var pursued = new HashSet<Map<String, Integer>>(); // looked up, never iterated
         for (var pending : position.owedCalls()) {
-            var snapshot = snapshots.get(pending.call());
+            var snapshot = itemCountsBySnapshot.get(pending.call());
             if (snapshot == null || !pursued.add(snapshot)) {
                 continue;
             }
-            if (due.isSnapshot() || count(snapshot, item) == count) {
-                position.pursue(pending);
+            if (due.isSnapshot() || countOf(snapshot, item) == count) {
+                position.pursueGoal(pending);
             } else {
-                offerStepsFor(position, item, count(snapshot, item) - count);
+                offerStepsFor(position, item, countOf(snapshot, item) - count);
             }
         }
     }
 
-    private static String firstDifference(Map<String, Integer> one, Map<String, Integer> other) {
+    private static String firstDifferingItem(Map<String, Integer> one, Map<String, Integer> other) {
         for (var entry : one.entrySet()) {
             if (!entry.getValue().equals(other.get(entry.getKey()))) {
                 return entry.getKey();
@@ -173,15 +174,15 @@ final class CollectionModel implements Model<Map<String, Integer>> {
             candidates.addAll(position.availableCalls(ANY_ITEM));
         }
         boolean isOneWay = isQueue && !isCountObserved(position, item);
-        int count = count(position.state(), item);
+        int count = countOf(position.state(), item);
         for (var pending : candidates) {
             int next = countAfter(pending.call(), count);
-            if (next != IMPOSSIBLE
+            if (next != IMPOSSIBLE_COUNT
                     && next != count
                     && (!isOneWay || next > count == direction > 0)) {
                 var state = new TreeMap<>(position.state());
                 adjustCount(state, item, next - count);
-                position.step(pending, state);
+                position.applyCall(pending, state);
             }
         }
     }
@@ -192,6 +193,6 @@ final class CollectionModel implements Model<Map<String, Integer>> {
         calls.add(position.returningCall());
         return calls.stream()
                 .map(Pending::call)
-                .anyMatch(call -> call.item().equals(item) && !isUnconditional(call));
+                .anyMatch(call -> call.item().equals(item) && !alwaysChangesCount(call));
     }
 }

@@ -39,7 +39,7 @@ final class ConservedTotal {
     }
 
     /// The sum of numbers that are separated by spaces; empty if there is anything else.
-    static Optional<BigDecimal> total(String balances) {
+    static Optional<BigDecimal> sumBalances(String balances) {
         try {
             var numbers =
                     Stream.of(balances.split(" "))
@@ -54,8 +54,8 @@ final class ConservedTotal {
         }
     }
 
-    private static BigDecimal total(Call read) {
-        return total(read.result()).orElseThrow();
+    private static BigDecimal sumBalances(Call read) {
+        return sumBalances(read.result()).orElseThrow();
     }
 
     private void checkBank(ObjectHistory bank) {
@@ -65,11 +65,11 @@ final class ConservedTotal {
         }
         var reads =
                 bank.answeredCalls(Operation.BALANCES).stream()
-                        .sorted(Comparator.comparingInt(Call::end))
+                        .sorted(Comparator.comparingInt(Call::responseIndex))
                         .toList();
         var initial =
                 reads.reversed().stream()
-                        .filter(it -> it.end() < transfers.getFirst().begin())
+                        .filter(it -> it.responseIndex() < transfers.getFirst().invocationIndex())
                         .findFirst();
         if (initial.isEmpty()) {
             inconclusiveReasons.add(
@@ -78,11 +78,12 @@ final class ConservedTotal {
             return;
         }
         var first = initial.get();
-        var later = reads.stream().filter(it -> it.end() > first.end()).toList();
+        var later =
+                reads.stream().filter(it -> it.responseIndex() > first.responseIndex()).toList();
         var correct = first;
         for (var read : later) {
-            if (total(read).compareTo(total(first)) != 0) {
-                anomalies.add(anomaly(read, correct, transfers));
+            if (sumBalances(read).compareTo(sumBalances(first)) != 0) {
+                anomalies.add(wrongTotalAnomaly(read, correct, transfers));
                 break;
             }
             correct = read;
@@ -95,7 +96,7 @@ final class ConservedTotal {
                 "the total of '%s' was %s in all %s (%s)"
                         .formatted(
                                 bank.object(),
-                                total(first).toPlainString(),
+                                sumBalances(first).toPlainString(),
                                 Quantity.count(later.size() + 1, "read"),
                                 Quantity.count(
                                         bank.answeredCalls(Operation.TRANSFER).size(),
@@ -103,10 +104,12 @@ final class ConservedTotal {
     }
 
     /// Names the last correct read, and the latest transfers that may have taken effect since.
-    private static Anomaly anomaly(Call read, Call correct, List<Call> transfers) {
+    private static Anomaly wrongTotalAnomaly(Call read, Call correct, List<Call> transfers) {
         var suspects =
                 transfers.reversed().stream()
-                        .filter(it -> it.begin() < read.end() && it.end() > correct.begin())
+                        .filter(it ->
+                                it.invocationIndex() < read.responseIndex()
+                                        && it.responseIndex() > correct.invocationIndex())
                         .limit(MAX_CITED_TRANSFERS);
         return Anomaly.of(
                 read,
@@ -114,8 +117,8 @@ final class ConservedTotal {
                 "the total of '%s' is %s instead of %s: %s"
                         .formatted(
                                 read.object(),
-                                total(read).toPlainString(),
-                                total(correct).toPlainString(),
+                                sumBalances(read).toPlainString(),
+                                sumBalances(correct).toPlainString(),
                                 read.describe()));
     }
 }

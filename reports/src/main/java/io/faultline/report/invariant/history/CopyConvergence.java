@@ -68,7 +68,7 @@ final class CopyConvergence {
             answered.stream()
                     .filter(others -> !others.equals(reads))
                     .flatMap(others -> latestReadBefore(last, others).stream())
-                    .flatMap(other -> difference(last, other, writes, compared).stream())
+                    .flatMap(other -> findDivergence(last, other, writes, compared).stream())
                     .findFirst()
                     .ifPresent(anomalies::add);
         }
@@ -93,12 +93,13 @@ final class CopyConvergence {
     private Map<String, List<Call>> finalReads(ObjectHistory history) {
         int lastWrite =
                 history.calls().stream()
-                        .filter(Call::mutates)
-                        .mapToInt(it -> it.isOpen() ? it.begin() : it.end())
+                        .filter(Call::mayMutate)
+                        .mapToInt(it ->
+                                it.hasNoResponse() ? it.invocationIndex() : it.responseIndex())
                         .max()
                         .orElse(-1);
         return Stream.of(
-                        clientHistory.listings(history).stream(),
+                        clientHistory.listCalls(history).stream(),
                         refusedCalls(history, Operation.LIST),
                         refusedCalls(history, Operation.SCAN))
                 .flatMap(calls -> calls)
@@ -107,7 +108,9 @@ final class CopyConvergence {
                                 CopyConvergence::readTarget,
                                 LinkedHashMap::new,
                                 Collectors.filtering(
-                                        it -> !it.isOpen() && it.begin() > lastWrite,
+                                        it ->
+                                                !it.hasNoResponse()
+                                                        && it.invocationIndex() > lastWrite,
                                         Collectors.toList())));
     }
 
@@ -117,7 +120,10 @@ final class CopyConvergence {
 
     /// The latest of some reads that ended before a read began.
     private Optional<Call> latestReadBefore(Call read, List<Call> others) {
-        var earlier = others.reversed().stream().filter(it -> it.end() < read.begin()).findFirst();
+        var earlier =
+                others.reversed().stream()
+                        .filter(it -> it.responseIndex() < read.invocationIndex())
+                        .findFirst();
         if (earlier.isEmpty()) {
             inconclusiveReasons.add(
                     "%s was not read again after %s had responded, so the two were not compared"
@@ -126,17 +132,17 @@ final class CopyConvergence {
         return earlier;
     }
 
-    private Optional<Anomaly> difference(
+    private Optional<Anomaly> findDivergence(
             Call last, Call other, Map<String, Call> writes, Set<String> compared) {
         // The id that the service gave to a write without a response is unknown.
-        boolean areAllWritten = clientHistory.assignsIds(last.object());
+        boolean areAllWritten = clientHistory.serviceAssignsIds(last.object());
         var expected =
-                other.items().stream()
+                other.snapshotItems().stream()
                         .filter(it -> areAllWritten || writes.containsKey(it))
                         .distinct()
                         .toList();
         compared.addAll(expected);
-        var found = Set.copyOf(last.items());
+        var found = Set.copyOf(last.snapshotItems());
         var missing = expected.stream().filter(item -> !found.contains(item)).toList();
         return missing.stream()
                 .findFirst()

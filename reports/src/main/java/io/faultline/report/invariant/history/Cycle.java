@@ -19,12 +19,12 @@ record Cycle(List<Dependency> edges) {
     static Cycle of(List<Dependency> path, int firstJunction) {
         var edges = new ArrayList<Dependency>();
         for (var edge : path) {
-            edges.add(edge.from() < firstJunction ? edge : edges.removeLast().then(edge));
+            edges.add(edge.from() < firstJunction ? edge : edges.removeLast().followedBy(edge));
         }
         return new Cycle(edges);
     }
 
-    private long count(Relation relation) {
+    private long countEdges(Relation relation) {
         return edges.stream().filter(it -> it.is(relation)).count();
     }
 
@@ -35,16 +35,16 @@ record Cycle(List<Dependency> edges) {
                                 && edges.get((i + 1) % edges.size()).is(Relation.RW));
     }
 
-    private String kind() {
-        if (count(Relation.IMPLIED_WW) > 0) {
+    private String anomalyName() {
+        if (countEdges(Relation.IMPLIED_WW) > 0) {
             return "G-SIa (interference)";
         }
-        boolean isTimed = count(Relation.REAL_TIME) > 0;
-        if (count(Relation.RW) == 0 && count(Relation.WR) == 0) {
+        boolean isTimed = countEdges(Relation.REAL_TIME) > 0;
+        if (countEdges(Relation.RW) == 0 && countEdges(Relation.WR) == 0) {
             return isTimed ? "G0-realtime (reordered writes)" : "G0 (dirty write)";
-        } else if (count(Relation.RW) == 0) {
+        } else if (countEdges(Relation.RW) == 0) {
             return isTimed ? "G1c-realtime (future read)" : "G1c (circular information flow)";
-        } else if (count(Relation.RW) == 1) {
+        } else if (countEdges(Relation.RW) == 1) {
             return isTimed ? "G-single-realtime (stale read)" : "G-single (read skew)";
         } else if (hasAdjacentAntiDependencies()) {
             return isTimed ? "G2-item-realtime (stale read)" : "G2-item (write skew)";
@@ -53,7 +53,7 @@ record Cycle(List<Dependency> edges) {
     }
 
     /// @param transactions all of the database, by position
-    Anomaly anomaly(List<Call> transactions) {
+    Anomaly toAnomaly(List<Call> transactions) {
         var members = edges.stream().map(Dependency::from).distinct().toList();
         var calls = members.stream().map(transactions::get).toList();
         var described =
@@ -74,11 +74,12 @@ record Cycle(List<Dependency> edges) {
                         .collect(Collectors.joining(", "));
         // Only a transaction with a response can have revealed the cycle.
         var last =
-                (calls.stream().allMatch(Call::isOpen) ? transactions : calls)
+                (calls.stream().allMatch(Call::hasNoResponse) ? transactions : calls)
                         .stream()
-                                .filter(call -> !call.isOpen())
-                                .max(Comparator.comparingInt(Call::end))
+                                .filter(call -> !call.hasNoResponse())
+                                .max(Comparator.comparingInt(Call::responseIndex))
                                 .orElseThrow();
-        return Anomaly.of(last, calls, "%s: %s%s; %s".formatted(kind(), described, rest, names));
+        return Anomaly.of(
+                last, calls, "%s: %s%s; %s".formatted(anomalyName(), described, rest, names));
     }
 }

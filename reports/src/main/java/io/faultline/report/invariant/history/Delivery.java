@@ -22,21 +22,21 @@ final class Delivery {
 
     private Delivery(ClientHistory clientHistory) {
         this.clientHistory = clientHistory;
-        collections = new ArrayList<>(clientHistory.collections());
+        collections = new ArrayList<>(clientHistory.collectionHistories());
         clientHistory
                 .histories(ObjectHistory.Type.DATABASE)
                 .forEach(it -> collections.addAll(Transaction.listHistories(it)));
     }
 
-    static HistoryCheckResult atLeastOnce(ClientHistory log) {
+    static HistoryCheckResult checkAtLeastOnce(ClientHistory log) {
         return new Delivery(log).checkLosses("lost");
     }
 
-    static HistoryCheckResult atMostOnce(ClientHistory log) {
+    static HistoryCheckResult checkAtMostOnce(ClientHistory log) {
         return new Delivery(log).checkDuplicates();
     }
 
-    static HistoryCheckResult exactlyOnce(ClientHistory log) {
+    static HistoryCheckResult checkExactlyOnce(ClientHistory log) {
         var delivery = new Delivery(log);
         var losses = delivery.checkLosses("lost or duplicated");
         var duplicates = delivery.checkDuplicates();
@@ -45,7 +45,7 @@ final class Delivery {
                 Stream.concat(losses.anomalies().stream(), duplicates.anomalies().stream())
                         .toList(),
                 reported.isConclusive(),
-                reported.finding());
+                reported.summaryIfNoAnomalies());
     }
 
     private HistoryCheckResult checkLosses(String excluded) {
@@ -58,17 +58,21 @@ final class Delivery {
         long checked = 0;
         long late = 0;
         for (var history : written) {
-            var inventory = new ItemCounts(withLastReads(history));
+            var inventory = new ItemCounts(withOnlyLastReads(history));
             inventory
-                    .losses()
+                    .findLosses()
                     .forEach(loss -> anomalies.add(Durability.anomaly(loss, clientHistory)));
-            var lastRead = inventory.reads().stream().mapToInt(Call::begin).max();
+            var lastRead =
+                    inventory.readsThatCouldShowLoss().stream()
+                            .mapToInt(Call::invocationIndex)
+                            .max();
             if (lastRead.isEmpty()) {
                 unread.add(history);
                 continue;
             }
             var adds = history.answeredCalls(Operation.ADD);
-            long before = adds.stream().filter(it -> it.end() < lastRead.getAsInt()).count();
+            long before =
+                    adds.stream().filter(it -> it.responseIndex() < lastRead.getAsInt()).count();
             checked += before;
             late += adds.size() - before;
         }
@@ -94,7 +98,7 @@ final class Delivery {
     }
 
     /// Of the reads of a set, keeps only the last answered list of each server.
-    static ObjectHistory withLastReads(ObjectHistory history) {
+    static ObjectHistory withOnlyLastReads(ObjectHistory history) {
         if (history.type() == ObjectHistory.Type.QUEUE) {
             return history;
         }
@@ -117,7 +121,7 @@ final class Delivery {
         for (var history : collections) {
             var reported = new HashSet<String>();
             new ItemCounts(history)
-                    .duplicates().stream()
+                    .findDuplicates().stream()
                             .filter(duplicate -> reported.add(duplicate.item()))
                             .forEach(duplicate ->
                                     anomalies.add(Durability.anomaly(duplicate, clientHistory)));
@@ -132,10 +136,10 @@ final class Delivery {
                             .toList();
             reads +=
                     answers.stream()
-                            .filter(it -> it.items().stream().anyMatch(written::contains))
+                            .filter(it -> it.snapshotItems().stream().anyMatch(written::contains))
                             .count();
-            anomalies.addAll(refusedButStored(history.object(), written, answers));
-            neverWritten(written, answers).ifPresent(anomalies::add);
+            anomalies.addAll(findRefusedButStoredItems(history.object(), written, answers));
+            findNeverWrittenItem(written, answers).ifPresent(anomalies::add);
         }
         return HistoryCheckResult.of(
                 anomalies,
@@ -153,28 +157,29 @@ final class Delivery {
     }
 
     /// A service may hold other data, but the ids of a declared client come only from its writes.
-    private Optional<Anomaly> neverWritten(Set<String> written, List<Call> reads) {
+    private Optional<Anomaly> findNeverWrittenItem(Set<String> written, List<Call> reads) {
         for (var read : reads) {
-            for (var item : read.items()) {
+            for (var item : read.snapshotItems()) {
                 if (item.startsWith(read.client() + "-k")
                         && !written.contains(item)
                         && clientHistory.refusedCalls().stream()
                                 .noneMatch(it -> it.values().contains(item))) {
                     return Optional.of(
                             new Anomaly(
-                                    read.end(),
+                                    read.responseIndex(),
                                     "%s has '%s', which no client wrote to it"
                                             .formatted(Durability.readTarget(read), item),
-                                    List.of(read.begin()),
+                                    List.of(read.invocationIndex()),
                                     List.of(item),
-                                    read.servers().collect(Collectors.toSet())));
+                                    read.namesInAddress().collect(Collectors.toSet())));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private List<Anomaly> refusedButStored(String object, Set<String> written, List<Call> reads) {
+    private List<Anomaly> findRefusedButStoredItems(
+            String object, Set<String> written, List<Call> reads) {
         var refused = new HashMap<String, Call>(); // looked up, never iterated
         clientHistory.refusedCalls().stream()
                 .filter(it -> it.is(Operation.ADD) || it.is(Operation.APPEND))
@@ -182,7 +187,7 @@ final class Delivery {
                 .forEach(it -> refused.put(it.item(), it));
         var anomalies = new ArrayList<Anomaly>();
         for (var read : reads) {
-            for (var item : read.items()) {
+            for (var item : read.snapshotItems()) {
                 var write = refused.remove(item);
                 if (write != null) {
                     anomalies.add(

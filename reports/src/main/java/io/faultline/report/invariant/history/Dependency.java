@@ -28,7 +28,7 @@ record Dependency(Relation relation, int from, int to, String key, String item) 
     }
 
     /// This dependency on a junction, continued by one that leaves the junction.
-    Dependency then(Dependency next) {
+    Dependency followedBy(Dependency next) {
         return new Dependency(relation, from, next.to, next.key, next.item);
     }
 

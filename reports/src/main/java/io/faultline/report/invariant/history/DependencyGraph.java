@@ -26,7 +26,7 @@ record DependencyGraph(
     /// The number of steps after which no further order of unread appends is derived.
     private static final int MAX_STEPS = 2_000_000;
 
-    int size() {
+    int dependencyCount() {
         return dependencies.size();
     }
 
@@ -37,27 +37,29 @@ record DependencyGraph(
 
     /// A cycle that a level forbids, preferably of a kind that a weaker level forbids.
     Optional<Anomaly> forbiddenCycle(IsolationLevel level) {
-        var cyclic = withDependencies(labels(graph(_ -> true).arcsOnCycles()));
+        var cyclic = withDependencies(dependenciesOf(toDigraph(_ -> true).arcsOnCycles()));
         var cycle =
                 switch (level) {
                     case READ_COMMITTED -> cyclic.informationFlowCycle();
-                    case SNAPSHOT_ISOLATION -> cyclic.snapshotCycle().or(cyclic::interference);
-                    case SERIALIZABLE -> cyclic.anyCycle();
+                    case SNAPSHOT_ISOLATION ->
+                            cyclic.findSnapshotIsolationCycle().or(cyclic::findInterferenceCycle);
+                    case SERIALIZABLE -> cyclic.findAnyCycle();
                     case STRICT_SERIALIZABLE ->
-                            cyclic.anyCycle().or(() -> withRealTime().graph(_ -> true).cycle());
+                            cyclic.findAnyCycle()
+                                    .or(() -> withRealTimeEdges().toDigraph(_ -> true).findCycle());
                 };
-        return cycle.map(path -> Cycle.of(path, transactions.size()).anomaly(transactions));
+        return cycle.map(path -> Cycle.of(path, transactions.size()).toAnomaly(transactions));
     }
 
     private DependencyGraph withDependencies(List<Dependency> others) {
         return new DependencyGraph(transactions, nodeCount, others, unreadAppends);
     }
 
-    private static List<Dependency> labels(List<Arc<Dependency>> arcs) {
+    private static List<Dependency> dependenciesOf(List<Arc<Dependency>> arcs) {
         return arcs.stream().map(Arc::label).toList();
     }
 
-    private static List<Arc<Dependency>> arcs(
+    private static List<Arc<Dependency>> toArcs(
             List<Dependency> dependencies, Predicate<Dependency> included) {
         return dependencies.stream()
                 .filter(included)
@@ -65,8 +67,8 @@ record DependencyGraph(
                 .toList();
     }
 
-    private Digraph<Dependency> graph(Predicate<Dependency> included) {
-        return new Digraph<>(nodeCount, transactions.size(), arcs(dependencies, included));
+    private Digraph<Dependency> toDigraph(Predicate<Dependency> included) {
+        return new Digraph<>(nodeCount, transactions.size(), toArcs(dependencies, included));
     }
 
     private boolean leavesJunction(Dependency dependency) {
@@ -75,25 +77,26 @@ record DependencyGraph(
 
     /// G0 or G1c.
     private Optional<List<Dependency>> informationFlowCycle() {
-        return graph(it -> it.is(Relation.WW))
-                .cycle()
-                .or(() -> graph(it -> !it.is(Relation.RW)).cycle());
+        return toDigraph(it -> it.is(Relation.WW))
+                .findCycle()
+                .or(() -> toDigraph(it -> !it.is(Relation.RW)).findCycle());
     }
 
     /// Any cycle without adjacent rw edges, preferably one with at most one rw edge.
-    private Optional<List<Dependency>> snapshotCycle() {
+    private Optional<List<Dependency>> findSnapshotIsolationCycle() {
         return informationFlowCycle()
                 .or(() -> {
                     var forbidden = withoutAdjacentAntiDependencies();
                     var onCycles = forbidden.arcsOnCycles();
-                    return graph(it -> !it.is(Relation.RW) || leavesJunction(it))
-                            .cycleThrough(arcs(labels(onCycles), it -> it.is(Relation.RW)))
-                            .or(() -> forbidden.cycleThrough(onCycles));
+                    return toDigraph(it -> !it.is(Relation.RW) || leavesJunction(it))
+                            .findCycleThrough(
+                                    toArcs(dependenciesOf(onCycles), it -> it.is(Relation.RW)))
+                            .or(() -> forbidden.findCycleThrough(onCycles));
                 });
     }
 
-    private Optional<List<Dependency>> anyCycle() {
-        return snapshotCycle().or(() -> graph(_ -> true).cycle());
+    private Optional<List<Dependency>> findAnyCycle() {
+        return findSnapshotIsolationCycle().or(() -> toDigraph(_ -> true).findCycle());
     }
 
     /// Snapshot isolation allows a cycle only if two of its rw edges are adjacent (Cerone and
@@ -116,7 +119,7 @@ record DependencyGraph(
     /// Under snapshot isolation, two transactions that append to the same list do not overlap. If
     /// one took its snapshot before the other committed, it therefore appended first, even if no
     /// read shows either append. Adds such edges until they close a cycle or none is left.
-    private Optional<List<Dependency>> interference() {
+    private Optional<List<Dependency>> findInterferenceCycle() {
         var known = new ArrayList<>(dependencies);
         var ordered = new HashSet<List<Integer>>(); // looked up, never iterated
         long steps = 0;
@@ -124,18 +127,18 @@ record DependencyGraph(
         while (known.size() > size && !unreadAppends.isEmpty()) {
             size = known.size();
             var graph = withDependencies(known).withoutAdjacentAntiDependencies();
-            var cycle = graph.cycle();
+            var cycle = graph.findCycle();
             if (cycle.isPresent()) {
                 return cycle;
             }
             for (int writer : unreadAppends.keySet()) {
-                if (steps + graph.steps() < MAX_STEPS) {
+                if (steps + graph.arcsFollowed() < MAX_STEPS) {
                     for (int node : graph.reachableFrom(2 * writer)) {
                         impliedOrder(writer, node / 2, ordered).ifPresent(known::add);
                     }
                 }
             }
-            steps += graph.steps() + nodeCount + size;
+            steps += graph.arcsFollowed() + nodeCount + size;
         }
         return Optional.empty();
     }
@@ -158,31 +161,34 @@ record DependencyGraph(
 
     /// Adds a chain of junctions, one for each response. A transaction follows the last response
     /// before its invocation, and precedes its own response, if it has one.
-    private DependencyGraph withRealTime() {
+    private DependencyGraph withRealTimeEdges() {
         var responses =
                 transactions.stream()
-                        .filter(call -> !call.isOpen())
-                        .mapToInt(Call::end)
+                        .filter(call -> !call.hasNoResponse())
+                        .mapToInt(Call::responseIndex)
                         .sorted()
                         .toArray();
         var all = new ArrayList<>(dependencies);
         for (int i = 0; i < transactions.size(); i++) {
             var call = transactions.get(i);
-            int earlier = -1 - Arrays.binarySearch(responses, call.begin());
+            int earlier = -1 - Arrays.binarySearch(responses, call.invocationIndex());
             if (earlier > 0) {
-                all.add(realTime(nodeCount + earlier - 1, i));
+                all.add(realTimeEdge(nodeCount + earlier - 1, i));
             }
-            if (!call.isOpen()) {
-                all.add(realTime(i, nodeCount + Arrays.binarySearch(responses, call.end())));
+            if (!call.hasNoResponse()) {
+                all.add(
+                        realTimeEdge(
+                                i,
+                                nodeCount + Arrays.binarySearch(responses, call.responseIndex())));
             }
         }
         for (int i = 1; i < responses.length; i++) {
-            all.add(realTime(nodeCount + i - 1, nodeCount + i));
+            all.add(realTimeEdge(nodeCount + i - 1, nodeCount + i));
         }
         return new DependencyGraph(transactions, nodeCount + responses.length, all, unreadAppends);
     }
 
-    private static Dependency realTime(int from, int to) {
+    private static Dependency realTimeEdge(int from, int to) {
         return new Dependency(Relation.REAL_TIME, from, to, "", "");
     }
 }

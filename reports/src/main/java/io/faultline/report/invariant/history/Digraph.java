@@ -38,17 +38,17 @@ final class Digraph<L> {
     /// For each node, the arc by which the current search has reached it, or null.
     private final List<Arc<L>> reachedBy;
 
-    private long steps;
+    private long arcsFollowed;
 
     Digraph(int nodeCount, int firstJunction, List<Arc<L>> arcs) {
         this.nodeCount = nodeCount;
         this.firstJunction = firstJunction;
         this.arcs = arcs;
-        outgoing = adjacency(Arc::from);
+        outgoing = buildAdjacency(Arc::from);
         reachedBy = new ArrayList<>(Collections.nCopies(nodeCount, null));
     }
 
-    private Adjacency adjacency(ToIntFunction<Arc<L>> end) {
+    private Adjacency buildAdjacency(ToIntFunction<Arc<L>> end) {
         var first = new int[nodeCount];
         var next = new int[arcs.size()];
         Arrays.fill(first, NONE);
@@ -61,34 +61,34 @@ final class Digraph<L> {
     }
 
     /// The labels along a cycle, if there is one. The first arc does not leave a junction.
-    Optional<List<L>> cycle() {
-        return cycleThrough(arcsOnCycles());
+    Optional<List<L>> findCycle() {
+        return findCycleThrough(arcsOnCycles());
     }
 
     /// A cycle that consists of one of the given arcs and a path in this graph. The first arc that
     /// does not leave a junction is always tried, and the others as long as steps remain.
-    Optional<List<L>> cycleThrough(List<Arc<L>> closing) {
+    Optional<List<L>> findCycleThrough(List<Arc<L>> closing) {
         var cycles = new ArrayList<List<Arc<L>>>();
-        long limit = steps + MAX_STEPS;
+        long limit = arcsFollowed + MAX_STEPS;
         for (int i = 0;
-                i < closing.size() && cycles.size() < MAX_CANDIDATE_CYCLES && steps < limit;
+                i < closing.size() && cycles.size() < MAX_CANDIDATE_CYCLES && arcsFollowed < limit;
                 i++) {
             if (closing.get(i).from < firstJunction) {
                 closeCycle(closing.get(i)).ifPresent(cycles::add);
             }
         }
         return cycles.stream()
-                .min(Comparator.comparingLong(this::length))
+                .min(Comparator.comparingLong(this::pathLength))
                 .map(cycle -> cycle.stream().map(Arc::label).toList());
     }
 
-    private long length(List<Arc<L>> path) {
+    private long pathLength(List<Arc<L>> path) {
         return path.stream().filter(arc -> arc.from < firstJunction).count();
     }
 
     /// The arcs within strongly connected components, by Kosaraju's algorithm.
     List<Arc<L>> arcsOnCycles() {
-        var incoming = adjacency(Arc::to);
+        var incoming = buildAdjacency(Arc::to);
         var component = new int[nodeCount];
         Arrays.fill(component, NONE);
         var pending = new int[nodeCount];
@@ -144,19 +144,19 @@ final class Digraph<L> {
 
     /// A node and all nodes to which a path leads from it, the nearest first.
     List<Integer> reachableFrom(int node) {
-        var reached = search(new Arc<>(NONE, node, null));
+        var reached = breadthFirstSearch(new Arc<>(NONE, node, null));
         clearReached(reached);
         return reached;
     }
 
     /// The number of arcs that all searches have followed so far.
-    long steps() {
-        return steps;
+    long arcsFollowed() {
+        return arcsFollowed;
     }
 
     /// An arc, followed by the shortest path back to its start.
     private Optional<List<Arc<L>>> closeCycle(Arc<L> first) {
-        var reached = search(first);
+        var reached = breadthFirstSearch(first);
         var cycle = new ArrayList<Arc<L>>();
         if (reachedBy.get(first.from) != null) {
             int node = first.from;
@@ -170,13 +170,13 @@ final class Digraph<L> {
     }
 
     /// Searches breadth first from the end of an arc, until it reaches the arc's start.
-    private List<Integer> search(Arc<L> first) {
+    private List<Integer> breadthFirstSearch(Arc<L> first) {
         var reached = new ArrayList<>(List.of(first.to));
         var queue = new ArrayDeque<>(reached);
         reachedBy.set(first.to, first);
         while (!queue.isEmpty()) {
             for (int i = outgoing.first[queue.remove()]; i != NONE; i = outgoing.next[i]) {
-                steps++;
+                arcsFollowed++;
                 var arc = arcs.get(i);
                 if (reachedBy.get(arc.to) != null) {
                     continue;

@@ -23,13 +23,13 @@ public final class Durability {
         var written = new ArrayList<ObjectHistory>();
         var unread = new ArrayList<ObjectHistory>();
         int reads = 0;
-        for (var history : log.collections()) {
+        for (var history : log.collectionHistories()) {
             var inventory = new ItemCounts(history);
-            inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, log)));
-            inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate, log)));
-            int count = inventory.reads().size();
+            inventory.findLosses().forEach(loss -> anomalies.add(anomaly(loss, log)));
+            inventory.findDuplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate, log)));
+            int count = inventory.readsThatCouldShowLoss().size();
             reads += count;
-            if (history.firstAcknowledged(Operation.ADD) != Call.NEVER) {
+            if (history.firstResponseIndex(Operation.ADD) != Call.NEVER) {
                 written.add(history);
                 if (count == 0) {
                     unread.add(history);
@@ -54,18 +54,18 @@ public final class Durability {
 
     /// The trace index of the first acknowledgement of the writes that a response lacks, if any.
     public static OptionalInt firstLostAcknowledgement(ClientHistory log, int response) {
-        return log.collections().stream()
-                .flatMap(history -> new ItemCounts(history).losses().stream())
-                .filter(loss -> loss.read().end() == response)
-                .mapToInt(loss -> loss.first().end())
+        return log.collectionHistories().stream()
+                .flatMap(history -> new ItemCounts(history).findLosses().stream())
+                .filter(loss -> loss.read().responseIndex() == response)
+                .mapToInt(loss -> loss.first().responseIndex())
                 .findFirst();
     }
 
     /// The trace indices of the invocations of all acknowledged writes that a response lacks.
     public static List<Integer> lostWriteEntries(ClientHistory log, int response) {
-        return log.collections().stream()
+        return log.collectionHistories().stream()
                 .flatMap(history -> new ItemCounts(history).lostWrites(response).stream())
-                .map(Call::begin)
+                .map(Call::invocationIndex)
                 .toList();
     }
 
@@ -77,7 +77,9 @@ public final class Durability {
                         List.of(duplicate.write()),
                         readTarget(read) + " has a duplicate: " + duplicate.describe());
         var receivers =
-                duplicate.writes() == 1 ? log.receivers(duplicate.write()) : List.<String>of();
+                duplicate.writeCount() == 1
+                        ? log.receivingHosts(duplicate.write())
+                        : List.<String>of();
         // The server that answered the read may have had no part in the write.
         return receivers.isEmpty()
                 ? anomaly
@@ -90,22 +92,22 @@ public final class Durability {
     }
 
     static Anomaly anomaly(Loss loss, ClientHistory log) {
-        var first = log.time(loss.first().end());
-        var last = log.time(loss.last().end());
+        var first = log.timeOfEntry(loss.first().responseIndex());
+        var last = log.timeOfEntry(loss.lastMissingWrite().responseIndex());
         return Anomaly.of(
                 loss.read(),
-                List.of(loss.first(), loss.last()),
+                List.of(loss.first(), loss.lastMissingWrite()),
                 "%s is missing %s, acknowledged %s%s"
                         .formatted(
                                 readTarget(loss.read()),
-                                Quantity.count(loss.count(), "write"),
-                                loss.count() == 1
+                                Quantity.count(loss.missingCount(), "write"),
+                                loss.missingCount() == 1
                                         ? "at " + first
                                         : "from %s to %s".formatted(first, last),
-                                loss.openTakes() == 0
+                                loss.possiblyTakenCount() == 0
                                         ? ""
                                         : "; takes without a response explain at most "
-                                                + Quantity.count(loss.openTakes())));
+                                                + Quantity.count(loss.possiblyTakenCount())));
     }
 
     /// The server that was asked, if the call names one, or else the object.

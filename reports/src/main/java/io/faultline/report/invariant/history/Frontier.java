@@ -13,12 +13,12 @@ import java.util.Map;
 final class Frontier<S> {
 
     /// Only configurations that agree on all of this are compared.
-    private record Key(Object state, Pending goal, boolean owesReturningCall) {}
+    private record Key(Object state, Pending goalCall, boolean owesReturningCall) {}
 
     private final Map<Key, List<Configuration<S>>> groups = new LinkedHashMap<>();
     private final Pending returningCall;
     private final int groupSize;
-    private long comparisons;
+    private long comparisonCount;
 
     /// @param returningCall the call that is returning
     /// @param groupSize the number of configurations per state beyond which they are merged
@@ -31,9 +31,13 @@ final class Frontier<S> {
     ///
     /// @return the configuration as stored; null if another one dominates it
     Configuration<S> add(Configuration<S> offered) {
-        var key = new Key(offered.state(), offered.goal(), offered.owed().has(returningCall.bit()));
+        var key =
+                new Key(
+                        offered.state(),
+                        offered.goalCall(),
+                        offered.unlinearizedCalls().has(returningCall.bitIndex()));
         var group = groups.computeIfAbsent(key, _ -> new ArrayList<>());
-        comparisons += group.size();
+        comparisonCount += group.size();
         for (var other : group) {
             if (other.dominates(offered)) {
                 return null;
@@ -49,8 +53,8 @@ final class Frontier<S> {
         return groups.isEmpty();
     }
 
-    long comparisons() {
-        return comparisons;
+    long comparisonCount() {
+        return comparisonCount;
     }
 
     List<Configuration<S>> toList() {

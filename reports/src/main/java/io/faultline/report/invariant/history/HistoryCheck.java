@@ -12,9 +12,9 @@ import java.util.function.Function;
 public enum HistoryCheck {
     NO_ACKNOWLEDGED_WRITE_LOST(Durability::check),
     LINEARIZABLE(Linearizability::check),
-    AT_LEAST_ONCE(Delivery::atLeastOnce),
-    AT_MOST_ONCE(Delivery::atMostOnce),
-    EXACTLY_ONCE(Delivery::exactlyOnce),
+    AT_LEAST_ONCE(Delivery::checkAtLeastOnce),
+    AT_MOST_ONCE(Delivery::checkAtMostOnce),
+    EXACTLY_ONCE(Delivery::checkExactlyOnce),
     ORDER_PER_KEY(OrderPerKey::check),
     READ_YOUR_WRITES(ReadYourWrites::check),
     CONVERGENCE(CopyConvergence::check),
@@ -38,7 +38,8 @@ public enum HistoryCheck {
     /// Checks all calls of a run.
     public HistoryCheckResult check(ClientHistory history) {
         if ((this == LINEARIZABLE || this == ORDER_PER_KEY)
-                && history.histories().stream().anyMatch(it -> history.assignsIds(it.object()))) {
+                && history.histories().stream()
+                        .anyMatch(it -> history.serviceAssignsIds(it.object()))) {
             return new HistoryCheckResult(
                     List.of(),
                     false,

@@ -9,8 +9,9 @@ import java.util.Optional;
 ///
 /// @param anomalies in trace order
 /// @param isConclusive whether the absence of anomalies proves the property
-/// @param finding the sentence to report if there are no anomalies
-public record HistoryCheckResult(List<Anomaly> anomalies, boolean isConclusive, String finding) {
+/// @param summaryIfNoAnomalies the sentence to report if there are no anomalies
+public record HistoryCheckResult(
+        List<Anomaly> anomalies, boolean isConclusive, String summaryIfNoAnomalies) {
 
     public HistoryCheckResult {
         anomalies = anomalies.stream().sorted(Comparator.comparingInt(Anomaly::entry)).toList();

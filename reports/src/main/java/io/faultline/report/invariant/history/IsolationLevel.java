@@ -17,7 +17,7 @@ public enum IsolationLevel {
     /// For each list, the appends that its last read lacks although they were known to be committed
     /// when that read was invoked. The levels that ignore real time allow this; `at-least-once` and
     /// `strict-serializable` do not.
-    public static List<Anomaly> lostAppends(ClientHistory log) {
+    public static List<Anomaly> findLostAppends(ClientHistory log) {
         return LostAppends.in(log.histories(ObjectHistory.Type.DATABASE));
     }
 
@@ -29,19 +29,19 @@ public enum IsolationLevel {
         long dependencies = 0;
         for (var history : log.histories(ObjectHistory.Type.DATABASE)) {
             var database = new ListAppend(history, log.refusedCalls());
-            var ambiguity = database.ambiguity();
+            var ambiguity = database.ambiguityReason();
             if (ambiguity.isPresent()) {
                 gaps.add(ambiguity.get());
                 continue;
             }
-            anomalies.addAll(database.anomalies());
+            anomalies.addAll(database.nonCycleAnomalies());
             if (this != READ_COMMITTED) {
-                database.lostUpdate().ifPresent(anomalies::add);
+                database.findLostUpdate().ifPresent(anomalies::add);
             }
-            var graph = database.graph();
+            var graph = database.buildDependencyGraph();
             graph.forbiddenCycle(this).ifPresent(anomalies::add);
-            transactions += history.calls().stream().filter(call -> !call.isOpen()).count();
-            dependencies += graph.size();
+            transactions += history.calls().stream().filter(call -> !call.hasNoResponse()).count();
+            dependencies += graph.dependencyCount();
             if (!graph.hasReadDependency()) {
                 gaps.add(
                         "no transaction on '%s' read what another had appended, so nothing was checked"

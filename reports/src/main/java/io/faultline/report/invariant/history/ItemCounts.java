@@ -20,23 +20,28 @@ final class ItemCounts {
     /// Acknowledged writes that a read lacks.
     ///
     /// @param first the one that was acknowledged first
-    /// @param openTakes how many of them unanswered takes may have removed
-    record Loss(Call read, int count, Call first, Call last, int openTakes) {}
+    /// @param possiblyTakenCount how many of them unanswered takes may have removed
+    record Loss(
+            Call read,
+            int missingCount,
+            Call first,
+            Call lastMissingWrite,
+            int possiblyTakenCount) {}
 
     /// An item that a read found more often than it was written.
-    record Duplicate(Call read, String item, int copies, int writes, Call write) {
+    record Duplicate(Call read, String item, int copyCount, int writeCount, Call write) {
         String describe() {
             return "'%s' was %s %s, but written %s"
                     .formatted(
                             item,
                             read.is(Operation.TAKE) ? "taken" : "stored",
-                            Quantity.count(copies, "time"),
-                            writes == 1 ? "once" : Quantity.count(writes, "time"));
+                            Quantity.count(copyCount, "time"),
+                            writeCount == 1 ? "once" : Quantity.count(writeCount, "time"));
         }
 
         /// @param receivers the hosts of the attempts of its write that may have taken effect
         String describe(List<String> receivers) {
-            var stored = "'%s' was stored %s".formatted(item, Quantity.count(copies, "time"));
+            var stored = "'%s' was stored %s".formatted(item, Quantity.count(copyCount, "time"));
             if (receivers.size() == 1) {
                 return "%s from a single request to %s".formatted(stored, receivers.getFirst());
             }
@@ -55,12 +60,12 @@ final class ItemCounts {
     /// The calls on one item.
     private static final class Item {
         private final List<Call> adds = new ArrayList<>();
-        private final List<Integer> addBegins = new ArrayList<>();
-        private final List<Call> acknowledged = new ArrayList<>(); // in order of response
-        private final List<Integer> takeEnds = new ArrayList<>();
+        private final List<Integer> addInvocationIndices = new ArrayList<>();
+        private final List<Call> acknowledgedAdds = new ArrayList<>(); // in order of response
+        private final List<Integer> takeResponseIndices = new ArrayList<>();
         // By invocation: the latest response to any remove so far.
         private final TreeMap<Integer, Integer> removes = new TreeMap<>();
-        private int removals;
+        private int removalCount;
     }
 
     private final boolean isQueue;
@@ -72,62 +77,62 @@ final class ItemCounts {
 
     ItemCounts(ObjectHistory history) {
         isQueue = history.type() == ObjectHistory.Type.QUEUE;
-        firstAcknowledgedEntry = history.firstAcknowledged(Operation.ADD);
+        firstAcknowledgedEntry = history.firstResponseIndex(Operation.ADD);
         history.calls().forEach(this::recordInvocation);
         responses =
                 history.calls().stream()
-                        .filter(call -> !call.isOpen())
-                        .sorted(Comparator.comparingInt(Call::end))
+                        .filter(call -> !call.hasNoResponse())
+                        .sorted(Comparator.comparingInt(Call::responseIndex))
                         .toList();
         for (var call : responses) {
-            if (call.is(Operation.ADD) && (!isQueue || call.mutates())) {
-                item(call).acknowledged.add(call);
+            if (call.is(Operation.ADD) && (!isQueue || call.mayMutate())) {
+                itemOf(call).acknowledgedAdds.add(call);
             } else if (call.is(Operation.TAKE) && !call.isSnapshot()) {
-                item(call).takeEnds.add(call.end());
+                itemOf(call).takeResponseIndices.add(call.responseIndex());
             }
         }
         expectedItems =
                 items.entrySet().stream()
                         .filter(it ->
-                                it.getValue().acknowledged.size()
-                                        > (isQueue ? it.getValue().removals : 0))
+                                it.getValue().acknowledgedAdds.size()
+                                        > (isQueue ? it.getValue().removalCount : 0))
                         .map(Map.Entry::getKey)
                         .toList();
     }
 
-    private Item item(Call call) {
+    private Item itemOf(Call call) {
         return items.computeIfAbsent(call.item(), _ -> new Item());
     }
 
     private void recordInvocation(Call call) {
         if (call.is(Operation.ADD)) {
-            item(call).adds.add(call);
-            item(call).addBegins.add(call.begin());
-        } else if (call.is(Operation.TAKE) && call.isOpen()) {
-            openTakes.add(call.begin());
-        } else if (call.mutates()) {
-            var item = item(call);
-            item.removals++;
+            itemOf(call).adds.add(call);
+            itemOf(call).addInvocationIndices.add(call.invocationIndex());
+        } else if (call.is(Operation.TAKE) && call.hasNoResponse()) {
+            openTakes.add(call.invocationIndex());
+        } else if (call.mayMutate()) {
+            var item = itemOf(call);
+            item.removalCount++;
             int latest = item.removes.isEmpty() ? 0 : item.removes.lastEntry().getValue();
-            item.removes.put(call.begin(), Math.max(latest, call.end()));
+            item.removes.put(call.invocationIndex(), Math.max(latest, call.responseIndex()));
         }
     }
 
     /// The reads that could have shown the loss of an acknowledged write.
-    List<Call> reads() {
+    List<Call> readsThatCouldShowLoss() {
         return responses.stream().filter(this::couldShowLoss).toList();
     }
 
     private boolean couldShowLoss(Call call) {
         if (call.is(Operation.CONTAINS)) {
             var item = items.get(call.item());
-            return call.observes()
+            return call.observesState()
                     && item != null
-                    && !item.acknowledged.isEmpty()
-                    && item.acknowledged.getFirst().end() < call.begin();
+                    && !item.acknowledgedAdds.isEmpty()
+                    && item.acknowledgedAdds.getFirst().responseIndex() < call.invocationIndex();
         }
         if (call.isSnapshot()) {
-            return call.begin() > firstAcknowledgedEntry;
+            return call.invocationIndex() > firstAcknowledgedEntry;
         }
         // A queue that delivered every acknowledged item has lost none.
         return call.is(Operation.TAKE)
@@ -136,14 +141,14 @@ final class ItemCounts {
     }
 
     /// In order of response.
-    List<Loss> losses() {
-        return reads().stream().flatMap(read -> loss(read).stream()).toList();
+    List<Loss> findLosses() {
+        return readsThatCouldShowLoss().stream().flatMap(read -> findLoss(read).stream()).toList();
     }
 
     /// The writes of the loss that the response at a trace index shows, if it shows one.
     List<Call> lostWrites(int response) {
-        return reads().stream()
-                .filter(read -> read.end() == response && loss(read).isPresent())
+        return readsThatCouldShowLoss().stream()
+                .filter(read -> read.responseIndex() == response && findLoss(read).isPresent())
                 .flatMap(read -> missingWrites(read).stream())
                 .toList();
     }
@@ -164,9 +169,9 @@ final class ItemCounts {
             var item = items.get(name);
             int copies = found.getOrDefault(name, 0);
             if (isQueue) {
-                var adds = item.acknowledged;
-                for (int i = item.removals + copies;
-                        i < adds.size() && adds.get(i).end() < read.begin();
+                var adds = item.acknowledgedAdds;
+                for (int i = item.removalCount + copies;
+                        i < adds.size() && adds.get(i).responseIndex() < read.invocationIndex();
                         i++) {
                     missing.add(adds.get(i));
                 }
@@ -177,13 +182,13 @@ final class ItemCounts {
         return missing;
     }
 
-    private Optional<Loss> loss(Call read) {
+    private Optional<Loss> findLoss(Call read) {
         var missing = missingWrites(read);
-        int excused = countBefore(openTakes, read.end());
+        int excused = countBefore(openTakes, read.responseIndex());
         if (missing.size() <= excused) {
             return Optional.empty();
         }
-        var order = Comparator.comparingInt(Call::end);
+        var order = Comparator.comparingInt(Call::responseIndex);
         return Optional.of(
                 new Loss(
                         read,
@@ -195,17 +200,19 @@ final class ItemCounts {
 
     /// An add to a set that was acknowledged before a read, and that no remove can have undone.
     private static Optional<Call> survivingAdd(Item item, Call read) {
-        var removed = item.removes.lowerEntry(read.end());
+        var removed = item.removes.lowerEntry(read.responseIndex());
         int since = removed == null ? -1 : removed.getValue();
-        var adds = item.acknowledged;
+        var adds = item.acknowledgedAdds;
         // Those that returned before the last remove did are undone.
         int first =
                 Collections.binarySearch(
-                        adds, read.withResponse(since, ""), Comparator.comparingInt(Call::end));
+                        adds,
+                        read.withResponse(since, ""),
+                        Comparator.comparingInt(Call::responseIndex));
         for (int i = Math.max(first, -1 - first);
-                i < adds.size() && adds.get(i).end() < read.begin();
+                i < adds.size() && adds.get(i).responseIndex() < read.invocationIndex();
                 i++) {
-            if (adds.get(i).begin() > since) {
+            if (adds.get(i).invocationIndex() > since) {
                 return Optional.of(adds.get(i));
             }
         }
@@ -214,30 +221,33 @@ final class ItemCounts {
 
     /// The first duplicate of each read, in order of response. Items that no call wrote are
     /// ignored.
-    List<Duplicate> duplicates() {
+    List<Duplicate> findDuplicates() {
         var duplicates = new ArrayList<Duplicate>();
         for (var read : responses) {
             if (read.is(Operation.LIST)) {
                 itemCounts(read).entrySet().stream()
                         .flatMap(it ->
-                                duplicate(read, it.getKey(), it.getValue(), read.begin()).stream())
+                                findDuplicate(
+                                        read, it.getKey(), it.getValue(), read.invocationIndex())
+                                        .stream())
                         .findFirst()
                         .ifPresent(duplicates::add);
             } else if (read.is(Operation.TAKE) && !read.isSnapshot()) {
-                duplicate(read, read.item(), 0, read.end() + 1).ifPresent(duplicates::add);
+                findDuplicate(read, read.item(), 0, read.responseIndex() + 1)
+                        .ifPresent(duplicates::add);
             }
         }
         return duplicates;
     }
 
     /// @param takenBefore copies that were taken before this entry count as well
-    private Optional<Duplicate> duplicate(Call read, String name, int listed, int takenBefore) {
+    private Optional<Duplicate> findDuplicate(Call read, String name, int listed, int takenBefore) {
         var item = items.get(name);
         if (item == null) {
             return Optional.empty();
         }
-        int copies = listed + countBefore(item.takeEnds, takenBefore);
-        int writes = countBefore(item.addBegins, read.end());
+        int copies = listed + countBefore(item.takeResponseIndices, takenBefore);
+        int writes = countBefore(item.addInvocationIndices, read.responseIndex());
         return writes > 0 && copies > writes
                 ? Optional.of(new Duplicate(read, name, copies, writes, item.adds.get(writes - 1)))
                 : Optional.empty();
@@ -245,7 +255,7 @@ final class ItemCounts {
 
     private static Map<String, Integer> itemCounts(Call snapshot) {
         var copies = new LinkedHashMap<String, Integer>();
-        snapshot.items().forEach(item -> copies.merge(item, 1, Integer::sum));
+        snapshot.snapshotItems().forEach(item -> copies.merge(item, 1, Integer::sum));
         return copies;
     }
 

@@ -17,17 +17,22 @@ public final class Linearizability {
     public static HistoryCheckResult check(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
         var undecided = new ArrayList<String>();
-        var histories = log.histories().stream().filter(it -> it.type().hasModel()).toList();
+        var histories =
+                log.histories().stream().filter(it -> it.type().hasSequentialModel()).toList();
         for (var history : histories) {
             var check = new ObjectCheck(history);
-            check.anomaly().map(it -> MisplacedValue.explain(it, log)).ifPresent(anomalies::add);
+            check.anomaly()
+                    .map(it -> MisplacedValue.withMisplacedWrite(it, log))
+                    .ifPresent(anomalies::add);
             if (!check.isDecided()) {
                 undecided.add(history.object());
             }
         }
         var used = histories.stream().filter(it -> answeredCallCount(it) > 0).toList();
         var unread =
-                used.stream().filter(it -> it.calls().stream().noneMatch(Call::observes)).toList();
+                used.stream()
+                        .filter(it -> it.calls().stream().noneMatch(Call::observesState))
+                        .toList();
         var coverage = new ReadCoverage(used, unread);
         if (histories.isEmpty() && !log.histories().isEmpty()) {
             return HistoryCheckResult.of(
@@ -57,8 +62,8 @@ public final class Linearizability {
     /// A take that returned a batch stands in a history once for each item.
     private static long answeredCallCount(ObjectHistory history) {
         return history.calls().stream()
-                .filter(call -> !call.isOpen())
-                .mapToInt(Call::begin)
+                .filter(call -> !call.hasNoResponse())
+                .mapToInt(Call::invocationIndex)
                 .distinct()
                 .count();
     }

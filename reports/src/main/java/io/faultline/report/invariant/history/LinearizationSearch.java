@@ -37,7 +37,7 @@ final class LinearizationSearch<S> {
     private final boolean isRelaxed;
     private final int frontierWidth;
     private final Budget budget;
-    private final List<Pending> inProgress = new ArrayList<>(); // earliest response first
+    private final List<Pending> pendingCalls = new ArrayList<>(); // earliest response first
     private final BitSet bitsInUse = new BitSet();
     private final Map<String, Map<Effect, List<Pending>>> openCallsByKey =
             new HashMap<>(); // looked up
@@ -72,13 +72,14 @@ final class LinearizationSearch<S> {
     /// Returns the call at which the configurations or the budget ran out, if they did.
     Optional<Call> run(List<Call> calls) {
         int next = 0;
-        while (next < calls.size() || !inProgress.isEmpty()) {
+        while (next < calls.size() || !pendingCalls.isEmpty()) {
             if (next < calls.size()
-                    && (inProgress.isEmpty()
-                            || calls.get(next).begin() < inProgress.getFirst().call().end())) {
+                    && (pendingCalls.isEmpty()
+                            || calls.get(next).invocationIndex()
+                                    < pendingCalls.getFirst().call().responseIndex())) {
                 onInvocation(calls.get(next++));
             } else {
-                var due = inProgress.getFirst();
+                var due = pendingCalls.getFirst();
                 frontier = new Advance(due).run();
                 if (frontier.isEmpty() || budget.isExhausted()) {
                     return Optional.of(due.call());
@@ -95,10 +96,10 @@ final class LinearizationSearch<S> {
     }
 
     private void onInvocation(Call call) {
-        if (call.isOpen()) {
-            if (call.mutates()) {
+        if (call.hasNoResponse()) {
+            if (call.mayMutate()) {
                 openCallsByKey
-                        .computeIfAbsent(model.key(call), _ -> new LinkedHashMap<>())
+                        .computeIfAbsent(model.availabilityKey(call), _ -> new LinkedHashMap<>())
                         .computeIfAbsent(
                                 new Effect(call.operation(), call.values()), _ -> new ArrayList<>())
                         .add(new Pending(call, openCallCount++));
@@ -106,26 +107,29 @@ final class LinearizationSearch<S> {
             return;
         }
         var pending = new Pending(call, bitsInUse.nextClearBit(0));
-        bitsInUse.set(pending.bit());
-        int place = inProgress.size();
-        while (place > 0 && inProgress.get(place - 1).call().end() > call.end()) {
+        bitsInUse.set(pending.bitIndex());
+        int place = pendingCalls.size();
+        while (place > 0
+                && pendingCalls.get(place - 1).call().responseIndex() > call.responseIndex()) {
             place--;
         }
-        inProgress.add(place, pending);
+        pendingCalls.add(place, pending);
         model.onInvocation(call);
-        frontier.replaceAll(it -> model.accepts(it.state(), call) ? it : it.withOwed(pending));
+        frontier.replaceAll(
+                it -> model.acceptsWithoutChange(it.state(), call) ? it : it.withOwed(pending));
     }
 
     private void onResponse(Pending due) {
         if (!isRelaxed && frontier.size() > frontierWidth) {
             frontier.sort(
-                    Comparator.<Configuration<S>>comparingInt(it -> it.spentOpen().count())
-                            .thenComparingInt(it -> it.owed().count() + it.spent().count()));
+                    Comparator.<Configuration<S>>comparingInt(it -> it.appliedOpenCalls().count())
+                            .thenComparingInt(it ->
+                                    it.unlinearizedCalls().count() + it.appliedCalls().count()));
             frontier.subList(frontierWidth, frontier.size()).clear();
             hasDroppedConfiguration = true;
         }
-        inProgress.removeFirst();
-        bitsInUse.clear(due.bit());
+        pendingCalls.removeFirst();
+        bitsInUse.clear(due.bitIndex());
         var simplify = model.onResponse(due.call(), frontier.getFirst().state());
         frontier.replaceAll(it -> it.in(simplify.apply(it.state())));
     }
@@ -135,7 +139,7 @@ final class LinearizationSearch<S> {
 
         /// @param urgency 0 if the call is not owed; 1 if its response leaves open whether it
         ///   changed the state; else 2
-        private record Offer(Operation operation, Object next, int urgency) {}
+        private record Offer(Operation operation, Object nextState, int urgency) {}
 
         private final Pending returningCall;
         private final Frontier<S> reached;
@@ -153,7 +157,7 @@ final class LinearizationSearch<S> {
 
         List<Configuration<S>> run() {
             for (var configuration : frontier) {
-                if (!configuration.owed().has(returningCall.bit())) {
+                if (!configuration.unlinearizedCalls().has(returningCall.bitIndex())) {
                     reached.add(configuration.after(returningCall));
                 }
                 explore(configuration);
@@ -173,7 +177,8 @@ final class LinearizationSearch<S> {
                 }
                 offers.clear();
                 model.offerSteps(this);
-                long cost = (seen.comparisons() + reached.comparisons()) / COMPARISONS_PER_STEP;
+                long cost =
+                        (seen.comparisonCount() + reached.comparisonCount()) / COMPARISONS_PER_STEP;
                 budget.remainingSteps -= 1 + cost - charged;
                 charged = cost;
             }
@@ -182,12 +187,13 @@ final class LinearizationSearch<S> {
 
         /// A call that need not change the state any more may still do so until it returns.
         private void explore(Configuration<S> configuration) {
-            if (configuration.owed().has(returningCall.bit())
-                    || returningCall.call().mutates()
-                            && !configuration.spent().has(returningCall.bit())) {
+            if (configuration.unlinearizedCalls().has(returningCall.bitIndex())
+                    || returningCall.call().mayMutate()
+                            && !configuration.appliedCalls().has(returningCall.bitIndex())) {
                 var stored = seen.add(configuration);
                 if (stored != null) {
-                    queue.computeIfAbsent(stored.spentOpen().count(), _ -> new ArrayDeque<>())
+                    queue.computeIfAbsent(
+                                    stored.appliedOpenCalls().count(), _ -> new ArrayDeque<>())
                             .add(stored);
                 }
             }
@@ -204,15 +210,15 @@ final class LinearizationSearch<S> {
         }
 
         @Override
-        public Pending goal() {
-            return current.goal();
+        public Pending goalCall() {
+            return current.goalCall();
         }
 
         @Override
         public List<Pending> owedCalls() {
             var owed = new ArrayList<Pending>();
-            for (var pending : inProgress) {
-                if (current.owed().has(pending.bit())) {
+            for (var pending : pendingCalls) {
+                if (current.unlinearizedCalls().has(pending.bitIndex())) {
                     owed.add(pending);
                 }
             }
@@ -222,28 +228,29 @@ final class LinearizationSearch<S> {
         @Override
         public List<Pending> availableCalls(String key) {
             var available = new ArrayList<Pending>();
-            for (var pending : inProgress) {
-                if (!current.spent().has(pending.bit())
-                        && model.key(pending.call()).equals(key)
-                        && pending.call().mutates()) {
+            for (var pending : pendingCalls) {
+                if (!current.appliedCalls().has(pending.bitIndex())
+                        && model.availabilityKey(pending.call()).equals(key)
+                        && pending.call().mayMutate()) {
                     available.add(pending);
                 }
             }
             for (var alike : openCallsByKey.getOrDefault(key, Map.of()).values()) {
-                if (!current.spentOpen().has(alike.getLast().bit())) {
-                    available.add(firstUnspent(alike));
+                if (!current.appliedOpenCalls().has(alike.getLast().bitIndex())) {
+                    available.add(firstUnappliedCall(alike));
                 }
             }
-            budget.remainingSteps -= (inProgress.size() + available.size()) / COMPARISONS_PER_STEP;
+            budget.remainingSteps -=
+                    (pendingCalls.size() + available.size()) / COMPARISONS_PER_STEP;
             return available;
         }
 
-        private Pending firstUnspent(List<Pending> alike) {
+        private Pending firstUnappliedCall(List<Pending> alike) {
             int low = 0;
             int high = alike.size() - 1;
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                if (current.spentOpen().has(alike.get(middle).bit())) {
+                if (current.appliedOpenCalls().has(alike.get(middle).bitIndex())) {
                     low = middle + 1;
                 } else {
                     high = middle;
@@ -253,48 +260,58 @@ final class LinearizationSearch<S> {
         }
 
         @Override
-        public void pursue(Pending goal) {
+        public void pursueGoal(Pending goal) {
             explore(current.withGoal(goal));
         }
 
         @Override
-        public void step(Pending pending, S next) {
+        public void applyCall(Pending pending, S next) {
             var call = pending.call();
             int urgency = call.result().isEmpty() ? 1 : 2;
-            boolean isOwed = !call.isOpen() && current.owed().has(pending.bit());
-            if (!isNew(new Offer(call.operation(), next, isOwed ? urgency : 0))) {
+            boolean isOwed =
+                    !call.hasNoResponse() && current.unlinearizedCalls().has(pending.bitIndex());
+            if (!isNewOffer(new Offer(call.operation(), next, isOwed ? urgency : 0))) {
                 return;
             }
             budget.remainingSteps--;
-            var owed = call.isOpen() ? current.owed() : current.owed().without(pending.bit());
-            for (var other : inProgress) {
-                if (owed.has(other.bit())
-                        && (model.hides(call, other.call()) || model.accepts(next, other.call()))) {
-                    owed = owed.without(other.bit());
+            var owed =
+                    call.hasNoResponse()
+                            ? current.unlinearizedCalls()
+                            : current.unlinearizedCalls().without(pending.bitIndex());
+            for (var other : pendingCalls) {
+                if (owed.has(other.bitIndex())
+                        && (model.overwritesEffectOf(call, other.call())
+                                || model.acceptsWithoutChange(next, other.call()))) {
+                    owed = owed.without(other.bitIndex());
                 }
             }
             var after =
                     new Configuration<>(
                             next,
                             owed,
-                            call.isOpen() ? current.spent() : current.spent().with(pending.bit()),
-                            call.isOpen()
-                                    ? current.spentOpen().with(pending.bit())
-                                    : current.spentOpen(),
-                            goal() != null && owed.has(goal().bit()) ? goal() : null);
+                            call.hasNoResponse()
+                                    ? current.appliedCalls()
+                                    : current.appliedCalls().with(pending.bitIndex()),
+                            call.hasNoResponse()
+                                    ? current.appliedOpenCalls().with(pending.bitIndex())
+                                    : current.appliedOpenCalls(),
+                            goalCall() != null && owed.has(goalCall().bitIndex())
+                                    ? goalCall()
+                                    : null);
             if (pending.equals(returningCall)
-                    || current.owed().has(returningCall.bit()) && !owed.has(returningCall.bit())) {
+                    || current.unlinearizedCalls().has(returningCall.bitIndex())
+                            && !owed.has(returningCall.bitIndex())) {
                 reached.add(after.after(returningCall));
             }
             explore(after);
         }
 
         /// Of several calls with the same effect, it is best to spend the one that returns first.
-        private boolean isNew(Offer offer) {
+        private boolean isNewOffer(Offer offer) {
             for (var earlier : offers) {
                 if (earlier.operation() == offer.operation()
                         && earlier.urgency() >= offer.urgency()
-                        && earlier.next().equals(offer.next())) {
+                        && earlier.nextState().equals(offer.nextState())) {
                     return false;
                 }
             }

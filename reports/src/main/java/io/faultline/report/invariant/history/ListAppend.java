@@ -26,14 +26,14 @@ final class ListAppend {
 
     private record Item(String key, String value) {}
 
-    /// @param reader the position of the transaction
+    /// @param readerPosition the position of the transaction
     /// @param foreignItemCount the number of items before those that the reader itself had appended
-    private record Read(int reader, String key, List<String> items, int foreignItemCount) {}
+    private record Read(int readerPosition, String key, List<String> items, int foreignItemCount) {}
 
     private record Version(String key, List<String> items) {}
 
     private final List<Transaction> transactions;
-    private final Map<Item, Integer> writers = new LinkedHashMap<>();
+    private final Map<Item, Integer> writerByItem = new LinkedHashMap<>();
     // The neighbours of an item among its writer's appends to the list. Looked up, never iterated.
     private final Map<Item, String> previousAppend = new HashMap<>();
     private final Map<Item, String> nextAppend = new HashMap<>();
@@ -43,7 +43,7 @@ final class ListAppend {
     private final Map<String, Read> longestReadByKey = new LinkedHashMap<>();
     private final Set<String> keysWithConflictingOrder =
             new HashSet<>(); // looked up, never iterated
-    private final Map<String, Anomaly> anomalies = new LinkedHashMap<>();
+    private final Map<String, Anomaly> nonCycleAnomalies = new LinkedHashMap<>();
 
     ListAppend(ObjectHistory database, List<Call> refused) {
         transactions = database.calls().stream().map(Transaction::of).toList();
@@ -71,7 +71,7 @@ final class ListAppend {
     private void indexAppends(int writer) {
         var last = new HashMap<String, Item>(); // looked up, never iterated
         for (var item : appends(transactions.get(writer))) {
-            if (writers.put(item, writer) != null) {
+            if (writerByItem.put(item, writer) != null) {
                 duplicateItems.add(item);
             }
             var previous = last.put(item.key, item);
@@ -90,7 +90,7 @@ final class ListAppend {
     }
 
     /// Why nothing can be inferred, if that is so.
-    Optional<String> ambiguity() {
+    Optional<String> ambiguityReason() {
         return duplicateItems.stream()
                 .findFirst()
                 .map(it ->
@@ -99,8 +99,8 @@ final class ListAppend {
     }
 
     /// The first of each kind that needs no cycle. Every isolation level forbids them.
-    List<Anomaly> anomalies() {
-        return List.copyOf(anomalies.values());
+    List<Anomaly> nonCycleAnomalies() {
+        return List.copyOf(nonCycleAnomalies.values());
     }
 
     private Call call(int transaction) {
@@ -111,54 +111,54 @@ final class ListAppend {
         var read = new Read(reader, step.key(), step.items(), step.items().size() - own.size());
         if (read.foreignItemCount < 0
                 || !read.items.subList(read.foreignItemCount, read.items.size()).equals(own)) {
-            report(
+            reportAnomaly(
                     "internal inconsistency",
                     read,
                     List.of(),
                     "does not end with the transaction's own appends");
         } else if (hasValidItems(read)) {
-            checkIntermediate(read);
-            checkOrder(read);
+            checkIntermediateRead(read);
+            checkItemOrder(read);
             reads.add(read);
         }
     }
 
     private boolean hasValidItems(Read read) {
         var seen = new HashSet<String>();
-        return read.items.stream().allMatch(value -> isValid(read, value, seen));
+        return read.items.stream().allMatch(value -> isValidItem(read, value, seen));
     }
 
     /// @param seen the items before it, to which it is added
-    private boolean isValid(Read read, String value, Set<String> seen) {
+    private boolean isValidItem(Read read, String value, Set<String> seen) {
         var item = new Item(read.key, value);
-        var writer = writers.get(item);
+        var writer = writerByItem.get(item);
         if (writer == null && abortedWriters.containsKey(item)) {
-            report(
+            reportAnomaly(
                     "G1a (aborted read)",
                     read,
                     List.of(abortedWriters.get(item)),
                     "contains %s, although call %s was refused"
                             .formatted(value, abortedWriters.get(item).id()));
         } else if (writer == null) {
-            report(
+            reportAnomaly(
                     "garbage read",
                     read,
                     List.of(),
                     "contains %s, which no call appended".formatted(value));
         } else if (!seen.add(value)) {
-            report(
+            reportAnomaly(
                     "duplicate append",
                     read,
                     List.of(call(writer)),
                     "contains %s twice".formatted(value));
-        } else if (writer == read.reader && seen.size() <= read.foreignItemCount) {
-            report(
+        } else if (writer == read.readerPosition && seen.size() <= read.foreignItemCount) {
+            reportAnomaly(
                     "internal inconsistency",
                     read,
                     List.of(),
                     "contains %s before the transaction appended it".formatted(value));
         } else if (previousAppend.containsKey(item) && !seen.contains(previousAppend.get(item))) {
-            report(
+            reportAnomaly(
                     "incompatible order",
                     read,
                     List.of(call(writer)),
@@ -170,12 +170,12 @@ final class ListAppend {
         return false;
     }
 
-    private void checkIntermediate(Read read) {
+    private void checkIntermediateRead(Read read) {
         if (read.foreignItemCount > 0) {
             var last = new Item(read.key, read.items.get(read.foreignItemCount - 1));
             if (nextAppend.containsKey(last)) {
-                var writer = call(writers.get(last));
-                report(
+                var writer = call(writerByItem.get(last));
+                reportAnomaly(
                         "G1b (intermediate read)",
                         read,
                         List.of(writer),
@@ -185,20 +185,20 @@ final class ListAppend {
         }
     }
 
-    private void checkOrder(Read read) {
+    private void checkItemOrder(Read read) {
         var other = longestReadByKey.getOrDefault(read.key, read);
         int common = Math.min(read.items.size(), other.items.size());
         for (int i = 0; i < common; i++) {
             if (!read.items.get(i).equals(other.items.get(i))) {
                 keysWithConflictingOrder.add(read.key);
-                report(
+                reportAnomaly(
                         "incompatible order",
                         read,
-                        List.of(call(other.reader)),
+                        List.of(call(other.readerPosition)),
                         "has %s where %s has %s, so an append was lost or reordered"
                                 .formatted(
                                         read.items.get(i),
-                                        call(other.reader).describe(),
+                                        call(other.readerPosition).describe(),
                                         other.items.get(i)));
                 return;
             }
@@ -206,9 +206,9 @@ final class ListAppend {
         longestReadByKey.put(read.key, read.items.size() > common ? read : other);
     }
 
-    private void report(String kind, Read read, List<Call> others, String problem) {
-        var call = call(read.reader);
-        anomalies.computeIfAbsent(
+    private void reportAnomaly(String kind, Read read, List<Call> others, String problem) {
+        var call = call(read.readerPosition);
+        nonCycleAnomalies.computeIfAbsent(
                 kind,
                 _ ->
                         Anomaly.of(
@@ -219,21 +219,22 @@ final class ListAppend {
     }
 
     /// Two committed transactions that read the same version of a list and then appended to it.
-    Optional<Anomaly> lostUpdate() {
+    Optional<Anomaly> findLostUpdate() {
         var updaters = new HashMap<Version, Integer>(); // looked up, never iterated
         for (var read : reads) {
             if (read.foreignItemCount < read.items.size()
-                    || !transactions.get(read.reader).appendsTo(read.key)) {
+                    || !transactions.get(read.readerPosition).appendsTo(read.key)) {
                 continue;
             }
             int other =
-                    updaters.computeIfAbsent(new Version(read.key, read.items), _ -> read.reader);
-            if (other != read.reader) {
+                    updaters.computeIfAbsent(
+                            new Version(read.key, read.items), _ -> read.readerPosition);
+            if (other != read.readerPosition) {
                 var one = call(other);
-                var two = call(read.reader);
+                var two = call(read.readerPosition);
                 return Optional.of(
                         Anomaly.of(
-                                one.end() > two.end() ? one : two,
+                                one.responseIndex() > two.responseIndex() ? one : two,
                                 List.of(one, two),
                                 "lost update: %s and %s both read %s as [%s] and then appended to it"
                                         .formatted(
@@ -248,7 +249,7 @@ final class ListAppend {
         return Optional.empty();
     }
 
-    DependencyGraph graph() {
+    DependencyGraph buildDependencyGraph() {
         var unread = unreadAppends();
         var ends = new LinkedHashMap<String, ListEnd>();
         unread.forEach((writer, items) ->
@@ -256,13 +257,13 @@ final class ListAppend {
                         ends.computeIfAbsent(
                                         key,
                                         _ -> new ListEnd(key, transactions.size() + ends.size()))
-                                .add(writer, item)));
+                                .addUnreadAppend(writer, item)));
         var dependencies = new ArrayList<Dependency>();
         longestReadByKey.forEach((key, read) -> {
             for (int i = 1;
                     i <= read.items.size() && !keysWithConflictingOrder.contains(key);
                     i++) {
-                int writer = writers.get(new Item(key, read.items.get(i - 1)));
+                int writer = writerByItem.get(new Item(key, read.items.get(i - 1)));
                 if (i < read.items.size()) {
                     dependencies.add(dependencyOnWriter(Relation.WW, writer, key, i));
                 } else if (ends.containsKey(key)) {
@@ -275,7 +276,11 @@ final class ListAppend {
                 var last = new Item(read.key, read.items.get(read.foreignItemCount - 1));
                 dependencies.add(
                         new Dependency(
-                                Relation.WR, writers.get(last), read.reader, read.key, last.value));
+                                Relation.WR,
+                                writerByItem.get(last),
+                                read.readerPosition,
+                                read.key,
+                                last.value));
             }
             if (keysWithConflictingOrder.contains(read.key)) {
                 continue;
@@ -283,9 +288,9 @@ final class ListAppend {
             if (read.foreignItemCount < longestReadByKey.get(read.key).items.size()) {
                 dependencies.add(
                         dependencyOnWriter(
-                                Relation.RW, read.reader, read.key, read.foreignItemCount));
+                                Relation.RW, read.readerPosition, read.key, read.foreignItemCount));
             } else if (ends.containsKey(read.key)) {
-                dependencies.addAll(ends.get(read.key).dependenciesOnReader(read.reader));
+                dependencies.addAll(ends.get(read.key).dependenciesOnReader(read.readerPosition));
             }
         }
         dependencies.removeIf(it -> it.from() == it.to());
@@ -300,7 +305,8 @@ final class ListAppend {
     private Dependency dependencyOnWriter(
             Relation relation, int transaction, String key, int position) {
         var item = longestReadByKey.get(key).items.get(position);
-        return new Dependency(relation, transaction, writers.get(new Item(key, item)), key, item);
+        return new Dependency(
+                relation, transaction, writerByItem.get(new Item(key, item)), key, item);
     }
 
     /// By transaction and list, the first committed item that the list's longest read lacks.
@@ -308,10 +314,11 @@ final class ListAppend {
         var seen = new HashSet<Item>();
         longestReadByKey.forEach(
                 (key, read) -> read.items.forEach(it -> seen.add(new Item(key, it))));
-        var visible = seen.stream().map(writers::get).collect(Collectors.toSet());
+        var visible = seen.stream().map(writerByItem::get).collect(Collectors.toSet());
         var unread = new LinkedHashMap<Integer, Map<String, String>>();
-        writers.forEach((item, writer) -> {
-            if (!seen.contains(item) && (!call(writer).isOpen() || visible.contains(writer))) {
+        writerByItem.forEach((item, writer) -> {
+            if (!seen.contains(item)
+                    && (!call(writer).hasNoResponse() || visible.contains(writer))) {
                 unread.computeIfAbsent(writer, _ -> new LinkedHashMap<>())
                         .putIfAbsent(item.key, item.value);
             }

@@ -17,7 +17,7 @@ final class ListEnd {
 
     private final String key;
     private final int junction;
-    private final Map<Integer, String> items = new LinkedHashMap<>(); // by writer
+    private final Map<Integer, String> itemByWriter = new LinkedHashMap<>(); // by writer
     private boolean isJoined;
     private int updater = NONE;
 
@@ -26,8 +26,8 @@ final class ListEnd {
         this.junction = junction;
     }
 
-    void add(int writer, String item) {
-        items.put(writer, item);
+    void addUnreadAppend(int writer, String item) {
+        itemByWriter.put(writer, item);
     }
 
     /// The dependencies on the writer of the last item that was read.
@@ -38,7 +38,7 @@ final class ListEnd {
     /// The dependencies on a transaction that read the longest version of the list, except those
     /// that an earlier call has returned.
     List<Dependency> dependenciesOnReader(int reader) {
-        if (items.containsKey(reader)) {
+        if (itemByWriter.containsKey(reader)) {
             return dependenciesOnUpdater(reader);
         }
         var dependencies = new ArrayList<Dependency>();
@@ -57,11 +57,12 @@ final class ListEnd {
             updater = reader;
             return edgesToAllWriters(Relation.RW, reader);
         }
-        return List.of(new Dependency(Relation.RW, reader, updater, key, items.get(updater)));
+        return List.of(
+                new Dependency(Relation.RW, reader, updater, key, itemByWriter.get(updater)));
     }
 
     private List<Dependency> edgesToAllWriters(Relation relation, int from) {
-        return items.entrySet().stream()
+        return itemByWriter.entrySet().stream()
                 .map(it -> new Dependency(relation, from, it.getKey(), key, it.getValue()))
                 .toList();
     }

@@ -15,56 +15,57 @@ import java.util.function.UnaryOperator;
 /// read are indistinguishable, so the order of appends that nobody sees is never explored.
 final class ListModel implements Model<Integer> {
 
-    private static final int EMPTY = 0;
-    private static final int UNSEEN = -1;
+    private static final int EMPTY_STATE = 0;
+    private static final int UNOBSERVED_STATE = -1;
 
     private record Branch(int parent, String item) {}
 
     // All three are looked up, never iterated.
     private final Map<Branch, Integer> trie = new HashMap<>();
-    private final Map<Integer, Integer> lastUse = new HashMap<>();
-    private final Map<Call, Integer> results = new IdentityHashMap<>();
+    private final Map<Integer, Integer> lastUseByState = new HashMap<>();
+    private final Map<Call, Integer> observedStateByCall = new IdentityHashMap<>();
 
     ListModel(List<Call> calls) {
         for (var read : calls) {
-            if (read.is(Operation.READ) && !read.isOpen()) {
-                int node = EMPTY;
-                lastUse.merge(node, read.end(), Math::max);
-                for (var item : read.items()) {
+            if (read.is(Operation.READ) && !read.hasNoResponse()) {
+                int node = EMPTY_STATE;
+                lastUseByState.merge(node, read.responseIndex(), Math::max);
+                for (var item : read.snapshotItems()) {
                     node = trie.computeIfAbsent(new Branch(node, item), _ -> trie.size() + 1);
-                    lastUse.merge(node, read.end(), Math::max);
+                    lastUseByState.merge(node, read.responseIndex(), Math::max);
                 }
-                results.put(read, node);
+                observedStateByCall.put(read, node);
             }
         }
     }
 
     @Override
     public Integer initialState() {
-        return EMPTY;
+        return EMPTY_STATE;
     }
 
     @Override
-    public String key(Call call) {
+    public String availabilityKey(Call call) {
         return "";
     }
 
     @Override
-    public boolean accepts(Integer list, Call call) {
-        return list.equals(call.is(Operation.READ) ? results.get(call) : stateAfter(list, call));
+    public boolean acceptsWithoutChange(Integer list, Call call) {
+        return list.equals(
+                call.is(Operation.READ) ? observedStateByCall.get(call) : stateAfter(list, call));
     }
 
     private Integer stateAfter(int list, Call call) {
-        int node = call.is(Operation.WRITE) ? EMPTY : list;
+        int node = call.is(Operation.WRITE) ? EMPTY_STATE : list;
         for (var item : call.item().split(" ")) {
-            node = trie.getOrDefault(new Branch(node, item), UNSEEN);
+            node = trie.getOrDefault(new Branch(node, item), UNOBSERVED_STATE);
         }
         return node;
     }
 
     @Override
-    public boolean hides(Call step, Call call) {
-        return step.is(Operation.WRITE) && call.mutates();
+    public boolean overwritesEffectOf(Call step, Call call) {
+        return step.is(Operation.WRITE) && call.mayMutate();
     }
 
     @Override
@@ -73,19 +74,19 @@ final class ListModel implements Model<Integer> {
             int next =
                     canonicalState(
                             stateAfter(position.state(), pending.call()),
-                            position.returningCall().call().end());
-            if (next != UNSEEN || pending.equals(position.returningCall())) {
-                position.step(pending, next);
+                            position.returningCall().call().responseIndex());
+            if (next != UNOBSERVED_STATE || pending.equals(position.returningCall())) {
+                position.applyCall(pending, next);
             }
         }
     }
 
     private int canonicalState(int list, int now) {
-        return lastUse.getOrDefault(list, -1) < now ? UNSEEN : list;
+        return lastUseByState.getOrDefault(list, -1) < now ? UNOBSERVED_STATE : list;
     }
 
     @Override
     public UnaryOperator<Integer> onResponse(Call call, Integer sample) {
-        return list -> canonicalState(list, call.end());
+        return list -> canonicalState(list, call.responseIndex());
     }
 }

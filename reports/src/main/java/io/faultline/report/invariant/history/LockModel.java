@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// is the holder; a release by another client does nothing.
 final class LockModel implements Model<String> {
 
-    private static final String FREE = "";
+    private static final String NO_HOLDER = "";
 
     /// The time from the response to an acquire until its holder calls a release that returns.
     private record Hold(int from, int until) {}
@@ -26,24 +26,27 @@ final class LockModel implements Model<String> {
         var releases = new HashMap<String, TreeSet<Integer>>(); // looked up, never iterated
         var answered =
                 calls.stream()
-                        .filter(it -> !it.isOpen())
-                        .sorted(Comparator.comparingInt(Call::end))
+                        .filter(it -> !it.hasNoResponse())
+                        .sorted(Comparator.comparingInt(Call::responseIndex))
                         .toList();
         for (var call : answered) {
             var begins =
                     releases.computeIfAbsent(holder(call), _ -> new TreeSet<>(List.of(Call.NEVER)));
             if (call.is(Operation.RELEASE)) {
-                begins.add(call.begin());
+                begins.add(call.invocationIndex());
             }
         }
         var holds = new ArrayDeque<Hold>();
         for (var call : answered) {
             if (call.is(Operation.ACQUIRE)) {
-                while (!holds.isEmpty() && holds.peek().until() < call.end()) {
+                while (!holds.isEmpty() && holds.peek().until() < call.responseIndex()) {
                     holds.pop();
                 }
                 blockedSince.put(call, holds.isEmpty() ? -1 : holds.peek().from());
-                holds.push(new Hold(call.end(), releases.get(holder(call)).higher(call.end())));
+                holds.push(
+                        new Hold(
+                                call.responseIndex(),
+                                releases.get(holder(call)).higher(call.responseIndex())));
             }
         }
     }
@@ -54,41 +57,42 @@ final class LockModel implements Model<String> {
 
     @Override
     public String initialState() {
-        return FREE;
+        return NO_HOLDER;
     }
 
     @Override
-    public String key(Call call) {
-        return call.is(Operation.RELEASE) ? holder(call) : FREE;
+    public String availabilityKey(Call call) {
+        return call.is(Operation.RELEASE) ? holder(call) : NO_HOLDER;
     }
 
     @Override
-    public boolean accepts(String state, Call call) {
+    public boolean acceptsWithoutChange(String state, Call call) {
         return call.is(Operation.RELEASE) && !state.equals(holder(call));
     }
 
     @Override
     public void offerSteps(Position<String> position) {
-        if (!position.state().equals(FREE)) {
+        if (!position.state().equals(NO_HOLDER)) {
             position.availableCalls(position.state())
-                    .forEach(release -> position.step(release, FREE));
+                    .forEach(release -> position.applyCall(release, NO_HOLDER));
             return;
         }
         // An open acquire explains nothing, so only those that are owed take effect.
         for (var pending : position.owedCalls()) {
             if (pending.call().is(Operation.ACQUIRE)
                     && (pending.equals(position.returningCall())
-                            || mayGoFirst(pending.call(), position))) {
-                position.step(pending, holder(pending.call()));
+                            || mayPrecedeDueCall(pending.call(), position))) {
+                position.applyCall(pending, holder(pending.call()));
             }
         }
     }
 
     /// Whether an acquire can be released again before the due call, and may not be able to wait.
-    private boolean mayGoFirst(Call acquire, Position<String> position) {
+    private boolean mayPrecedeDueCall(Call acquire, Position<String> position) {
         var releases = position.availableCalls(holder(acquire));
         return !releases.isEmpty()
-                && (releases.getFirst().call().end() < acquire.end()
-                        || blockedSince.get(acquire) >= position.returningCall().call().end());
+                && (releases.getFirst().call().responseIndex() < acquire.responseIndex()
+                        || blockedSince.get(acquire)
+                                >= position.returningCall().call().responseIndex());
     }
 }

@@ -17,7 +17,8 @@ final class LostAppends {
         return databases.stream()
                 .flatMap(database -> Transaction.listHistories(database).stream())
                 .flatMap(list ->
-                        new ItemCounts(Delivery.withLastReads(list)).losses().stream().limit(1))
+                        new ItemCounts(Delivery.withOnlyLastReads(list))
+                                .findLosses().stream().limit(1))
                 .map(LostAppends::anomaly)
                 .sorted(Comparator.comparingInt(Anomaly::entry))
                 .toList();
@@ -28,14 +29,14 @@ final class LostAppends {
         var first = loss.first();
         return Anomaly.of(
                 read,
-                List.of(first, loss.last()),
+                List.of(first, loss.lastMissingWrite()),
                 "the last read of %s (%s, call %s) lacks %s%s %s (%s, call %s)"
                         .formatted(
                                 read.object(),
                                 read.client(),
                                 read.id(),
-                                Quantity.count(loss.count(), "committed append"),
-                                loss.count() == 1 ? ":" : ", beginning with",
+                                Quantity.count(loss.missingCount(), "committed append"),
+                                loss.missingCount() == 1 ? ":" : ", beginning with",
                                 first.item(),
                                 first.client(),
                                 first.id()));

@@ -11,22 +11,26 @@ final class MisplacedValue {
 
     /// The anomaly with the write of that value, and with the reader's last call on the other
     /// object if that got no response. Any other anomaly is unchanged.
-    static Anomaly explain(Anomaly anomaly, ClientHistory history) {
+    static Anomaly withMisplacedWrite(Anomaly anomaly, ClientHistory history) {
         if (anomaly.calls().size() != 1 || anomaly.values().size() != 1) {
             return anomaly;
         }
         var earlier =
                 history.calls().reversed().stream()
                         .map(ClientCall::call)
-                        .filter(it -> it.begin() < anomaly.entry())
+                        .filter(it -> it.invocationIndex() < anomaly.entry())
                         .toList();
         var read =
-                earlier.stream().filter(it -> it.begin() == anomaly.calls().getFirst()).findFirst();
+                earlier.stream()
+                        .filter(it -> it.invocationIndex() == anomaly.calls().getFirst())
+                        .findFirst();
         var value = Optional.of(anomaly.values().getFirst());
         var write =
-                earlier.stream().filter(it -> it.mutates() && it.value().equals(value)).findFirst();
+                earlier.stream()
+                        .filter(it -> it.mayMutate() && it.value().equals(value))
+                        .findFirst();
         if (read.isEmpty()
-                || read.get().mutates()
+                || read.get().mayMutate()
                 || write.isEmpty()
                 || write.get().object().equals(read.get().object())) {
             return anomaly;
@@ -34,11 +38,12 @@ final class MisplacedValue {
         var unanswered =
                 earlier.stream()
                         .filter(it ->
-                                it.begin() < read.get().begin() && it.begin() > write.get().begin())
+                                it.invocationIndex() < read.get().invocationIndex()
+                                        && it.invocationIndex() > write.get().invocationIndex())
                         .filter(it ->
                                 it.client().equals(read.get().client())
                                         && it.object().equals(write.get().object())
-                                        && it.isOpen())
+                                        && it.hasNoResponse())
                         .findFirst();
         return Anomaly.of(
                 read.get().withResponse(anomaly.entry(), read.get().result()),

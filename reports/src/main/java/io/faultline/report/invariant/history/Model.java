@@ -12,8 +12,8 @@ interface Model<S> {
 
     /// A call that has begun and not returned.
     ///
-    /// @param bit its position in the bit sets of a [Configuration]
-    record Pending(Call call, int bit) {
+    /// @param bitIndex its position in the bit sets of a [Configuration]
+    record Pending(Call call, int bitIndex) {
         @Override
         public boolean equals(Object other) {
             return other instanceof Pending pending && pending.call == call;
@@ -21,7 +21,7 @@ interface Model<S> {
 
         @Override
         public int hashCode() {
-            return bit;
+            return bitIndex;
         }
     }
 
@@ -32,37 +32,37 @@ interface Model<S> {
         /// The call that is returning, and so cannot be deferred.
         Pending returningCall();
 
-        /// The argument of an earlier [#pursue] that is still owed; null if there is none.
-        Pending goal();
+        /// The argument of an earlier [#pursueGoal] that is still owed; null if there is none.
+        Pending goalCall();
 
         /// The calls that must still take effect.
         List<Pending> owedCalls();
 
-        /// The calls with a [key][Model#key] that can still change the state, earliest response
-        /// first.
+        /// The calls with a [key][Model#availabilityKey] that can still change the state, earliest
+        /// response first.
         List<Pending> availableCalls(String key);
 
         /// Lets a call take effect next.
-        void step(Pending call, S next);
+        void applyCall(Pending call, S next);
 
         /// Asks for the steps that lead up to an owed call.
-        void pursue(Pending goal);
+        void pursueGoal(Pending goal);
     }
 
     S initialState();
 
     /// The key under which a call is [available][Position#availableCalls].
-    String key(Call call);
+    String availabilityKey(Call call);
 
     /// Whether a call can take effect in a state, with its response, and leave the state unchanged.
-    boolean accepts(S state, Call call);
+    boolean acceptsWithoutChange(S state, Call call);
 
     /// Offers every step that may have to precede the due call, and the due call itself. Steps that
     /// can just as well follow it are left out.
     void offerSteps(Position<S> position);
 
     /// Whether a call leaves no trace if it takes effect immediately before a step.
-    default boolean hides(Call step, Call call) {
+    default boolean overwritesEffectOf(Call step, Call call) {
         return false;
     }
 

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 /// with a growing number of states until it has an answer or its step budget is spent.
 final class ObjectCheck {
 
-    private static final int FIRST_WIDTH = 16;
+    private static final int DEFAULT_INITIAL_FRONTIER_WIDTH = 16;
     private static final int WIDTH_GROWTH_FACTOR = 4;
     private static final long BASE_STEP_BUDGET = 20_000_000;
-    private static final long STEPS_PER_CALL = 2_000;
+    private static final long STEP_BUDGET_PER_CALL = 2_000;
 
     /// A step on a collection takes about this many times as long as one on a register.
     private static final int COLLECTION_STEP_COST = 4;
 
-    private final int firstWidth;
+    private final int initialFrontierWidth;
     private final LinearizationSearch.Budget budget;
     private final Optional<Anomaly> anomaly;
     private boolean isDecided = true;
@@ -29,13 +29,13 @@ final class ObjectCheck {
     ObjectCheck(ObjectHistory history) {
         this(
                 history,
-                FIRST_WIDTH,
-                (BASE_STEP_BUDGET + STEPS_PER_CALL * history.calls().size())
+                DEFAULT_INITIAL_FRONTIER_WIDTH,
+                (BASE_STEP_BUDGET + STEP_BUDGET_PER_CALL * history.calls().size())
                         / (history.isCollection() ? COLLECTION_STEP_COST : 1));
     }
 
-    ObjectCheck(ObjectHistory history, int firstWidth, long steps) {
-        this.firstWidth = firstWidth;
+    ObjectCheck(ObjectHistory history, int initialFrontierWidth, long steps) {
+        this.initialFrontierWidth = initialFrontierWidth;
         budget = new LinearizationSearch.Budget(steps);
         anomaly =
                 switch (history.type()) {
@@ -68,10 +68,10 @@ final class ObjectCheck {
     private Optional<Anomaly> checkRegister(ObjectHistory history) {
         var zones = new Zones(history);
         var conflict = zones.firstConflict();
-        if (conflict.isPresent() || zones.isComplete()) {
+        if (conflict.isPresent() || zones.provesLinearizability()) {
             return conflict;
         }
-        var calls = RegisterModel.simplify(history.calls());
+        var calls = RegisterModel.mergeUnobservedValues(history.calls());
         return searchLinearization(calls, history.calls(), () -> new RegisterModel(calls));
     }
 
@@ -95,26 +95,26 @@ final class ObjectCheck {
 
     private static Optional<Anomaly> countAnomaly(ItemCounts inventory) {
         var lost =
-                inventory.losses().stream()
+                inventory.findLosses().stream()
                         .limit(1)
                         .map(loss ->
                                 explainedAnomaly(
                                         loss.read(),
                                         loss.first(),
-                                        loss.count() == 1
+                                        loss.missingCount() == 1
                                                 ? "the item is missing"
                                                 : "%s items are missing%s"
                                                         .formatted(
-                                                                loss.count(),
-                                                                loss.openTakes() == 0
+                                                                loss.missingCount(),
+                                                                loss.possiblyTakenCount() == 0
                                                                         ? ""
                                                                         : ", and takes without a"
                                                                               + " response explain"
                                                                               + " at most "
                                                                                 + loss
-                                                                                        .openTakes())));
+                                                                                        .possiblyTakenCount())));
         var duplicated =
-                inventory.duplicates().stream()
+                inventory.findDuplicates().stream()
                         .limit(1)
                         .map(it -> explainedAnomaly(it.read(), it.write(), it.describe()));
         return Stream.concat(lost, duplicated).min(Comparator.comparingInt(Anomaly::entry));
@@ -130,7 +130,9 @@ final class ObjectCheck {
     /// @param reported the same calls as the clients reported them
     private <S> Optional<Anomaly> searchLinearization(
             List<Call> calls, List<Call> reported, Supplier<Model<S>> model) {
-        for (int width = firstWidth; !budget.isExhausted(); width *= WIDTH_GROWTH_FACTOR) {
+        for (int width = initialFrontierWidth;
+                !budget.isExhausted();
+                width *= WIDTH_GROWTH_FACTOR) {
             var restricted = new LinearizationSearch<>(model.get(), false, width, budget);
             var stuck = restricted.run(calls);
             if (stuck.isEmpty()) {
@@ -139,7 +141,10 @@ final class ObjectCheck {
             if (restricted.hasDroppedConfiguration()) {
                 stuck =
                         new LinearizationSearch<>(
-                                        model.get(), true, Math.max(1, width / FIRST_WIDTH), budget)
+                                        model.get(),
+                                        true,
+                                        Math.max(1, width / DEFAULT_INITIAL_FRONTIER_WIDTH),
+                                        budget)
                                 .run(calls);
             }
             if (stuck.isPresent() && !budget.isExhausted()) {

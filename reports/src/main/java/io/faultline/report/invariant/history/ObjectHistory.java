@@ -36,7 +36,7 @@ record ObjectHistory(String object, Type type, List<Call> calls) {
         }
 
         /// Whether [Linearizability] has a model of it.
-        boolean hasModel() {
+        boolean hasSequentialModel() {
             return this != COPY && this != BANK && this != DATABASE;
         }
     }
@@ -63,7 +63,7 @@ record ObjectHistory(String object, Type type, List<Call> calls) {
 
     /// The calls of one kind that got a response.
     List<Call> answeredCalls(Operation operation) {
-        return calls.stream().filter(call -> call.is(operation) && !call.isOpen()).toList();
+        return calls.stream().filter(call -> call.is(operation) && !call.hasNoResponse()).toList();
     }
 
     /// The history of a set or a queue. A list that only grows counts as a set, which a read lists.
@@ -90,16 +90,16 @@ record ObjectHistory(String object, Type type, List<Call> calls) {
                 object,
                 type,
                 calls.stream()
-                        .filter(call -> call.begin() < entry)
-                        .map(call -> call.end() < entry ? call : call.withoutResponse())
+                        .filter(call -> call.invocationIndex() < entry)
+                        .map(call -> call.responseIndex() < entry ? call : call.withoutResponse())
                         .toList());
     }
 
     /// The trace index of the first response to an operation, or [Call#NEVER].
-    int firstAcknowledged(Operation operation) {
+    int firstResponseIndex(Operation operation) {
         return calls.stream()
                 .filter(call -> call.is(operation))
-                .mapToInt(Call::end)
+                .mapToInt(Call::responseIndex)
                 .min()
                 .orElse(Call.NEVER);
     }

@@ -28,12 +28,12 @@ final class OrderPerKey {
 
     static HistoryCheckResult check(ClientHistory log) {
         var check = new OrderPerKey();
-        for (var history : log.collections()) {
+        for (var history : log.collectionHistories()) {
             var adds =
                     history.callsOf(Operation.ADD).stream()
                             .collect(Collectors.groupingBy(Call::item));
             var reported = new HashSet<List<String>>();
-            for (var read : log.listings(history)) {
+            for (var read : log.listCalls(history)) {
                 check.firstInversion(read, adds)
                         .filter(_ -> reported.add(read.values()))
                         .ifPresent(check.anomalies::add);
@@ -53,7 +53,7 @@ final class OrderPerKey {
 
     private Optional<Anomaly> firstInversion(Call read, Map<String, List<Call>> adds) {
         var latest = new HashMap<String, Call>(); // by key: the listed write that began last
-        for (var item : new LinkedHashSet<>(read.items())) {
+        for (var item : new LinkedHashSet<>(read.snapshotItems())) {
             var writes = adds.getOrDefault(item, List.of());
             if (writes.size() != 1) {
                 continue; // An item that was written twice has no single place in the order.
@@ -61,7 +61,7 @@ final class OrderPerKey {
             var write = writes.getFirst();
             var key = item.substring(0, item.lastIndexOf('-') + 1);
             var before = latest.getOrDefault(key, write);
-            if (write.end() < before.begin()) {
+            if (write.responseIndex() < before.invocationIndex()) {
                 return Optional.of(
                         Anomaly.of(
                                 read,
@@ -73,10 +73,10 @@ final class OrderPerKey {
                                                 item,
                                                 before.item())));
             }
-            if (before.end() < write.begin()) {
-                orderedWriteEntries.add(write.begin());
+            if (before.responseIndex() < write.invocationIndex()) {
+                orderedWriteEntries.add(write.invocationIndex());
             }
-            latest.put(key, write.begin() < before.begin() ? before : write);
+            latest.put(key, write.invocationIndex() < before.invocationIndex() ? before : write);
         }
         return Optional.empty();
     }

@@ -41,9 +41,9 @@ final class ReadYourWrites {
                         .formatted(Quantity.count(check.checkedReads, "read")));
     }
 
-    private static Collection<List<Call>> sessions(ObjectHistory history) {
+    private static Collection<List<Call>> callsBySession(ObjectHistory history) {
         return history.calls().stream()
-                .filter(call -> !call.isOpen())
+                .filter(call -> !call.hasNoResponse())
                 .collect(
                         Collectors.groupingBy(
                                 Call::session, LinkedHashMap::new, Collectors.toList()))
@@ -55,16 +55,16 @@ final class ReadYourWrites {
                 history.callsOf(Operation.REMOVE).stream()
                         .map(Call::item)
                         .collect(Collectors.toSet());
-        for (var session : sessions(history)) {
+        for (var session : callsBySession(history)) {
             var adds =
                     session.stream()
                             .filter(it -> it.is(Operation.ADD) && !removed.contains(it.item()))
                             .toList();
             for (var read : session) {
                 if (read.is(Operation.LIST)) {
-                    var items = Set.copyOf(read.items());
+                    var items = Set.copyOf(read.snapshotItems());
                     checkRead(read, adds, add -> !items.contains(add.item()));
-                } else if (read.is(Operation.CONTAINS) && read.observes()) {
+                } else if (read.is(Operation.CONTAINS) && read.observesState()) {
                     checkRead(
                             read,
                             adds.stream().filter(it -> it.item().equals(read.item())).toList(),
@@ -79,9 +79,9 @@ final class ReadYourWrites {
     private void checkRegister(ObjectHistory history) {
         var writers =
                 history.calls().stream()
-                        .filter(Call::mutates)
+                        .filter(Call::mayMutate)
                         .collect(Collectors.groupingBy(it -> it.values().getLast()));
-        for (var session : sessions(history)) {
+        for (var session : callsBySession(history)) {
             var writes =
                     session.stream()
                             .filter(it ->
@@ -93,18 +93,21 @@ final class ReadYourWrites {
                 if (read.is(Operation.READ)) {
                     int written =
                             writers.getOrDefault(read.result(), List.of()).stream()
-                                    .filter(it -> it.begin() < read.end())
-                                    .mapToInt(Call::end)
+                                    .filter(it -> it.invocationIndex() < read.responseIndex())
+                                    .mapToInt(Call::responseIndex)
                                     .max()
                                     .orElse(-1);
-                    checkRead(read, writes, write -> written < write.begin());
+                    checkRead(read, writes, write -> written < write.invocationIndex());
                 }
             }
         }
     }
 
     private void checkRead(Call read, List<Call> writes, Predicate<Call> isMissed) {
-        var earlier = writes.reversed().stream().filter(it -> it.end() < read.begin()).toList();
+        var earlier =
+                writes.reversed().stream()
+                        .filter(it -> it.responseIndex() < read.invocationIndex())
+                        .toList();
         checkedReads += earlier.isEmpty() ? 0 : 1;
         earlier.stream()
                 .filter(isMissed)

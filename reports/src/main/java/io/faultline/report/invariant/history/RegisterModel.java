@@ -12,29 +12,30 @@ import java.util.function.UnaryOperator;
 final class RegisterModel implements Model<String> {
 
     /// Stands for every value that no later call reads or expects.
-    private static final String UNSEEN = "\0";
+    private static final String UNOBSERVED_VALUE = "\0";
 
-    private final Map<String, Integer> lastUse = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Integer> lastUseByValue =
+            new HashMap<>(); // looked up, never iterated
 
     RegisterModel(List<Call> calls) {
         for (var call : calls) {
             if (call.is(Operation.SWAP)) {
-                lastUse.merge(call.values().getFirst(), call.end(), Math::max);
-            } else if (call.is(Operation.READ) && !call.isOpen()) {
-                lastUse.merge(call.result(), call.end(), Math::max);
+                lastUseByValue.merge(call.values().getFirst(), call.responseIndex(), Math::max);
+            } else if (call.is(Operation.READ) && !call.hasNoResponse()) {
+                lastUseByValue.merge(call.result(), call.responseIndex(), Math::max);
             }
         }
     }
 
     /// Makes the open writes of values that nobody sees interchangeable.
-    static List<Call> simplify(List<Call> calls) {
-        var used = new RegisterModel(calls).lastUse;
+    static List<Call> mergeUnobservedValues(List<Call> calls) {
+        var used = new RegisterModel(calls).lastUseByValue;
         return calls.stream()
                 .map(call ->
-                        call.isOpen()
+                        call.hasNoResponse()
                                         && call.is(Operation.WRITE)
                                         && !used.containsKey(call.values().getFirst())
-                                ? call.withArguments(List.of(UNSEEN))
+                                ? call.withArguments(List.of(UNOBSERVED_VALUE))
                                 : call)
                 .toList();
     }
@@ -45,23 +46,23 @@ final class RegisterModel implements Model<String> {
     }
 
     @Override
-    public String key(Call call) {
+    public String availabilityKey(Call call) {
         return "";
     }
 
     @Override
-    public boolean accepts(String value, Call call) {
+    public boolean acceptsWithoutChange(String value, Call call) {
         if (call.is(Operation.READ)) {
             return value.equals(call.result());
         }
         if (call.is(Operation.SWAP) && !value.equals(call.values().getFirst())) {
             return !call.result().equals(Call.TRUE);
         }
-        return call.mutates() && value.equals(call.values().getLast());
+        return call.mayMutate() && value.equals(call.values().getLast());
     }
 
     @Override
-    public boolean hides(Call step, Call call) {
+    public boolean overwritesEffectOf(Call step, Call call) {
         return step.is(Operation.WRITE) && call.is(Operation.WRITE);
     }
 
@@ -76,19 +77,22 @@ final class RegisterModel implements Model<String> {
                 continue;
             }
             var next =
-                    canonicalValue(call.values().getLast(), position.returningCall().call().end());
+                    canonicalValue(
+                            call.values().getLast(),
+                            position.returningCall().call().responseIndex());
             if (pending.equals(position.returningCall())
-                    || isSwap && !call.isOpen()
-                    || isWanted(next, owed, available)) {
-                position.step(pending, next);
+                    || isSwap && !call.hasNoResponse()
+                    || isValueNeeded(next, owed, available)) {
+                position.applyCall(pending, next);
             }
         }
     }
 
     /// Whether a value explains a response, or lets a swap succeed.
-    private boolean isWanted(String value, List<Pending> owed, List<Pending> available) {
+    private boolean isValueNeeded(String value, List<Pending> owed, List<Pending> available) {
         for (var pending : owed) {
-            if (!pending.call().is(Operation.WRITE) && accepts(value, pending.call())) {
+            if (!pending.call().is(Operation.WRITE)
+                    && acceptsWithoutChange(value, pending.call())) {
                 return true;
             }
         }
@@ -102,11 +106,11 @@ final class RegisterModel implements Model<String> {
     }
 
     private String canonicalValue(String value, int now) {
-        return lastUse.getOrDefault(value, -1) < now ? UNSEEN : value;
+        return lastUseByValue.getOrDefault(value, -1) < now ? UNOBSERVED_VALUE : value;
     }
 
     @Override
     public UnaryOperator<String> onResponse(Call call, String sample) {
-        return value -> canonicalValue(value, call.end());
+        return value -> canonicalValue(value, call.responseIndex());
     }
 }

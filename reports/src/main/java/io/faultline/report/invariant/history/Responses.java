@@ -21,11 +21,11 @@ final class Responses {
 
     private final Trace trace;
     private final Set<String> writtenValues = new HashSet<>(); // order does not matter
-    private final boolean hasBrackets;
-    private final boolean hasCommas;
+    private final boolean valuesContainBrackets;
+    private final boolean valuesContainCommas;
     private final boolean hasAnsweredListCall;
     private final boolean isList;
-    private final List<Call> calls = new ArrayList<>();
+    private final List<Call> normalisedCalls = new ArrayList<>();
     private final List<UnparsedLine> unparsedLines = new ArrayList<>();
 
     Responses(List<Call> reported, Trace trace) {
@@ -38,27 +38,28 @@ final class Responses {
                 writtenValues.add(call.values().getLast());
             }
         }
-        hasBrackets = writtenValues.stream().anyMatch(value -> value.startsWith("["));
-        hasCommas = writtenValues.stream().anyMatch(value -> value.contains(","));
+        valuesContainBrackets = writtenValues.stream().anyMatch(value -> value.startsWith("["));
+        valuesContainCommas = writtenValues.stream().anyMatch(value -> value.contains(","));
         hasAnsweredListCall =
-                reported.stream().anyMatch(call -> call.is(Operation.LIST) && !call.isOpen());
+                reported.stream()
+                        .anyMatch(call -> call.is(Operation.LIST) && !call.hasNoResponse());
         isList = reported.stream().anyMatch(call -> call.is(Operation.APPEND));
-        reported.forEach(this::read);
+        reported.forEach(this::normaliseResponse);
     }
 
-    List<Call> calls() {
-        return calls;
+    List<Call> normalisedCalls() {
+        return normalisedCalls;
     }
 
     List<UnparsedLine> unparsedLines() {
         return unparsedLines;
     }
 
-    private void read(Call call) {
+    private void normaliseResponse(Call call) {
         if (isList && call.is(Operation.SWAP)) {
-            reject(
+            recordUnparsedLine(
                     call,
-                    call.begin(),
+                    call.invocationIndex(),
                     "swaps a list; use only read, write and append",
                     "swap " + call.object());
         }
@@ -67,7 +68,7 @@ final class Responses {
             var problem =
                     "adds an item that contains a space; remove the space, because spaces separate"
                             + " the items of a list";
-            reject(call, call.begin(), problem, "add " + call.object());
+            recordUnparsedLine(call, call.invocationIndex(), problem, "add " + call.object());
         }
         var result =
                 call.result().equals("null") && !writtenValues.contains("null")
@@ -76,66 +77,68 @@ final class Responses {
         var flag = result.length() > Call.FALSE.length() ? "" : result.toLowerCase(Locale.ROOT);
         boolean isFlag = flag.equals(Call.TRUE) || flag.equals(Call.FALSE);
         switch (call.operation()) {
-            case READ -> add(call, isList ? normaliseItems(result) : result);
-            case WRITE, RELEASE, APPEND, TRANSFER -> add(call, "");
-            case ADD -> add(call, isFlag ? flag : "");
+            case READ -> addWithResult(call, isList ? normaliseItems(result) : result);
+            case WRITE, RELEASE, APPEND, TRANSFER -> addWithResult(call, "");
+            case ADD -> addWithResult(call, isFlag ? flag : "");
             case ACQUIRE -> {
                 if (!flag.equals(Call.FALSE)) { // as from tryLock
-                    add(call, "");
+                    addWithResult(call, "");
                 }
             }
             case SWAP, REMOVE, CONTAINS -> {
                 if (!isFlag && !result.isEmpty()) {
-                    reject(call, call.end(), "must return true or false", "");
+                    recordUnparsedLine(call, call.responseIndex(), "must return true or false", "");
                 }
-                add(call, isFlag ? flag : "");
+                addWithResult(call, isFlag ? flag : "");
             }
-            case LIST, SCAN -> add(call, normaliseItems(result));
+            case LIST, SCAN -> addWithResult(call, normaliseItems(result));
             case BALANCES ->
-                    addIf(
-                            ConservedTotal.total(normaliseItems(result)).isPresent(),
+                    addOrReject(
+                            ConservedTotal.sumBalances(normaliseItems(result)).isPresent(),
                             call,
                             normaliseItems(result),
                             "must return numbers");
             case TRANSACTION ->
-                    addIf(
+                    addOrReject(
                             Transaction.hasMatchingResponse(call),
                             call,
                             result,
                             "must return one list in brackets for each read, as in [1 2] []");
             case TAKE -> {
                 if (writtenValues.contains(result)) {
-                    add(call, result);
+                    addWithResult(call, result);
                 } else { // nothing, or a batch
-                    List.of(normaliseItems(result).split(" ")).forEach(item -> add(call, item));
+                    List.of(normaliseItems(result).split(" "))
+                            .forEach(item -> addWithResult(call, item));
                 }
             }
         }
     }
 
-    private void add(Call call, String result) {
-        calls.add(call.withResponse(call.end(), result));
+    private void addWithResult(Call call, String result) {
+        normalisedCalls.add(call.withResponse(call.responseIndex(), result));
     }
 
     /// A call whose response is not understood stays open.
-    private void addIf(boolean isUnderstood, Call call, String result, String problem) {
-        if (isUnderstood || call.isOpen()) {
-            add(call, result);
+    private void addOrReject(boolean isUnderstood, Call call, String result, String problem) {
+        if (isUnderstood || call.hasNoResponse()) {
+            addWithResult(call, result);
         } else {
-            reject(call, call.end(), problem, "");
-            calls.add(call.withoutResponse());
+            recordUnparsedLine(call, call.responseIndex(), problem, "");
+            normalisedCalls.add(call.withoutResponse());
         }
     }
 
-    private void reject(Call call, int entry, String problem, String invocation) {
+    private void recordUnparsedLine(Call call, int entry, String problem, String invocation) {
         var line = trace.get(entry).what().toString();
         unparsedLines.add(new UnparsedLine(entry, call.client(), line, problem, invocation));
     }
 
     /// The items of `a b`, `a,b` or `[a, b]`, separated by single spaces.
     private String normaliseItems(String result) {
-        boolean isBracketed = !hasBrackets && result.startsWith("[") && result.endsWith("]");
-        return (hasCommas ? SPACE : COMMA)
+        boolean isBracketed =
+                !valuesContainBrackets && result.startsWith("[") && result.endsWith("]");
+        return (valuesContainCommas ? SPACE : COMMA)
                 .splitAsStream(isBracketed ? result.substring(1, result.length() - 1) : result)
                 .filter(item -> !item.isEmpty())
                 .collect(Collectors.joining(" "));

@@ -32,7 +32,7 @@ public record Servers(Set<String> declaredServers, boolean hasDeclaredClients) {
         var written =
                 hosts.stream()
                         .flatMap(ClientLog::asReported)
-                        .filter(ClientCall::mutates)
+                        .filter(ClientCall::mayMutate)
                         .map(ClientCall::object)
                         .collect(Collectors.toSet());
         boolean hasClient =

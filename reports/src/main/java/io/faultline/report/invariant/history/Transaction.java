@@ -17,28 +17,32 @@ import java.util.stream.Stream;
 /// @param steps without the reads if the call has no response
 record Transaction(Call call, List<Step> steps) {
 
-    private static final Pattern STEP = Pattern.compile("append \\S+ [^\\s\\[\\]]+|read \\S+");
-    private static final Pattern LIST = Pattern.compile("\\[([^\\[\\]]*)]");
+    private static final Pattern STEP_PATTERN =
+            Pattern.compile("append \\S+ [^\\s\\[\\]]+|read \\S+");
+    private static final Pattern LIST_PATTERN = Pattern.compile("\\[([^\\[\\]]*)]");
 
     /// @param items the one that it appends, or all that it has read
     record Step(boolean isAppend, String key, List<String> items) {}
 
-    private static Stream<String> parts(String text) {
+    private static Stream<String> splitAtCommas(String text) {
         return Stream.of(text.split(",", -1)).map(String::strip);
     }
 
     static boolean isWellFormed(String text) {
-        return parts(text).allMatch(STEP.asMatchPredicate());
+        return splitAtCommas(text).allMatch(STEP_PATTERN.asMatchPredicate());
     }
 
     /// Whether the response has one list for each read.
     static boolean hasMatchingResponse(Call call) {
-        return results(call).size()
-                == parts(call.values().getFirst()).filter(it -> it.startsWith("read ")).count();
+        return parseReadResults(call).size()
+                == splitAtCommas(call.values().getFirst())
+                        .filter(it -> it.startsWith("read "))
+                        .count();
     }
 
-    private static List<List<String>> results(Call call) {
-        return LIST.matcher(call.result())
+    private static List<List<String>> parseReadResults(Call call) {
+        return LIST_PATTERN
+                .matcher(call.result())
                 .results()
                 .map(list ->
                         Stream.of(list.group(1).split("[\\s,]+"))
@@ -48,13 +52,13 @@ record Transaction(Call call, List<Step> steps) {
     }
 
     static Transaction of(Call call) {
-        var results = results(call).iterator();
+        var results = parseReadResults(call).iterator();
         var steps = new ArrayList<Step>();
-        for (var part : parts(call.values().getFirst()).toList()) {
+        for (var part : splitAtCommas(call.values().getFirst()).toList()) {
             var words = part.split(" ");
             if (words[0].equals("append")) {
                 steps.add(new Step(true, words[1], List.of(words[2])));
-            } else if (!call.isOpen()) {
+            } else if (!call.hasNoResponse()) {
                 steps.add(new Step(false, words[1], results.next()));
             }
         }
@@ -67,15 +71,15 @@ record Transaction(Call call, List<Step> steps) {
     static List<ObjectHistory> listHistories(ObjectHistory database) {
         var lists = new LinkedHashMap<String, List<Call>>();
         var transactions = database.calls().stream().map(Transaction::of).toList();
-        var seen = firstSeen(transactions);
+        var seen = firstObservingReads(transactions);
         var lastReads = new HashMap<String, Integer>(); // looked up, never iterated
         for (var transaction : transactions) {
             transaction.steps.stream()
                     .filter(step -> !step.isAppend)
-                    .forEach(step -> lastReads.put(step.key, transaction.call.begin()));
+                    .forEach(step -> lastReads.put(step.key, transaction.call.invocationIndex()));
         }
         for (var transaction : transactions) {
-            int known = seen.getOrDefault(transaction.call.begin(), Call.NEVER);
+            int known = seen.getOrDefault(transaction.call.invocationIndex(), Call.NEVER);
             for (var step : transaction.steps) {
                 var call =
                         known < lastReads.getOrDefault(step.key, 0)
@@ -97,7 +101,7 @@ record Transaction(Call call, List<Step> steps) {
 
     /// For each transaction without a response whose append a read shows, by the trace index of its
     /// invocation, that of the first such read's response.
-    private static Map<Integer, Integer> firstSeen(List<Transaction> transactions) {
+    private static Map<Integer, Integer> firstObservingReads(List<Transaction> transactions) {
         var open = new HashMap<List<String>, Integer>(); // looked up, never iterated
         var appended = new HashSet<List<String>>(); // looked up, never iterated
         for (var transaction : transactions) {
@@ -106,15 +110,15 @@ record Transaction(Call call, List<Step> steps) {
                     var item = List.of(step.key, step.items.getFirst());
                     if (!appended.add(item)) {
                         open.remove(item); // it identifies no writer
-                    } else if (transaction.call.isOpen()) {
-                        open.put(item, transaction.call.begin());
+                    } else if (transaction.call.hasNoResponse()) {
+                        open.put(item, transaction.call.invocationIndex());
                     }
                 }
             }
         }
         var seen = new HashMap<Integer, Integer>(); // looked up, never iterated
         for (var transaction : transactions) {
-            int response = transaction.call.end();
+            int response = transaction.call.responseIndex();
             transaction.steps.stream()
                     .filter(step -> !step.isAppend && !open.isEmpty())
                     .flatMap(step -> step.items.stream().map(it -> open.get(List.of(step.key, it))))

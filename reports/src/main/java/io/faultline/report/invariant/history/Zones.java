@@ -25,47 +25,50 @@ final class Zones {
     }
 
     private final List<Call> calls;
-    private final Call initial;
-    private final Map<String, List<Call>> writers = new HashMap<>(); // order does not matter
+    private final Call initialWrite;
+    private final Map<String, List<Call>> writesByValue = new HashMap<>(); // order does not matter
     private final Map<Call, Cluster> clusters = new HashMap<>(); // looked up, never iterated
-    private final int[] firstReturns;
+    private final int[] firstResponseIndices;
     // A segment tree over the clusters in order of first return: the one that began last.
-    private final Cluster[] tree;
-    private int count;
+    private final Cluster[] segmentTree;
+    private int clusterCount;
 
     Zones(ObjectHistory history) {
         calls = history.calls();
-        initial = new Call("", "", Operation.WRITE, history.object(), List.of(""), -2, -1, "");
-        Stream.concat(Stream.of(initial), calls.stream())
-                .filter(Call::mutates)
+        initialWrite = new Call("", "", Operation.WRITE, history.object(), List.of(""), -2, -1, "");
+        Stream.concat(Stream.of(initialWrite), calls.stream())
+                .filter(Call::mayMutate)
                 .forEach(call ->
-                        writers.computeIfAbsent(call.values().getLast(), _ -> new ArrayList<>())
+                        writesByValue
+                                .computeIfAbsent(call.values().getLast(), _ -> new ArrayList<>())
                                 .add(call));
-        firstReturns = new int[calls.size() + 1];
-        tree = new Cluster[2 * firstReturns.length];
+        firstResponseIndices = new int[calls.size() + 1];
+        segmentTree = new Cluster[2 * firstResponseIndices.length];
     }
 
     /// Whether the absence of conflicts proves that the history is linearizable.
-    boolean isComplete() {
+    boolean provesLinearizability() {
         return calls.stream()
                 .noneMatch(call ->
                         call.is(Operation.SWAP)
-                                || call.observes()
-                                        && writers.getOrDefault(call.result(), List.of()).size()
+                                || call.observesState()
+                                        && writesByValue
+                                                        .getOrDefault(call.result(), List.of())
+                                                        .size()
                                                 > 1);
     }
 
     /// The first response that causes a conflict.
     Optional<Anomaly> firstConflict() {
-        return Stream.concat(Stream.of(initial), calls.stream())
-                .filter(call -> !call.isOpen())
-                .sorted(Comparator.comparingInt(Call::end))
-                .map(this::check)
+        return Stream.concat(Stream.of(initialWrite), calls.stream())
+                .filter(call -> !call.hasNoResponse())
+                .sorted(Comparator.comparingInt(Call::responseIndex))
+                .map(this::findConflict)
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Optional<Anomaly> check(Call call) {
+    private Optional<Anomaly> findConflict(Call call) {
         if (call.is(Operation.READ)) {
             return checkRead(call, call.result());
         }
@@ -78,8 +81,9 @@ final class Zones {
     }
 
     private Optional<Anomaly> checkRead(Call call, String value) {
-        var candidates = writers.getOrDefault(value, List.of());
-        if (candidates.isEmpty() || candidates.getFirst().begin() > call.end()) {
+        var candidates = writesByValue.getOrDefault(value, List.of());
+        if (candidates.isEmpty()
+                || candidates.getFirst().invocationIndex() > call.responseIndex()) {
             return Optional.of(Anomaly.unwrittenValue(call));
         }
         return candidates.size() == 1
@@ -93,20 +97,24 @@ final class Zones {
         if (cluster.firstToReturn == null) {
             cluster.firstToReturn = call;
             cluster.lastToBegin = write;
-            cluster.rank = count;
-            firstReturns[count++] = call.end();
+            cluster.rank = clusterCount;
+            firstResponseIndices[clusterCount++] = call.responseIndex();
         }
-        if (call.begin() > cluster.lastToBegin.begin()) {
+        if (call.invocationIndex() > cluster.lastToBegin.invocationIndex()) {
             cluster.lastToBegin = call;
         }
-        put(cluster.rank, null);
+        updateTree(cluster.rank, null);
         var other =
-                lastToBegin(
+                latestInvokedBelow(
                         -1
                                 - Arrays.binarySearch(
-                                        firstReturns, 0, count, cluster.lastToBegin.begin()));
-        put(cluster.rank, cluster);
-        if (other == null || other.lastToBegin.begin() < cluster.firstToReturn.end()) {
+                                        firstResponseIndices,
+                                        0,
+                                        clusterCount,
+                                        cluster.lastToBegin.invocationIndex()));
+        updateTree(cluster.rank, cluster);
+        if (other == null
+                || other.lastToBegin.invocationIndex() < cluster.firstToReturn.responseIndex()) {
             return Optional.empty();
         }
         var involved =
@@ -115,34 +123,37 @@ final class Zones {
                                 other.firstToReturn,
                                 other.lastToBegin,
                                 cluster.lastToBegin)
-                        .filter(it -> !it.equals(call) && !it.equals(initial))
+                        .filter(it -> !it.equals(call) && !it.equals(initialWrite))
                         .distinct()
                         .toList();
         return Optional.of(Anomaly.noValidOrder(call, involved));
     }
 
-    private void put(int rank, Cluster cluster) {
-        int node = firstReturns.length + rank;
-        tree[node] = cluster;
+    private void updateTree(int rank, Cluster cluster) {
+        int node = firstResponseIndices.length + rank;
+        segmentTree[node] = cluster;
         for (node /= 2; node > 0; node /= 2) {
-            tree[node] = later(tree[2 * node], tree[2 * node + 1]);
+            segmentTree[node] = laterInvoked(segmentTree[2 * node], segmentTree[2 * node + 1]);
         }
     }
 
     /// Of the clusters below a rank, the one with the latest invocation.
-    private Cluster lastToBegin(int rank) {
+    private Cluster latestInvokedBelow(int rank) {
         Cluster latest = null;
-        for (int low = firstReturns.length, high = low + rank;
+        for (int low = firstResponseIndices.length, high = low + rank;
                 low < high;
                 low = (low + 1) / 2, high /= 2) {
-            latest = later(latest, low % 2 == 1 ? tree[low] : null);
-            latest = later(latest, high % 2 == 1 ? tree[high - 1] : null);
+            latest = laterInvoked(latest, low % 2 == 1 ? segmentTree[low] : null);
+            latest = laterInvoked(latest, high % 2 == 1 ? segmentTree[high - 1] : null);
         }
         return latest;
     }
 
-    private static Cluster later(Cluster one, Cluster other) {
-        return one == null || other != null && other.lastToBegin.begin() > one.lastToBegin.begin()
+    private static Cluster laterInvoked(Cluster one, Cluster other) {
+        return one == null
+                        || other != null
+                                && other.lastToBegin.invocationIndex()
+                                        > one.lastToBegin.invocationIndex()
                 ? other
                 : one;
     }

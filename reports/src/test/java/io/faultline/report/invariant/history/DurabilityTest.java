@@ -44,8 +44,8 @@ class DurabilityTest {
                     add s a >; list s n1 > a; @n1 crash; call 1: list s n1 | inconclusive: n1 was asked for 's' 1 time and never returned it after its last crash
                     add s a >; list s n1 >; call 1: list s n2              | violated
                     """)
-    void acknowledgedItemsAreStoredOnce(String steps, String expected) {
-        assertThat(Transcript.verdict(Durability.check(Transcript.history(steps))))
+    void eachExampleHistoryGetsTheExpectedDurabilityVerdict(String steps, String expected) {
+        assertThat(Transcript.formatVerdict(Durability.check(Transcript.parseHistory(steps))))
                 .startsWith(expected);
     }
 
@@ -53,8 +53,8 @@ class DurabilityTest {
     @EnumSource(names = {"GROWING_SET", "LISTED_SET", "UNIQUE_JOBS", "LISTED_QUEUE"})
     void aCorrectCollectionWithManyTimeoutsRaisesNoAlarm(Workload workload) {
         var inventory = new ItemCounts(workload.generate(new Size(8, 1000, 4, 0.1), new Random(1)));
-        assertThat(inventory.reads()).isNotEmpty();
-        assertThat(inventory.losses()).isEmpty();
-        assertThat(inventory.duplicates()).isEmpty();
+        assertThat(inventory.readsThatCouldShowLoss()).isNotEmpty();
+        assertThat(inventory.findLosses()).isEmpty();
+        assertThat(inventory.findDuplicates()).isEmpty();
     }
 }

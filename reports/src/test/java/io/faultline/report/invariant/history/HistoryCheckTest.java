@@ -13,11 +13,11 @@ class HistoryCheckTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "verdicts.csv", delimiter = '|', quoteCharacter = '"')
-    void aHistoryGetsItsVerdict(String checks, String steps, String expected) {
-        var trace = Transcript.trace(steps);
+    void eachExampleHistoryGetsTheExpectedVerdict(String checks, String steps, String expected) {
+        var trace = Transcript.parseTrace(steps);
         for (var name : checks.split(" ")) {
             assertThat(
-                            Transcript.verdict(
+                            Transcript.formatVerdict(
                                     HistoryCheck.named(name)
                                             .orElseThrow()
                                             .check(ClientHistory.of(trace))))
@@ -29,18 +29,18 @@ class HistoryCheckTest {
     @ParameterizedTest
     @EnumSource
     void aCheckThatSawNothingIsInconclusive(HistoryCheck check) {
-        assertThat(Transcript.verdict(check.check(Transcript.history("hello"))))
+        assertThat(Transcript.formatVerdict(check.check(Transcript.parseHistory("hello"))))
                 .startsWith("inconclusive");
     }
 
     @Test
     void aLastReadThatLacksCommittedAppendsIsALoss() {
         var trace =
-                Transcript.trace(
+                Transcript.parseTrace(
                         "transaction d append x 1 >; transaction d append x 2, append y 3 >;"
                                 + " transaction d read x > [1 2]; transaction d read x, read y > []"
                                 + " []");
-        assertThat(IsolationLevel.lostAppends(ClientHistory.of(trace)))
+        assertThat(IsolationLevel.findLostAppends(ClientHistory.of(trace)))
                 .map(Anomaly::sentence)
                 .containsExactly(
                         "the last read of list x of d (c, call 104) lacks 2 committed appends,"
@@ -58,13 +58,13 @@ class HistoryCheckTest {
                 "call 1: transaction d append x 1; call 1 was refused; transaction d read x > []"
             })
     void anAppendIsNotLostIfItAppearsLaterOrWasNotYetCommitted(String steps) {
-        assertThat(IsolationLevel.lostAppends(Transcript.history(steps))).isEmpty();
+        assertThat(IsolationLevel.findLostAppends(Transcript.parseHistory(steps))).isEmpty();
     }
 
     @Test
-    void theWitnessOfACycleIsItsTransactions() {
+    void aDependencyCycleIsReportedWithOnlyItsOwnTransactions() {
         var trace =
-                Transcript.trace(
+                Transcript.parseTrace(
                         "transaction d append z 1 >; transaction d read x, append y 1 > [];"
                             + " transaction d read y, append x 1 > []; transaction d read z > [1]");
         assertThat(

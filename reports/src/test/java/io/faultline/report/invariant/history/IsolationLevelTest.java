@@ -17,17 +17,17 @@ import java.util.Set;
 /// and fail the stronger ones.
 class IsolationLevelTest {
 
-    private static final int KEYS = 4;
-    private static final int CLIENTS = 4;
-    private static final int STEPS = 600;
+    private static final int KEY_COUNT = 4;
+    private static final int CLIENT_COUNT = 4;
+    private static final int STEP_COUNT = 600;
 
     @ParameterizedTest
     @EnumSource
-    void aDatabaseMeetsExactlyItsLevel(IsolationLevel actual) {
+    void aDatabasePassesItsOwnAndWeakerIsolationLevelsButFailsStrongerOnes(IsolationLevel actual) {
         for (int seed = 1; seed <= 5; seed++) {
-            var trace = Transcript.trace(new Database(actual, new Random(seed)).run());
+            var trace = Transcript.parseTrace(new Database(actual, new Random(seed)).run());
             for (var level : IsolationLevel.values()) {
-                assertThat(Transcript.verdict(level.check(ClientHistory.of(trace))))
+                assertThat(Transcript.formatVerdict(level.check(ClientHistory.of(trace))))
                         .as("%s with seed %s", level, seed)
                         .startsWith(level.compareTo(actual) <= 0 ? "held" : "violated");
             }
@@ -39,9 +39,9 @@ class IsolationLevelTest {
     private static final class Database {
         private final IsolationLevel level;
         private final Random random;
-        private final Map<Integer, String> committed = new HashMap<>();
-        private final List<String> lines = new ArrayList<>();
-        private int count;
+        private final Map<Integer, String> committedLists = new HashMap<>();
+        private final List<String> transcriptLines = new ArrayList<>();
+        private int lastUniqueNumber;
 
         Database(IsolationLevel level, Random random) {
             this.level = level;
@@ -49,43 +49,43 @@ class IsolationLevelTest {
         }
 
         String run() {
-            var sessions = new Session[CLIENTS];
-            for (int i = 0; i < STEPS; i++) {
-                int client = random.nextInt(CLIENTS);
+            var sessions = new Session[CLIENT_COUNT];
+            for (int i = 0; i < STEP_COUNT; i++) {
+                int client = random.nextInt(CLIENT_COUNT);
                 if (sessions[client] == null) {
                     sessions[client] = new Session();
                 } else if (sessions[client].steps.size() < 2 || random.nextBoolean()) {
-                    sessions[client].step();
+                    sessions[client].readOrAppend();
                 } else {
                     sessions[client].commit();
                     sessions[client] = null;
                 }
             }
-            return String.join("; ", lines);
+            return String.join("; ", transcriptLines);
         }
 
         private final class Session {
-            private final Map<Integer, String> snapshot = new HashMap<>(committed);
-            private final Map<Integer, String> appended = new HashMap<>();
+            private final Map<Integer, String> snapshot = new HashMap<>(committedLists);
+            private final Map<Integer, String> uncommittedAppends = new HashMap<>();
             private final Set<Integer> guardedKeys = new HashSet<>();
             private final List<String> steps = new ArrayList<>();
-            private final StringBuilder results = new StringBuilder();
+            private final StringBuilder readResults = new StringBuilder();
 
-            void step() {
-                int key = random.nextInt(KEYS);
+            void readOrAppend() {
+                int key = random.nextInt(KEY_COUNT);
                 if (level == IsolationLevel.READ_COMMITTED && !guardedKeys.contains(key)) {
-                    snapshot.put(key, committed.getOrDefault(key, ""));
+                    snapshot.put(key, committedLists.getOrDefault(key, ""));
                 }
                 boolean appends = random.nextInt(3) == 0;
                 if (appends) {
-                    appended.merge(key, " " + ++count, String::concat);
-                    steps.add("append " + key + " " + count);
+                    uncommittedAppends.merge(key, " " + ++lastUniqueNumber, String::concat);
+                    steps.add("append " + key + " " + lastUniqueNumber);
                 } else {
                     steps.add("read " + key);
-                    results.append(
+                    readResults.append(
                             " ["
                                     + snapshot.getOrDefault(key, "")
-                                    + appended.getOrDefault(key, "")
+                                    + uncommittedAppends.getOrDefault(key, "")
                                     + "]");
                 }
                 if (appends || level.compareTo(IsolationLevel.SERIALIZABLE) >= 0) {
@@ -94,20 +94,24 @@ class IsolationLevelTest {
             }
 
             void commit() {
-                var call = "call " + ++count;
-                lines.add(call + ": transaction d " + String.join(", ", steps));
+                var call = "call " + ++lastUniqueNumber;
+                transcriptLines.add(call + ": transaction d " + String.join(", ", steps));
                 // A read-only transaction is serializable at its snapshot, however old that is.
                 boolean commits =
-                        level == IsolationLevel.SERIALIZABLE && appended.isEmpty()
+                        level == IsolationLevel.SERIALIZABLE && uncommittedAppends.isEmpty()
                                 || guardedKeys.stream()
                                         .allMatch(key ->
                                                 snapshot.getOrDefault(key, "")
-                                                        .equals(committed.getOrDefault(key, "")));
+                                                        .equals(
+                                                                committedLists.getOrDefault(
+                                                                        key, "")));
                 if (commits) {
-                    appended.forEach((key, items) -> committed.merge(key, items, String::concat));
+                    uncommittedAppends.forEach(
+                            (key, items) -> committedLists.merge(key, items, String::concat));
                 }
                 if (random.nextInt(10) > 0) {
-                    lines.add(call + (commits ? " returned" + results : " was refused"));
+                    transcriptLines.add(
+                            call + (commits ? " returned" + readResults : " was refused"));
                 }
             }
         }

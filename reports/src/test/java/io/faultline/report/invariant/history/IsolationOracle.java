@@ -38,13 +38,13 @@ record IsolationOracle(IsolationLevel level) {
     }
 
     boolean allows(TransactionHistory history) {
-        return canFinish(
+        return canCommitRemaining(
                 history.attempts().stream().filter(it -> it.answer() != Answer.REFUSED).toList(),
                 List.of(State.EMPTY));
     }
 
     /// @param states the initial state, and that after each commit so far
-    private boolean canFinish(List<Attempt> left, List<State> states) {
+    private boolean canCommitRemaining(List<Attempt> left, List<State> states) {
         if (left.stream().allMatch(it -> it.answer() == Answer.UNKNOWN)) {
             return true;
         }
@@ -56,7 +56,7 @@ record IsolationOracle(IsolationLevel level) {
                 var others = left.stream().filter(it -> it.begin() != next.begin()).toList();
                 var longer = new ArrayList<>(states);
                 longer.add(states.getLast().after(next.steps()));
-                if (canFinish(others, longer)) {
+                if (canCommitRemaining(others, longer)) {
                     return true;
                 }
             }
@@ -80,11 +80,12 @@ record IsolationOracle(IsolationLevel level) {
     private boolean canCommit(Attempt next, List<Attempt> left, List<State> states) {
         var latest = states.getLast();
         return switch (level) {
-            case READ_COMMITTED -> readsCommitted(next, states);
+            case READ_COMMITTED -> satisfiesReadCommitted(next, states);
             case SNAPSHOT_ISOLATION ->
                     states.stream()
                             .anyMatch(it ->
-                                    readsMatchSnapshot(next, it) && !conflicts(next, it, latest));
+                                    readsMatchSnapshot(next, it)
+                                            && !hasWriteConflict(next, it, latest));
             case SERIALIZABLE -> readsMatchSnapshot(next, latest);
             case STRICT_SERIALIZABLE ->
                     readsMatchSnapshot(next, latest)
@@ -96,7 +97,7 @@ record IsolationOracle(IsolationLevel level) {
         return one.answer() == Answer.COMMITTED && one.end() < other.begin();
     }
 
-    private static boolean conflicts(Attempt attempt, State snapshot, State latest) {
+    private static boolean hasWriteConflict(Attempt attempt, State snapshot, State latest) {
         return attempt.appends().stream()
                 .anyMatch(it -> !snapshot.list(it.key()).equals(latest.list(it.key())));
     }
@@ -107,7 +108,7 @@ record IsolationOracle(IsolationLevel level) {
     }
 
     /// Each read has its own snapshot. An append locks its list until the commit.
-    private static boolean readsCommitted(Attempt attempt, List<State> states) {
+    private static boolean satisfiesReadCommitted(Attempt attempt, List<State> states) {
         var locked = new HashSet<Integer>();
         for (int i = 0; i < attempt.steps().size(); i++) {
             int position = i;

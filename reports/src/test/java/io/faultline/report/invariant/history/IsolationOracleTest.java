@@ -21,17 +21,17 @@ import java.util.stream.IntStream;
 class IsolationOracleTest {
 
     private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
-    private static final int HISTORIES =
+    private static final int HISTORY_COUNT =
             Integer.getInteger("histories", IS_VALIDATION_RUN ? 30_000 : 2_000);
 
     /// The behaviours take turns, and one history in three has a mutated read.
-    private static TransactionHistory history(int seed) {
+    private static TransactionHistory randomHistory(int seed) {
         var random = new Random(new SplittableRandom(seed).nextLong());
         var behaviours = Behaviour.values();
         var database = new RandomDatabase(behaviours[seed % behaviours.length], random);
         var history = database.run();
         if (random.nextInt(3) == 0) {
-            database.mutate(history);
+            database.corruptOneRead(history);
         }
         return history;
     }
@@ -43,11 +43,13 @@ class IsolationOracleTest {
         var missed = new ArrayList<TransactionHistory>();
         int invalid = 0;
         int fullyRead = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
-            var history = history(seed);
+        for (int seed = 0; seed < HISTORY_COUNT; seed++) {
+            var history = randomHistory(seed);
             boolean isValid = new IsolationOracle(level).allows(history);
             if (isValid
-                    != level.check(Transcript.history(history.toString())).anomalies().isEmpty()) {
+                    != level.check(Transcript.parseHistory(history.toString()))
+                            .anomalies()
+                            .isEmpty()) {
                 (isValid ? falseAlarms : missed).add(history);
             }
             invalid += isValid ? 0 : 1;
@@ -59,7 +61,7 @@ class IsolationOracleTest {
                     "%s: %d valid, %d false alarms; %d invalid, %d missed; %d invalid and fully"
                             + " read, %d missed%n",
                     level,
-                    HISTORIES - invalid,
+                    HISTORY_COUNT - invalid,
                     falseAlarms.size(),
                     invalid,
                     missed.size(),
@@ -73,7 +75,7 @@ class IsolationOracleTest {
                 .as("missed, such as %s", firstFew(missed))
                 .isLessThanOrEqualTo(
                         level == IsolationLevel.SNAPSHOT_ISOLATION ? invalid / 5_000 : 0);
-        assertThat(invalid).isBetween(HISTORIES / 5, HISTORIES * 4 / 5);
+        assertThat(invalid).isBetween(HISTORY_COUNT / 5, HISTORY_COUNT * 4 / 5);
         assertThat(fullyRead).isBetween(invalid / 5, invalid * 4 / 5);
     }
 
@@ -83,7 +85,8 @@ class IsolationOracleTest {
 
     @Test
     void generatedHistoriesCoverEveryOutcomeAndDistinguishAdjacentIsolationLevels() {
-        var histories = IntStream.range(0, 2_000).mapToObj(IsolationOracleTest::history).toList();
+        var histories =
+                IntStream.range(0, 2_000).mapToObj(IsolationOracleTest::randomHistory).toList();
         for (var answer : Answer.values()) {
             assertThat(histories)
                     .filteredOn(
@@ -104,12 +107,12 @@ class IsolationOracleTest {
     }
 
     @Test
-    void aLostAppendViolatesBothChecksThatAreAdvisedForIt() {
+    void aLostAppendViolatesBothStrictSerializabilityAndAtLeastOnce() {
         int losses = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
-            var history = history(seed);
-            var trace = Transcript.trace(history.toString());
-            if (!IsolationLevel.lostAppends(ClientHistory.of(trace)).isEmpty()) {
+        for (int seed = 0; seed < HISTORY_COUNT; seed++) {
+            var history = randomHistory(seed);
+            var trace = Transcript.parseTrace(history.toString());
+            if (!IsolationLevel.findLostAppends(ClientHistory.of(trace)).isEmpty()) {
                 losses++;
                 assertThat(new IsolationOracle(IsolationLevel.STRICT_SERIALIZABLE).allows(history))
                         .as("%s", history)
@@ -118,6 +121,6 @@ class IsolationOracleTest {
                         .isNotEmpty();
             }
         }
-        assertThat(losses).isGreaterThan(HISTORIES / 20);
+        assertThat(losses).isGreaterThan(HISTORY_COUNT / 20);
     }
 }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 @Tag("mutants")
 class LargeDatabaseTest {
 
-    private static final int TRANSACTIONS =
+    private static final int TRANSACTION_COUNT =
             Integer.getInteger("transactions", Boolean.getBoolean("validation") ? 100_000 : 10_000);
-    private static final int RUNS = Integer.getInteger("runs", 1);
+    private static final int TIMED_RUNS = Integer.getInteger("runs", 1);
 
     enum Shape {
         /// Each transaction reads the append of the one before it.
@@ -36,7 +36,7 @@ class LargeDatabaseTest {
         /// Every transaction reads one list as empty, and appends to it.
         LOST_UPDATES;
 
-        String transaction(int i, int count) {
+        String transactionText(int i, int count) {
             return switch (this) {
                 case SERIAL ->
                         "read k%d, append k%d 1 > [%s]".formatted(i, i + 1, i == 0 ? "" : "1");
@@ -49,7 +49,7 @@ class LargeDatabaseTest {
                                 ? "append k%d 1 >".formatted(i)
                                 : "read k%d, read k%d > [1] []".formatted(i - 2, (i ^ 1) - 2);
                 case HOT_LIST -> i % 2 == 0 ? "append x %d >".formatted(i) : "read x > []";
-                case HOT_RING -> "append x %d, %s".formatted(i, RING.transaction(i, count));
+                case HOT_RING -> "append x %d, %s".formatted(i, RING.transactionText(i, count));
                 case LOST_UPDATES -> "read x, append x %d > []".formatted(i);
             };
         }
@@ -69,27 +69,31 @@ class LargeDatabaseTest {
         "HOT_RING, snapshot-isolation, violated: G-SIa",
         "LOST_UPDATES, snapshot-isolation, violated: "
     })
-    void aLongHistoryGetsItsVerdictInAShortSentence(Shape shape, String name, String expected) {
+    void aLongHistoryGetsTheExpectedVerdictWithAShortMessage(
+            Shape shape, String name, String expected) {
         var trace =
-                Transcript.trace(
-                        IntStream.range(0, TRANSACTIONS)
-                                .mapToObj(i -> shape.transaction(i, TRANSACTIONS))
+                Transcript.parseTrace(
+                        IntStream.range(0, TRANSACTION_COUNT)
+                                .mapToObj(i -> shape.transactionText(i, TRANSACTION_COUNT))
                                 .collect(
                                         Collectors.joining(
                                                 "; transaction d ",
                                                 "transaction d append z 1 >; transaction d ",
                                                 "; transaction d read z > [1]")));
         var check = HistoryCheck.named(name).orElseThrow();
-        var seconds = new double[RUNS];
-        for (int run = 0; run < RUNS; run++) {
+        var seconds = new double[TIMED_RUNS];
+        for (int run = 0; run < TIMED_RUNS; run++) {
             long start = System.nanoTime();
             var outcome = check.check(ClientHistory.of(trace));
             seconds[run] = (System.nanoTime() - start) / 1e9;
-            assertThat(Transcript.verdict(outcome)).startsWith(expected).hasSizeLessThan(3_000);
+            assertThat(Transcript.formatVerdict(outcome))
+                    .startsWith(expected)
+                    .hasSizeLessThan(3_000);
         }
-        if (RUNS > 1) {
+        if (TIMED_RUNS > 1) {
             Arrays.sort(seconds);
-            System.out.printf(Locale.ROOT, "%s, %s: %.2f s%n", shape, name, seconds[RUNS / 2]);
+            System.out.printf(
+                    Locale.ROOT, "%s, %s: %.2f s%n", shape, name, seconds[TIMED_RUNS / 2]);
         }
     }
 }

@@ -51,7 +51,7 @@ class LargeHistoryTest {
             assertThat(correct.anomaly()).isEmpty();
             assertThat(broken.anomaly().map(Anomaly::entry))
                     .hasValueSatisfying(
-                            entry -> assertThat(entry).isGreaterThan(2 * LARGE.calls()));
+                            entry -> assertThat(entry).isGreaterThan(2 * LARGE.callCount()));
         }
     }
 
@@ -87,7 +87,7 @@ class LargeHistoryTest {
 
     private static Call call(
             int begin, int end, Operation operation, List<String> values, String result) {
-        int start = 2 * LARGE.calls();
+        int start = 2 * LARGE.callCount();
         return new Call(
                 "last", "" + begin, operation, "x", values, start + begin, start + end, result);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LinearizabilityTest {
 
     private static String verdict(String steps) {
-        return Transcript.verdict(Linearizability.check(Transcript.history(steps)));
+        return Transcript.formatVerdict(Linearizability.check(Transcript.parseHistory(steps)));
     }
 
     @ParameterizedTest
@@ -53,7 +53,7 @@ class LinearizabilityTest {
                     violated | @a acquire l >; @a release l >; @a crash; @a acquire l >; @b acquire l >
                     held     | @a acquire l > true; @b acquire l > false
                     """)
-    void objectsAreCheckedAsAWhole(String expected, String steps) {
+    void exampleHistoriesGetTheExpectedLinearizabilityVerdict(String expected, String steps) {
         assertThat(verdict(steps)).startsWith(expected);
     }
 
@@ -160,7 +160,7 @@ class LinearizabilityTest {
                     inconclusive | write x 1 >; put(x,2) >; read x > 2
                     inconclusive | write x 1 >; clear >; read x >
                     """)
-    void aViolationStandsUnlessAnUnreadLineMayExplainIt(String expected, String steps) {
+    void aViolationIsReportedUnlessAnUnparsedLineMayExplainIt(String expected, String steps) {
         assertThat(verdict(steps)).startsWith(expected);
     }
 
@@ -218,7 +218,7 @@ class LinearizabilityTest {
                         .at(2, new Called(2, "x", Operation.WRITE, "b"))
                         .at(3, new Called(1, "x", Operation.READ), new Returned(1, "b"))
                         .at(4, new Called(2, "x", Operation.WRITE, "c"), new Refused(2));
-        assertThat(Transcript.verdict(Linearizability.check(ClientHistory.of(trace.build()))))
+        assertThat(Transcript.formatVerdict(Linearizability.check(ClientHistory.of(trace.build()))))
                 .startsWith("held");
     }
 }

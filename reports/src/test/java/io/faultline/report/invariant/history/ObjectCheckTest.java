@@ -22,7 +22,7 @@ class ObjectCheckTest {
 
     @ParameterizedTest
     @EnumSource
-    void smallHistoriesGetTheVerdictOfBruteForce(Workload workload) {
+    void theCheckerAgreesWithBruteForceOnSmallHistories(Workload workload) {
         var random = new Random(workload.ordinal());
         int histories = THOROUGH ? 20_000 : 600;
         int violated = 0;
@@ -59,8 +59,8 @@ class ObjectCheckTest {
             var other = alike.get(random.nextInt(alike.size()));
             if (history.type() == Type.LOCK) {
                 calls.set(index, call.withArguments(other.values()));
-            } else if (!call.isOpen()) {
-                calls.set(index, call.withResponse(call.end(), other.result()));
+            } else if (!call.hasNoResponse()) {
+                calls.set(index, call.withResponse(call.responseIndex(), other.result()));
             }
         }
         return new ObjectHistory(history.object(), history.type(), calls);

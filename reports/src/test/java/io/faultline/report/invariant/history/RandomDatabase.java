@@ -43,15 +43,15 @@ final class RandomDatabase {
 
     private final Behaviour behaviour;
     private final Random random;
-    private final int keys;
+    private final int keyCount;
     private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
     private final Set<Integer> usedTimes = new HashSet<>();
-    private int items;
+    private int lastItem;
 
     RandomDatabase(Behaviour behaviour, Random random) {
         this.behaviour = behaviour;
         this.random = random;
-        keys = 1 + random.nextInt(4);
+        keyCount = 1 + random.nextInt(4);
     }
 
     /// Two to seven transactions; in half of the histories, a read of all lists follows.
@@ -59,10 +59,10 @@ final class RandomDatabase {
         var attempts = new ArrayList<Attempt>();
         int count = 2 + random.nextInt(6);
         for (int i = 0; i < count; i++) {
-            attempts.add(attempt((i + 3) * COMMIT_INTERVAL));
+            attempts.add(runRandomTransaction((i + 3) * COMMIT_INTERVAL));
         }
         if (random.nextBoolean()) {
-            var reads = IntStream.range(0, keys).mapToObj(key -> new Step(key, 0)).toList();
+            var reads = IntStream.range(0, keyCount).mapToObj(key -> new Step(key, 0)).toList();
             reads.forEach(it -> it.readResult().addAll(states.getLast().list(it.key())));
             attempts.add(
                     new Attempt(
@@ -72,7 +72,7 @@ final class RandomDatabase {
     }
 
     /// Changes the result of one read.
-    void mutate(TransactionHistory history) {
+    void corruptOneRead(TransactionHistory history) {
         var reads = history.reads();
         if (reads.isEmpty()) {
             return;
@@ -80,7 +80,7 @@ final class RandomDatabase {
         var read = pickRandom(reads);
         var seen = read.readResult();
         switch (random.nextInt(seen.isEmpty() ? 2 : 5)) {
-            case 0 -> seen.add(random.nextInt(seen.size() + 1), 1 + random.nextInt(items + 1));
+            case 0 -> seen.add(random.nextInt(seen.size() + 1), 1 + random.nextInt(lastItem + 1));
             case 1 -> {
                 seen.clear();
                 seen.addAll(pickRandom(states).list(read.key()));
@@ -91,10 +91,10 @@ final class RandomDatabase {
         }
     }
 
-    private Attempt attempt(int commit) {
+    private Attempt runRandomTransaction(int commit) {
         var steps = new ArrayList<Step>();
         for (int left = 1 + random.nextInt(4); left > 0; left--) {
-            steps.add(new Step(random.nextInt(keys), random.nextBoolean() ? 0 : ++items));
+            steps.add(new Step(random.nextInt(keyCount), random.nextBoolean() ? 0 : ++lastItem));
         }
         if (behaviour == Behaviour.FORGETS && random.nextInt(4) == 0) {
             states.add(State.EMPTY);
@@ -107,7 +107,7 @@ final class RandomDatabase {
                     case LAGGING_REPLICA -> appends.isEmpty() ? pickRandom(states) : latest;
                     default -> latest;
                 };
-        read(steps, snapshot);
+        fillReadResults(steps, snapshot);
         boolean conflicts =
                 behaviour == Behaviour.SNAPSHOTS
                         && appends.stream()
@@ -132,7 +132,7 @@ final class RandomDatabase {
         return new Attempt(steps, answer, begin, unusedTime(commit, commit + COMMIT_INTERVAL));
     }
 
-    private void read(List<Step> steps, State snapshot) {
+    private void fillReadResults(List<Step> steps, State snapshot) {
         for (int i = 0; i < steps.size(); i++) {
             var step = steps.get(i);
             if (step.isRead()) {

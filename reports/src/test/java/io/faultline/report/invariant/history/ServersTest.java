@@ -15,7 +15,7 @@ import java.util.Set;
 class ServersTest {
 
     private static final String ACCESS_LOG = "INFO AccessLog call 1: read /orders";
-    private static final String WRITE = "call 1: write x 1";
+    private static final String WRITE_CALL_LOG = "call 1: write x 1";
 
     /// The history of a run in which `shop` opens a port, and `client` does not.
     private static ClientHistory history(Servers servers, String ofShop, String ofClient) {
@@ -30,8 +30,8 @@ class ServersTest {
     }
 
     @Test
-    void aNamedServerReportsNoCalls() {
-        var history = history(new Servers(Set.of("shop"), false), WRITE, WRITE);
+    void callsPrintedByADeclaredServerAreIgnored() {
+        var history = history(new Servers(Set.of("shop"), false), WRITE_CALL_LOG, WRITE_CALL_LOG);
 
         assertThat(clients(history)).containsExactly("client");
         assertThat(history.ignoredServers()).containsExactly("shop");
@@ -39,31 +39,31 @@ class ServersTest {
 
     @Test
     void withDeclaredClientsEveryProgramWithAPortIsAServer() {
-        assertThat(clients(history(new Servers(Set.of(), true), WRITE, WRITE)))
+        assertThat(clients(history(new Servers(Set.of(), true), WRITE_CALL_LOG, WRITE_CALL_LOG)))
                 .containsExactly("client");
     }
 
     @Test
-    void anAccessLogIsNoHistory() {
-        assertThat(clients(history(Servers.UNDECLARED, ACCESS_LOG, WRITE)))
+    void anAccessLogIsNotMistakenForAClientHistory() {
+        assertThat(clients(history(Servers.UNDECLARED, ACCESS_LOG, WRITE_CALL_LOG)))
                 .containsExactly("client");
     }
 
     @Test
     void aPeerThatWritesIsAClient() {
-        assertThat(clients(history(Servers.UNDECLARED, "INFO call 1: acquire l", WRITE)))
+        assertThat(clients(history(Servers.UNDECLARED, "INFO call 1: acquire l", WRITE_CALL_LOG)))
                 .containsExactly("shop", "client");
     }
 
     @Test
     void aPeerThatReadsWhatOthersWriteIsAClient() {
-        assertThat(clients(history(Servers.UNDECLARED, "INFO call 1: read x", WRITE)))
+        assertThat(clients(history(Servers.UNDECLARED, "INFO call 1: read x", WRITE_CALL_LOG)))
                 .containsExactly("shop", "client");
     }
 
     @Test
     void aPeerThatPrintsPlainCallsIsAClient() {
-        assertThat(clients(history(Servers.UNDECLARED, "call 1: read y", WRITE)))
+        assertThat(clients(history(Servers.UNDECLARED, "call 1: read y", WRITE_CALL_LOG)))
                 .containsExactly("shop", "client");
     }
 

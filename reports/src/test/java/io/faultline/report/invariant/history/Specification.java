@@ -62,12 +62,12 @@ record Specification(Type type) {
     }
 
     private Optional<List<String>> findLinearization(List<Call> left, List<String> state) {
-        int deadline = left.stream().mapToInt(Call::end).min().orElse(Call.NEVER);
+        int deadline = left.stream().mapToInt(Call::responseIndex).min().orElse(Call.NEVER);
         if (deadline == Call.NEVER) {
             return Optional.of(state);
         }
         for (var call : left) {
-            if (call.begin() > deadline) {
+            if (call.invocationIndex() > deadline) {
                 break;
             }
             var rest = new ArrayList<>(left);
@@ -87,7 +87,7 @@ record Specification(Type type) {
 
     private static boolean matchesResult(Call call, String result) {
         boolean isOptional = result.equals("true") || result.equals("false");
-        return call.isOpen()
+        return call.hasNoResponse()
                 || call.result().equals(result)
                 || isOptional && call.result().isEmpty();
     }

@@ -13,7 +13,7 @@ final class Transcript {
 
     private Transcript() {}
 
-    static Trace trace(String steps) {
+    static Trace parseTrace(String steps) {
         var trace = new TraceBuilder();
         int millis = 0;
         for (var text : steps.split(";\\s+")) {
@@ -37,15 +37,16 @@ final class Transcript {
         return trace.build();
     }
 
-    static ClientHistory history(String steps) {
-        return ClientHistory.of(trace(steps));
+    static ClientHistory parseHistory(String steps) {
+        return ClientHistory.of(parseTrace(steps));
     }
 
     /// The verdict, a colon and the sentence.
-    static String verdict(HistoryCheckResult outcome) {
+    static String formatVerdict(HistoryCheckResult outcome) {
         if (!outcome.anomalies().isEmpty()) {
             return "violated: " + outcome.anomalies().getFirst().sentence();
         }
-        return (outcome.isConclusive() ? "held: " : "inconclusive: ") + outcome.finding();
+        return (outcome.isConclusive() ? "held: " : "inconclusive: ")
+                + outcome.summaryIfNoAnomalies();
     }
 }

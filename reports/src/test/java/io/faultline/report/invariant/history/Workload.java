@@ -57,7 +57,7 @@ enum Workload {
 
     /// @param distinctValues how many different values there are, if they repeat
     /// @param timeoutFraction the fraction of calls that stay open; half of these take effect
-    record Size(int clients, int calls, int distinctValues, double timeoutFraction) {}
+    record Size(int clientCount, int callCount, int distinctValues, double timeoutFraction) {}
 
     Type type() {
         return type;
@@ -72,28 +72,28 @@ enum Workload {
         private final Random random;
         private final Specification specification = new Specification(type);
         private final List<Call> calls = new ArrayList<>();
-        private final int[] current;
-        private final String[] results;
+        private final int[] openCallByClient;
+        private final String[] resultByClient;
         private List<String> state = specification.initialState();
         private int clock;
 
         Generator(Size size, Random random) {
             this.size = size;
             this.random = random;
-            current = new int[size.clients()];
-            results = new String[size.clients()];
-            Arrays.fill(current, -1);
+            openCallByClient = new int[size.clientCount()];
+            resultByClient = new String[size.clientCount()];
+            Arrays.fill(openCallByClient, -1);
         }
 
         List<Call> run() {
             for (int idle = 0;
-                    idle < 20 * size.clients();
-                    idle += calls.size() < size.calls() ? 0 : 1) {
-                int client = random.nextInt(size.clients());
-                if (current[client] < 0) {
+                    idle < 20 * size.clientCount();
+                    idle += calls.size() < size.callCount() ? 0 : 1) {
+                int client = random.nextInt(size.clientCount());
+                if (openCallByClient[client] < 0) {
                     invoke(client);
-                } else if (results[client] == null) {
-                    apply(client);
+                } else if (resultByClient[client] == null) {
+                    applyOpenCall(client);
                 } else {
                     respond(client);
                 }
@@ -102,7 +102,7 @@ enum Workload {
         }
 
         private void invoke(int client) {
-            if (calls.size() == size.calls()) {
+            if (calls.size() == size.callCount()) {
                 return;
             }
             var name = "c" + client;
@@ -114,10 +114,13 @@ enum Workload {
                     switch (operation) {
                         case READ, TAKE -> List.<String>of();
                         case ACQUIRE, RELEASE, LIST -> List.of(name);
-                        case SWAP -> List.of(repeatsValues ? value() : state.getFirst(), value());
-                        default -> List.of(value());
+                        case SWAP ->
+                                List.of(
+                                        repeatsValues ? nextValue() : state.getFirst(),
+                                        nextValue());
+                        default -> List.of(nextValue());
                     };
-            current[client] = calls.size();
+            openCallByClient[client] = calls.size();
             calls.add(
                     new Call(
                             name,
@@ -130,12 +133,12 @@ enum Workload {
                             ""));
         }
 
-        private String value() {
+        private String nextValue() {
             return "v" + (repeatsValues ? random.nextInt(size.distinctValues()) : calls.size());
         }
 
-        private void apply(int client) {
-            var call = calls.get(current[client]);
+        private void applyOpenCall(int client) {
+            var call = calls.get(openCallByClient[client]);
             var steps = specification.possibleSteps(state, call.operation(), call.values());
             if (steps.isEmpty()) {
                 return;
@@ -146,19 +149,21 @@ enum Workload {
                 state = step.state();
             }
             if (timesOut) {
-                current[client] = -1;
+                openCallByClient[client] = -1;
             } else {
-                results[client] = step.result();
+                resultByClient[client] = step.result();
             }
         }
 
         private void respond(int client) {
-            var call = calls.get(current[client]);
+            var call = calls.get(openCallByClient[client]);
             boolean isSilent =
                     (call.is(ADD) || call.is(REMOVE) || call.is(SWAP)) && random.nextInt(5) == 0;
-            calls.set(current[client], call.withResponse(clock++, isSilent ? "" : results[client]));
-            current[client] = -1;
-            results[client] = null;
+            calls.set(
+                    openCallByClient[client],
+                    call.withResponse(clock++, isSilent ? "" : resultByClient[client]));
+            openCallByClient[client] = -1;
+            resultByClient[client] = null;
         }
     }
 }

@@ -33,7 +33,7 @@ import java.util.Arrays;
 /// uses for numbers, and for most types once it has executed a statement five times.
 final class BinaryFormat {
 
-    private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
+    private static final LocalDateTime POSTGRES_EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
     private static final BigInteger NUMERIC_BASE = BigInteger.valueOf(10_000);
     private static final int NUMERIC_NEGATIVE_SIGN = 0x4000;
 
@@ -43,11 +43,11 @@ final class BinaryFormat {
         var out = new MessageBody();
         if (value instanceof ValueArray array) {
             var elements = array.getList();
-            out.int32(elements.length == 0 ? 0 : 1)
-                    .int32(Arrays.asList(elements).contains(ValueNull.INSTANCE) ? 1 : 0)
-                    .int32(type.oid());
+            out.writeInt32(elements.length == 0 ? 0 : 1)
+                    .writeInt32(Arrays.asList(elements).contains(ValueNull.INSTANCE) ? 1 : 0)
+                    .writeInt32(type.oid());
             if (elements.length > 0) {
-                out.int32(elements.length).int32(1);
+                out.writeInt32(elements.length).writeInt32(1);
             }
             for (var element : elements) {
                 out.lengthPrefixed(
@@ -56,33 +56,35 @@ final class BinaryFormat {
             return out.toBytes();
         }
         switch (type) {
-            case BOOL -> out.int8(value.getBoolean() ? 1 : 0);
-            case INT2 -> out.int16(value.getShort());
-            case INT4 -> out.int32(value.getInt());
-            case INT8 -> out.int64(value.getLong());
-            case FLOAT4 -> out.int32(Float.floatToIntBits(value.getFloat()));
-            case FLOAT8 -> out.int64(Double.doubleToLongBits(value.getDouble()));
-            case BYTEA, UUID -> out.bytes(value.getBytes());
+            case BOOL -> out.writeInt8(value.getBoolean() ? 1 : 0);
+            case INT2 -> out.writeInt16(value.getShort());
+            case INT4 -> out.writeInt32(value.getInt());
+            case INT8 -> out.writeInt64(value.getLong());
+            case FLOAT4 -> out.writeInt32(Float.floatToIntBits(value.getFloat()));
+            case FLOAT8 -> out.writeInt64(Double.doubleToLongBits(value.getDouble()));
+            case BYTEA, UUID -> out.writeBytes(value.getBytes());
             case NUMERIC -> writeNumeric(value.getBigDecimal(), out);
             case DATE ->
-                    out.int32(
+                    out.writeInt32(
                             (int)
                                     ChronoUnit.DAYS.between(
-                                            EPOCH.toLocalDate(),
+                                            POSTGRES_EPOCH.toLocalDate(),
                                             JSR310Utils.valueToLocalDate(value, session)));
             case TIME ->
-                    out.int64(JSR310Utils.valueToLocalTime(value, session).toNanoOfDay() / 1000);
+                    out.writeInt64(
+                            JSR310Utils.valueToLocalTime(value, session).toNanoOfDay() / 1000);
             case TIMESTAMP ->
-                    out.int64(
+                    out.writeInt64(
                             ChronoUnit.MICROS.between(
-                                    EPOCH, JSR310Utils.valueToLocalDateTime(value, session)));
+                                    POSTGRES_EPOCH,
+                                    JSR310Utils.valueToLocalDateTime(value, session)));
             case TIMESTAMPTZ ->
-                    out.int64(
+                    out.writeInt64(
                             ChronoUnit.MICROS.between(
-                                    EPOCH.toInstant(ZoneOffset.UTC),
+                                    POSTGRES_EPOCH.toInstant(ZoneOffset.UTC),
                                     JSR310Utils.valueToInstant(value, session)));
             case TEXT, VARCHAR, BPCHAR, JSON ->
-                    out.bytes(value.getString().getBytes(StandardCharsets.UTF_8));
+                    out.writeBytes(value.getString().getBytes(StandardCharsets.UTF_8));
             case JSONB, INTERVAL ->
                     throw SqlError.unsupported("binary results of type " + type.pgName());
         }
@@ -103,11 +105,11 @@ final class BinaryFormat {
         while (!digits.isEmpty() && digits.getLast() == 0) {
             digits.removeLast();
         }
-        out.int16(digits.size())
-                .int16(weight)
-                .int16(number.signum() < 0 ? NUMERIC_NEGATIVE_SIGN : 0)
-                .int16(scale);
-        digits.forEach(out::int16);
+        out.writeInt16(digits.size())
+                .writeInt16(weight)
+                .writeInt16(number.signum() < 0 ? NUMERIC_NEGATIVE_SIGN : 0)
+                .writeInt16(scale);
+        digits.forEach(out::writeInt16);
     }
 
     static Value read(byte[] bytes, PgType type, CastDataProvider session) {
@@ -122,12 +124,14 @@ final class BinaryFormat {
             case BYTEA -> ValueVarbinary.getNoCopy(bytes);
             case UUID -> ValueUuid.get(bytes);
             case NUMERIC -> ValueNumeric.getAnyScale(readNumeric(in));
-            case DATE -> JSR310Utils.localDateToValue(EPOCH.toLocalDate().plusDays(in.getInt()));
+            case DATE ->
+                    JSR310Utils.localDateToValue(
+                            POSTGRES_EPOCH.toLocalDate().plusDays(in.getInt()));
             case TIME -> JSR310Utils.localTimeToValue(LocalTime.ofNanoOfDay(in.getLong() * 1000));
-            case TIMESTAMP -> JSR310Utils.localDateTimeToValue(EPOCH.plus(readMicros(in)));
+            case TIMESTAMP -> JSR310Utils.localDateTimeToValue(POSTGRES_EPOCH.plus(readMicros(in)));
             case TIMESTAMPTZ ->
                     JSR310Utils.instantToValue(
-                            EPOCH.toInstant(ZoneOffset.UTC).plus(readMicros(in)));
+                            POSTGRES_EPOCH.toInstant(ZoneOffset.UTC).plus(readMicros(in)));
             case TEXT, VARCHAR, BPCHAR, JSON ->
                     ValueVarchar.get(new String(bytes, StandardCharsets.UTF_8), session);
             case JSONB, INTERVAL ->

@@ -6,15 +6,15 @@ import java.util.function.Predicate;
 /// The statement is undone, and retried when that session releases its locks.
 final class Blocked extends RuntimeException {
 
-    private final transient Predicate<SqlSession> holder;
+    private final transient Predicate<SqlSession> holderPredicate;
 
-    /// @param holder recognises the sessions that may hold the lock
-    Blocked(Predicate<SqlSession> holder) {
+    /// @param holderPredicate recognises the sessions that may hold the lock
+    Blocked(Predicate<SqlSession> holderPredicate) {
         super(null, null, false, false);
-        this.holder = holder;
+        this.holderPredicate = holderPredicate;
     }
 
     boolean mayBeHeldBy(SqlSession session) {
-        return holder.test(session);
+        return holderPredicate.test(session);
     }
 }

@@ -22,8 +22,8 @@ record Clause(List<SqlToken> tokens) {
     ///
     /// @param schema empty if the name is unqualified
     /// @param alias the table's name if it has no alias
-    /// @param end the index of the first token after it
-    record TableName(String schema, String name, String alias, int end) {}
+    /// @param endIndex the index of the first token after it
+    record TableName(String schema, String name, String alias, int endIndex) {}
 
     int size() {
         return tokens.size();
@@ -41,7 +41,7 @@ record Clause(List<SqlToken> tokens) {
     /// Whether these keywords begin at an index.
     boolean matchesAt(int index, String... words) {
         for (int i = 0; i < words.length; i++) {
-            if (!get(index + i).is(words[i])) {
+            if (!get(index + i).isKeywordOrSymbol(words[i])) {
                 return false;
             }
         }
@@ -49,12 +49,12 @@ record Clause(List<SqlToken> tokens) {
     }
 
     /// The index after these keywords if they are there, and otherwise the same index.
-    int skip(int index, String... words) {
+    int skipKeywords(int index, String... words) {
         return matchesAt(index, words) ? index + words.length : index;
     }
 
     /// Where these keywords begin; the size if nowhere.
-    int find(String... words) {
+    int findKeywords(String... words) {
         int at = 0;
         while (at < size() && !matchesAt(at, words)) {
             at++;
@@ -63,16 +63,16 @@ record Clause(List<SqlToken> tokens) {
     }
 
     /// Where the first of any of these keywords is; the size if nowhere.
-    int findAny(String... words) {
+    int findAnyKeyword(String... words) {
         int first = size();
         for (var word : words) {
-            first = Math.min(first, find(word));
+            first = Math.min(first, findKeywords(word));
         }
         return first;
     }
 
-    boolean contains(String... words) {
-        return find(words) < size();
+    boolean containsKeywords(String... words) {
+        return findKeywords(words) < size();
     }
 
     Clause slice(int from, int to) {
@@ -93,8 +93,8 @@ record Clause(List<SqlToken> tokens) {
     }
 
     /// The clause without the first occurrence of these keywords.
-    Clause without(String... words) {
-        int at = find(words);
+    Clause withoutKeywords(String... words) {
+        int at = findKeywords(words);
         return replace(at, at + words.length);
     }
 
@@ -103,7 +103,7 @@ record Clause(List<SqlToken> tokens) {
         var parts = new ArrayList<Clause>();
         int start = 0;
         for (int i = 0; i <= size(); i++) {
-            if (i == size() || get(i).is(separator)) {
+            if (i == size() || get(i).isKeywordOrSymbol(separator)) {
                 if (i > start) {
                     parts.add(slice(start, i));
                 }
@@ -114,11 +114,11 @@ record Clause(List<SqlToken> tokens) {
     }
 
     /// Visits all tokens, including nested ones.
-    void walk(Consumer<SqlToken> visitor) {
+    void forEachToken(Consumer<SqlToken> visitor) {
         for (var token : tokens) {
             visitor.accept(token);
-            if (token.inner() != null) {
-                token.inner().walk(visitor);
+            if (token.nestedTokens() != null) {
+                token.nestedTokens().forEachToken(visitor);
             }
         }
     }
@@ -126,11 +126,13 @@ record Clause(List<SqlToken> tokens) {
     /// Whether any token matches, including nested ones.
     boolean anyMatch(Predicate<SqlToken> test) {
         return tokens.stream()
-                .anyMatch(it -> test.test(it) || it.inner() != null && it.inner().anyMatch(test));
+                .anyMatch(it ->
+                        test.test(it)
+                                || it.nestedTokens() != null && it.nestedTokens().anyMatch(test));
     }
 
     /// Whether the table that ends before this index has an alias.
-    boolean hasAlias(int index) {
+    boolean hasAliasAt(int index) {
         var token = get(index);
         return token.type() == SqlToken.Type.QUOTED
                 || token.type() == SqlToken.Type.WORD
@@ -141,7 +143,7 @@ record Clause(List<SqlToken> tokens) {
         boolean isQualified = matchesAt(index + 1, ".");
         int at = isQualified ? index + 2 : index;
         var name = get(at).text();
-        int alias = hasAlias(at + 1) ? skip(at + 1, "as") : at;
+        int alias = hasAliasAt(at + 1) ? skipKeywords(at + 1, "as") : at;
         return new TableName(
                 isQualified ? get(index).text() : "", name, get(alias).text(), alias + 1);
     }

@@ -19,7 +19,7 @@ record ControlStatement(SqlSession session, Clause statement) {
         return Set.of("commit", "end", "rollback", "abort").contains(statement.get(0).text());
     }
 
-    List<Field> describe() {
+    List<Field> describeColumns() {
         return statement.matchesAt(0, "show")
                 ? List.of(new Field(parameterName(1, statement.size()), TypeInfo.TYPE_VARCHAR))
                 : List.of();
@@ -30,7 +30,8 @@ record ControlStatement(SqlSession session, Clause statement) {
         if (command.equals("show")) {
             var value =
                     ValueVarchar.get(session.settings().show(parameterName(1, statement.size())));
-            return new StatementResult(describe(), List.<Value[]>of(new Value[] {value}), "SHOW");
+            return new StatementResult(
+                    describeColumns(), List.<Value[]>of(new Value[] {value}), "SHOW");
         }
         if (endsTransaction(statement)) {
             return StatementResult.of(commitOrRollback());
@@ -61,19 +62,19 @@ record ControlStatement(SqlSession session, Clause statement) {
     }
 
     private SqlSession requireTransactionBlock() {
-        if (!session.isInBlock()) {
+        if (!session.isInTransactionBlock()) {
             throw new SqlError("25P01", "savepoints can only be used in transaction blocks");
         }
         return session;
     }
 
     private String commitOrRollback() {
-        if (statement.contains("prepared") || statement.contains("and", "chain")) {
+        if (statement.containsKeywords("prepared") || statement.containsKeywords("and", "chain")) {
             throw SqlError.unsupported("prepared and chained transactions");
         }
-        if (statement.contains("to")) {
+        if (statement.containsKeywords("to")) {
             requireTransactionBlock().rollbackTo(statement.get(statement.size() - 1).text());
-        } else if (!session.hasFailed()
+        } else if (!session.hasFailedTransaction()
                 && (statement.matchesAt(0, "commit") || statement.matchesAt(0, "end"))) {
             session.commit();
             return "COMMIT";
@@ -85,13 +86,13 @@ record ControlStatement(SqlSession session, Clause statement) {
 
     private void executeSet() {
         boolean isLocal = statement.matchesAt(1, "local");
-        int at = isLocal ? 2 : statement.skip(1, "session");
-        if (statement.matchesAt(at, "transaction") && !statement.contains("snapshot")) {
+        int at = isLocal ? 2 : statement.skipKeywords(1, "session");
+        if (statement.matchesAt(at, "transaction") && !statement.containsKeywords("snapshot")) {
             setTransactionModes("", true);
         } else if (statement.matchesAt(at, "characteristics")) {
             setTransactionModes("default_", false);
         } else {
-            int assignment = statement.findAny("to", "=");
+            int assignment = statement.findAnyKeyword("to", "=");
             int end = assignment < statement.size() ? assignment : statement.size() - 1;
             var name = parameterName(at, end);
             var values = statement.sliceFrom(assignment < statement.size() ? end + 1 : end);
@@ -99,48 +100,49 @@ record ControlStatement(SqlSession session, Clause statement) {
                     values.split(",").stream()
                             .map(it ->
                                     name.equals("search_path")
-                                            ? Dialect.quoted(it.get(0).text())
-                                            : text(it))
+                                            ? Dialect.quoteIdentifier(it.get(0).text())
+                                            : joinTokens(it))
                             .collect(Collectors.joining(", "));
             session.settings().set(name, values.matchesAt(0, "default") ? null : value, isLocal);
         }
     }
 
     private void setTransactionModes(String prefix, boolean isLocal) {
-        int level = statement.find("isolation", "level") + 2;
+        int level = statement.findKeywords("isolation", "level") + 2;
         if (level < statement.size()) {
             var name =
                     statement.matchesAt(level, "serializable")
                             ? "serializable"
                             : statement.get(level).text() + " " + statement.get(level + 1).text();
             if (isLocal
-                    && session.transaction().hasStarted()
-                    && !name.equals(session.settings().show(SessionSettings.ISOLATION))) {
+                    && session.transaction().hasFixedIsolationLevel()
+                    && !name.equals(session.settings().show(SessionSettings.ISOLATION_PARAMETER))) {
                 throw new SqlError(
                         "25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query");
             }
-            session.settings().set(prefix + SessionSettings.ISOLATION, name, isLocal);
+            session.settings().set(prefix + SessionSettings.ISOLATION_PARAMETER, name, isLocal);
         }
-        if (statement.contains("read", "only") || statement.contains("read", "write")) {
+        if (statement.containsKeywords("read", "only")
+                || statement.containsKeywords("read", "write")) {
             session.settings()
                     .set(
-                            prefix + SessionSettings.READ_ONLY,
-                            statement.contains("only") ? "on" : "off",
+                            prefix + SessionSettings.READ_ONLY_PARAMETER,
+                            statement.containsKeywords("only") ? "on" : "off",
                             isLocal);
         }
     }
 
     private String parameterName(int from, int to) {
-        var name = text(statement.slice(from, to));
+        var name = joinTokens(statement.slice(from, to));
         return switch (name) {
-            case "transactionisolationlevel" -> SessionSettings.ISOLATION;
+            case "transactionisolationlevel" -> SessionSettings.ISOLATION_PARAMETER;
             case "schema" -> "search_path";
             case "names" -> "client_encoding";
             default -> name;
         };
     }
 
-    private static String text(Clause words) {
+    private static String joinTokens(Clause words) {
         return words.tokens().stream().map(SqlToken::text).collect(Collectors.joining());
     }
 }

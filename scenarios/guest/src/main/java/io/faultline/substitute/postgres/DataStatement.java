@@ -23,39 +23,40 @@ final class DataStatement {
     private final Clause statement;
     private final List<BoundValue> parameters;
     private final Dialect dialect;
-    private final String command;
+    private final String commandKeyword;
 
     /// The statement to repeat after a lock wait; null before the first attempt.
     private Clause retryStatement;
 
     DataStatement(SqlSession session, Clause statement, List<BoundValue> parameters) {
         this.session = session;
-        this.statement = withInlinedQuery(statement);
+        this.statement = withInlinedCte(statement);
         this.parameters = parameters;
         dialect = new Dialect(session, parameters);
-        command = this.statement.get(0).text().toUpperCase(Locale.ROOT);
+        commandKeyword = this.statement.get(0).text().toUpperCase(Locale.ROOT);
     }
 
     /// H2 has no `WITH` before `UPDATE`, `DELETE` or `INSERT`, so a single common table expression
     /// that is used once is inlined.
-    private static Clause withInlinedQuery(Clause statement) {
-        int body = statement.skip(3, "materialized");
+    private static Clause withInlinedCte(Clause statement) {
+        int body = statement.skipKeywords(3, "materialized");
         if (!statement.matchesAt(0, "with")
                 || !statement.matchesAt(2, "as")
                 || List.of("update", "delete", "insert").stream()
-                        .noneMatch(statement.get(body + 1)::is)) {
+                        .noneMatch(statement.get(body + 1)::isKeywordOrSymbol)) {
             return statement;
         }
         var uses = new ArrayList<SqlToken>();
         var inlined =
-                inline(statement.sliceFrom(body + 1), statement.get(1), statement.get(body), uses);
-        if (uses.size() != 1 || !statement.get(body).inner().matchesAt(0, "select")) {
+                inlineCte(
+                        statement.sliceFrom(body + 1), statement.get(1), statement.get(body), uses);
+        if (uses.size() != 1 || !statement.get(body).nestedTokens().matchesAt(0, "select")) {
             throw SqlError.unsupported("this form of WITH");
         }
         return inlined;
     }
 
-    private static Clause inline(
+    private static Clause inlineCte(
             Clause clause, SqlToken name, SqlToken query, List<SqlToken> uses) {
         var tokens = new ArrayList<SqlToken>();
         for (int i = 0; i < clause.size(); i++) {
@@ -63,11 +64,12 @@ final class DataStatement {
             if (token.equals(name)
                     && (clause.matchesAt(i - 1, "from") || clause.matchesAt(i - 1, "join"))) {
                 uses.add(token);
-                tokens.addAll(clause.hasAlias(i + 1) ? List.of(query) : List.of(query, name));
+                tokens.addAll(clause.hasAliasAt(i + 1) ? List.of(query) : List.of(query, name));
             } else {
                 tokens.add(
                         token.isParentheses()
-                                ? SqlToken.parentheses(inline(token.inner(), name, query, uses))
+                                ? SqlToken.parenthesise(
+                                        inlineCte(token.nestedTokens(), name, query, uses))
                                 : token);
             }
         }
@@ -75,36 +77,36 @@ final class DataStatement {
     }
 
     private boolean isQuery() {
-        return !Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE").contains(command);
+        return !Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE").contains(commandKeyword);
     }
 
     private TableName targetTable() {
-        return statement.tableAt(command.equals("UPDATE") ? 1 : 2);
+        return statement.tableAt(commandKeyword.equals("UPDATE") ? 1 : 2);
     }
 
     /// The table of a plain `INSERT … VALUES`.
     Set<String> tablesWrittenOnly() {
         var queries = new ArrayList<SqlToken>();
-        statement.walk(token -> {
-            if (token.is("select") || token.is("conflict")) {
+        statement.forEachToken(token -> {
+            if (token.isKeywordOrSymbol("select") || token.isKeywordOrSymbol("conflict")) {
                 queries.add(token);
             }
         });
-        return command.equals("INSERT") && queries.isEmpty()
+        return commandKeyword.equals("INSERT") && queries.isEmpty()
                 ? Set.of(targetTable().name())
                 : Set.of();
     }
 
-    List<Field> describe() {
+    List<Field> describeColumns() {
         if (isQuery()) {
-            return session.h2().describe(translateQuery(false), parameters);
+            return session.engineSession().describeColumns(translateQuery(false), parameters);
         }
-        if (!statement.contains("returning")) {
+        if (!statement.containsKeywords("returning")) {
             return List.of();
         }
         var target = targetTable();
-        var table = session.h2().table(target.schema(), target.name()).getSQL(0);
-        return session.h2().describe(returningQuery(table), parameters);
+        var table = session.engineSession().requireTable(target.schema(), target.name()).getSQL(0);
+        return session.engineSession().describeColumns(returningQuery(table), parameters);
     }
 
     private String translateQuery(boolean isExecuted) {
@@ -116,23 +118,28 @@ final class DataStatement {
     }
 
     private String returningQuery(String source) {
-        var list = dialect.translate(statement.sliceFrom(statement.find("returning") + 1));
-        return "SELECT " + list + " FROM " + source + " " + Dialect.quoted(targetTable().alias());
+        var list = dialect.translate(statement.sliceFrom(statement.findKeywords("returning") + 1));
+        return "SELECT "
+                + list
+                + " FROM "
+                + source
+                + " "
+                + Dialect.quoteIdentifier(targetTable().alias());
     }
 
     /// Refuses to wait for a lock where undoing and repeating the statement is not what PostgreSQL
     /// does, which keeps the statement's locks and its snapshot.
     StatementResult execute() {
         refuseRepeatedAdvisoryCalls();
-        var start = session.h2().mark();
+        var start = session.engineSession().markPosition();
         try {
             return executeOnce();
         } catch (Blocked blocked) {
-            if (!session.h2().mark().equals(start)) {
+            if (!session.engineSession().markPosition().equals(start)) {
                 throw SqlError.unsupported(
                         "a lock wait in a statement that has already locked rows");
             }
-            if (readsOtherRows(retryStatement == null ? statement : retryStatement)) {
+            if (readsUnlockedRows(retryStatement == null ? statement : retryStatement)) {
                 throw SqlError.unsupported(
                         "a lock wait in a statement with a subquery, a join or a sorted limit");
             }
@@ -141,24 +148,27 @@ final class DataStatement {
     }
 
     /// Whether its result depends on rows that it does not lock.
-    private static boolean readsOtherRows(Clause clause) {
-        var head = clause.slice(0, clause.findAny("where", "order", "for", "returning"));
+    private static boolean readsUnlockedRows(Clause clause) {
+        var head = clause.slice(0, clause.findAnyKeyword("where", "order", "for", "returning"));
         return hasSubquery(clause)
-                || head.findAny("join", "using") < head.size()
-                || head.matchesAt(0, "update") && head.contains("from")
-                || head.sliceFrom(head.find("from")).contains(",")
-                || clause.contains("order") && clause.findAny("limit", "fetch") < clause.size();
+                || head.findAnyKeyword("join", "using") < head.size()
+                || head.matchesAt(0, "update") && head.containsKeywords("from")
+                || head.sliceFrom(head.findKeywords("from")).containsKeywords(",")
+                || clause.containsKeywords("order")
+                        && clause.findAnyKeyword("limit", "fetch") < clause.size();
     }
 
     private static boolean hasSubquery(Clause clause) {
-        return clause.sliceFrom(1).anyMatch(token -> token.is("select"));
+        return clause.sliceFrom(1).anyMatch(token -> token.isKeywordOrSymbol("select"));
     }
 
     /// [RowLocks] and [FrozenSubqueries] evaluate parts of a statement a second time.
     private void refuseRepeatedAdvisoryCalls() {
         if (statement.anyMatch(
                         it -> it.isName() && ADVISORY_LOCK_FUNCTION.matcher(it.text()).lookingAt())
-                && (isQuery() ? statement.anyMatch(it -> it.is("for")) : hasSubquery(statement))) {
+                && (isQuery()
+                        ? statement.anyMatch(it -> it.isKeywordOrSymbol("for"))
+                        : hasSubquery(statement))) {
             throw SqlError.unsupported(
                     "advisory locks in a locking query, or in a change with a subquery");
         }
@@ -166,16 +176,16 @@ final class DataStatement {
 
     private StatementResult executeOnce() {
         if (isQuery()) {
-            return session.h2().query(translateQuery(true), parameters);
+            return session.engineSession().query(translateQuery(true), parameters);
         }
-        session.checkWritable(command);
-        if (command.equals("TRUNCATE")) {
+        session.checkWritable(commandKeyword);
+        if (commandKeyword.equals("TRUNCATE")) {
             return truncate();
         }
         refuseUncastArrays();
         var attempt =
                 retryStatement == null
-                        ? statement.slice(0, statement.find("returning"))
+                        ? statement.slice(0, statement.findKeywords("returning"))
                         : retryStatement;
         if (retryStatement == null) {
             retryStatement = new FrozenSubqueries(dialect).in(attempt);
@@ -183,42 +193,49 @@ final class DataStatement {
         var change = new RowLocks(dialect, true).lockAndStripClauses(attempt);
         var rows = new ArrayList<Value[]>();
         long count;
-        if (command.equals("INSERT") && change.contains("on", "conflict")) {
+        if (commandKeyword.equals("INSERT") && change.containsKeywords("on", "conflict")) {
             count =
                     new Upsert(dialect, change, (sql, values) -> executeUpdate(sql, values, rows))
                             .execute();
         } else {
             var target = targetTable();
             boolean dropsAlias =
-                    command.equals("INSERT") && change.matchesAt(target.end() - 2, "as");
+                    commandKeyword.equals("INSERT")
+                            && change.matchesAt(target.endIndex() - 2, "as");
             count =
                     executeUpdate(
                             dialect.translate(
                                     dropsAlias
-                                            ? change.replace(target.end() - 2, target.end())
+                                            ? change.replace(
+                                                    target.endIndex() - 2, target.endIndex())
                                             : change),
                             parameters,
                             rows);
         }
         return new StatementResult(
-                describe(), rows, command + (command.equals("INSERT") ? " 0 " : " ") + count);
+                describeColumns(),
+                rows,
+                commandKeyword + (commandKeyword.equals("INSERT") ? " 0 " : " ") + count);
     }
 
     /// @param rows receives the rows of `RETURNING`
     private long executeUpdate(String sql, List<BoundValue> values, List<Value[]> rows) {
-        if (!statement.contains("returning")) {
-            return session.h2().update(sql, values);
+        if (!statement.containsKeywords("returning")) {
+            return session.engineSession().update(sql, values);
         }
-        var version = command.equals("DELETE") ? "OLD" : "FINAL";
+        var version = commandKeyword.equals("DELETE") ? "OLD" : "FINAL";
         var returned =
-                session.h2().query(returningQuery(version + " TABLE (" + sql + ")"), values).rows();
+                session.engineSession()
+                        .query(returningQuery(version + " TABLE (" + sql + ")"), values)
+                        .rows();
         rows.addAll(returned);
         return returned.size();
     }
 
     /// H2 would store `'{a,b}'` as an array of one string.
     private void refuseUncastArrays() {
-        var table = session.h2().table(targetTable().schema(), targetTable().name());
+        var table =
+                session.engineSession().requireTable(targetTable().schema(), targetTable().name());
         if (Arrays.stream(table.getColumns())
                 .anyMatch(it -> it.getType().getValueType() == Value.ARRAY)) {
             refuseUncastArrays(statement);
@@ -235,22 +252,25 @@ final class DataStatement {
                 throw SqlError.unsupported("array literals without a cast");
             }
             if (token.isParentheses()) {
-                refuseUncastArrays(token.inner());
+                refuseUncastArrays(token.nestedTokens());
             }
         }
     }
 
     /// As `DELETE`, because H2's `TRUNCATE` cannot be rolled back.
     private StatementResult truncate() {
-        if (statement.contains("cascade")
-                || statement.contains("restart")
-                || statement.contains(",")) {
+        if (statement.containsKeywords("cascade")
+                || statement.containsKeywords("restart")
+                || statement.containsKeywords(",")) {
             throw SqlError.unsupported("TRUNCATE with options or of several tables");
         }
-        var table = statement.tableAt(statement.skip(1, "table"));
-        session.h2()
+        var table = statement.tableAt(statement.skipKeywords(1, "table"));
+        session.engineSession()
                 .update(
-                        "DELETE FROM " + session.h2().table(table.schema(), table.name()).getSQL(0),
+                        "DELETE FROM "
+                                + session.engineSession()
+                                        .requireTable(table.schema(), table.name())
+                                        .getSQL(0),
                         List.of());
         return StatementResult.of("TRUNCATE TABLE");
     }

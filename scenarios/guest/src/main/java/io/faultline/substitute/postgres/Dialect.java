@@ -19,18 +19,18 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
 
     /// A type in H2's dialect.
     ///
-    /// @param end the index of the first token after it
-    record TypeName(String sql, int end) {}
+    /// @param endIndex the index of the first token after it
+    record TypeName(String sql, int endIndex) {}
 
-    static String quoted(String name) {
+    static String quoteIdentifier(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    static String literal(String text) {
+    static String quoteLiteral(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
 
-    static String cast(String expression, TypeInfo type) {
+    static String castSql(String expression, TypeInfo type) {
         return "CAST(" + expression + " AS " + type.getSQL(0) + ")";
     }
 
@@ -52,10 +52,10 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         if (token.type() == Type.STRING
                 && token.text().startsWith("\\x")
                 && clause.matchesAt(at + 1, "::", "bytea")) {
-            out.add("X" + literal(token.text().substring(2)));
+            out.add("X" + quoteLiteral(token.text().substring(2)));
             return at + 3;
         }
-        if (token.is("::")) {
+        if (token.isKeywordOrSymbol("::")) {
             return translatePostfixCast(clause, at, out);
         }
         if (token.type() == Type.STRING
@@ -64,16 +64,16 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
             var type = type(clause, at + 2);
             if (type.sql().endsWith("ARRAY")) {
                 out.add("CAST(" + arrayLiteral(token.text()) + " AS " + type.sql() + ")");
-                return type.end();
+                return type.endIndex();
             }
         }
         out.add(
                 switch (token.type()) {
-                    case QUOTED -> quoted(token.text());
-                    case STRING -> literal(token.text());
+                    case QUOTED -> quoteIdentifier(token.text());
+                    case STRING -> quoteLiteral(token.text());
                     case PARAMETER -> translateParameter(Integer.parseInt(token.text()));
-                    case PARENTHESES -> "(" + translate(token.inner()) + ")";
-                    case BRACKETS -> "[" + translate(token.inner()) + "]";
+                    case PARENTHESES -> "(" + translate(token.nestedTokens()) + ")";
+                    case BRACKETS -> "[" + translate(token.nestedTokens()) + "]";
                     case SYMBOL -> translateSymbol(token.text());
                     default -> token.text();
                 });
@@ -115,14 +115,16 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         }
         boolean isCatalog = clause.matchesAt(at - 2, "pg_catalog", ".");
         if (clause.matchesAt(at - 1, ".") && !isCatalog) {
-            out.add(quoted(word));
+            out.add(quoteIdentifier(word));
             return at + 1;
         }
-        if (word.startsWith("pg_") && !next.is(".") && !SqlFunctions.METHODS.containsKey(word)) {
-            var relation = new SystemCatalog(session).relation(word);
+        if (word.startsWith("pg_")
+                && !next.isKeywordOrSymbol(".")
+                && !SqlFunctions.METHOD_NAMES_BY_FUNCTION.containsKey(word)) {
+            var relation = new SystemCatalog(session).relationAsSubquery(word);
             if (relation.isPresent()) {
                 int end = next.isParentheses() ? at + 2 : at + 1;
-                out.add(relation.get() + (clause.hasAlias(end) ? "" : " " + word));
+                out.add(relation.get() + (clause.hasAliasAt(end) ? "" : " " + word));
                 return end;
             }
             if (isCatalog
@@ -133,12 +135,12 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
             }
         }
         if (next.isParentheses()) {
-            return translateCall(word, next.inner(), at, out);
+            return translateCall(word, next.nestedTokens(), at, out);
         }
         if (word.equals("interval")
                 && next.type() == Type.STRING
                 && !isIntervalField(clause.get(at + 2))) {
-            out.add(translateInterval(literal(next.text())));
+            out.add(translateInterval(quoteLiteral(next.text())));
             return at + 2;
         }
         out.add(
@@ -154,7 +156,7 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
 
     private static boolean isIntervalField(SqlToken token) {
         return List.of("year", "month", "day", "hour", "minute", "second").stream()
-                .anyMatch(token::is);
+                .anyMatch(token::isKeywordOrSymbol);
     }
 
     /// A word before parentheses, which is a function unless it is a keyword.
@@ -162,7 +164,7 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         if (word.equals("operator")) {
             out.add(translateSymbol(arguments.get(arguments.size() - 1).text()));
         } else if (word.equals("cast")) {
-            int as = arguments.find("as");
+            int as = arguments.findKeywords("as");
             var type = type(arguments, as + 1).sql();
             var operand = translate(arguments.slice(0, as));
             out.add(
@@ -175,10 +177,10 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
             out.add(word + "(" + arrayLiteral(arguments.get(0).text()) + ")");
         } else if ((word.equals("nextval") || word.equals("currval"))
                 && arguments.get(0).type() == Type.STRING) {
-            var name = SqlLexer.statements(arguments.get(0).text()).getFirst().tableAt(0);
-            var schema = name.schema().isEmpty() ? "" : literal(name.schema()) + ", ";
-            out.add(word + "(" + schema + literal(name.name()) + ")");
-        } else if (SqlFunctions.METHODS.containsKey(word)) {
+            var name = SqlLexer.splitStatements(arguments.get(0).text()).getFirst().tableAt(0);
+            var schema = name.schema().isEmpty() ? "" : quoteLiteral(name.schema()) + ", ";
+            out.add(word + "(" + schema + quoteLiteral(name.name()) + ")");
+        } else if (SqlFunctions.METHOD_NAMES_BY_FUNCTION.containsKey(word)) {
             out.add(SqlFunctions.qualifiedName(word) + "(" + translate(arguments) + ")");
         } else {
             out.add(word);
@@ -201,7 +203,7 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         } else if (!type.sql().equals("regclass") && !type.sql().equals("regproc")) {
             out.add(":: " + type.sql());
         }
-        return type.end();
+        return type.endIndex();
     }
 
     private static String translateInterval(String text) {
@@ -210,25 +212,27 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
 
     /// Reads the type that begins at an index.
     TypeName type(Clause clause, int start) {
-        int at = clause.skip(start, "pg_catalog", ".");
+        int at = clause.skipKeywords(start, "pg_catalog", ".");
         var name =
                 clause.get(at).type() == Type.QUOTED
-                        ? quoted(clause.get(at).text())
+                        ? quoteIdentifier(clause.get(at).text())
                         : clause.get(at).text();
         at++;
         if (clause.matchesAt(at, "varying") || clause.matchesAt(at, "precision")) {
             name = name + " " + clause.get(at++).text();
         } else if (clause.matchesAt(at, ".")) {
-            name = name + "." + quoted(clause.get(at + 1).text());
+            name = name + "." + quoteIdentifier(clause.get(at + 1).text());
             at += 2;
         }
         var modifier =
                 clause.get(at).isParentheses()
-                        ? "(" + translate(clause.get(at++).inner()) + ")"
+                        ? "(" + translate(clause.get(at++).nestedTokens()) + ")"
                         : "";
         boolean hasZone =
                 clause.matchesAt(at, "with", "time", "zone") || name.equals("timestamptz");
-        at = clause.skip(clause.skip(at, "with", "time", "zone"), "without", "time", "zone");
+        at =
+                clause.skipKeywords(
+                        clause.skipKeywords(at, "with", "time", "zone"), "without", "time", "zone");
         var sql =
                 switch (name) {
                     case "text", "json", "jsonb", "interval", "bytea" ->

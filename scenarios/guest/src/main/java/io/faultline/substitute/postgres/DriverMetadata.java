@@ -23,35 +23,35 @@ record DriverMetadata(Dialect dialect) {
     /// The query in H2's dialect; empty if it is none of these.
     Optional<String> translate(Clause query) {
         var names = new HashSet<String>();
-        query.walk(token -> names.add(token.text().toUpperCase(Locale.ROOT)));
+        query.forEachToken(token -> names.add(token.text().toUpperCase(Locale.ROOT)));
         if (!names.contains("PG_NAMESPACE")) {
             return Optional.empty();
         }
         if (names.containsAll(Set.of("FKTABLE_CAT", "DEFERRABILITY"))) {
-            return select(
+            return selectFromRows(
                     "pktable_cat,pktable_schem,pktable_name,pkcolumn_name,fktable_cat,fktable_schem,fktable_name,fkcolumn_name,key_seq,update_rule,delete_rule,fk_name,pk_name,deferrability",
-                    foreignKeys(),
-                    conditions(query),
+                    foreignKeyRows(),
+                    extractFilters(query),
                     "pktable_name, fktable_name, fk_name, key_seq");
         }
         if (names.containsAll(Set.of("NON_UNIQUE", "INDEX_QUALIFIER"))) {
-            return select(
+            return selectFromRows(
                     "table_cat,table_schem,table_name,non_unique,index_qualifier,index_name,type,ordinal_position,column_name,asc_or_desc,cardinality,pages,filter_condition",
-                    indexes(),
-                    conditions(query),
+                    indexRows(),
+                    extractFilters(query),
                     "non_unique, index_name, ordinal_position");
         }
         return names.containsAll(Set.of("PK_NAME", "_PG_EXPANDARRAY"))
                         && !names.contains("IS_NOT_NULL")
-                ? select(
+                ? selectFromRows(
                         "table_cat,table_schem,table_name,column_name,key_seq,pk_name",
-                        primaryKeys(),
-                        conditions(query),
+                        primaryKeyRows(),
+                        extractFilters(query),
                         "table_name, key_seq")
                 : Optional.empty();
     }
 
-    private static Optional<String> select(
+    private static Optional<String> selectFromRows(
             String columns, List<List<?>> rows, String conditions, String order) {
         return Optional.of(
                 "SELECT * FROM "
@@ -63,17 +63,17 @@ record DriverMetadata(Dialect dialect) {
     }
 
     /// Extracts the filters such as `pkn.nspname = $1` and `ct.relname = $2`.
-    private String conditions(Clause query) {
+    private String extractFilters(Clause query) {
         var found =
                 new StringBuilder(
-                        query.contains("and", "i", ".", "indisunique")
+                        query.containsKeywords("and", "i", ".", "indisunique")
                                 ? " AND NOT non_unique"
                                 : "");
         for (int i = 0; i < query.size(); i++) {
             int at = query.matchesAt(i + 1, "operator") ? i + 3 : i + 2;
             var type = query.get(at).type();
             if (query.get(i).isParentheses()) {
-                found.append(conditions(query.get(i).inner()));
+                found.append(extractFilters(query.get(i).nestedTokens()));
             } else if ((query.matchesAt(i, "nspname") || query.matchesAt(i, "relname"))
                     && (type == SqlToken.Type.PARAMETER || type == SqlToken.Type.STRING)) {
                 var alias = query.get(i - 2).text();
@@ -90,14 +90,14 @@ record DriverMetadata(Dialect dialect) {
     }
 
     private H2Engine engine() {
-        return dialect.session().h2().engine();
+        return dialect.session().engineSession().engine();
     }
 
-    private String database() {
+    private String databaseName() {
         return dialect.session().database().name();
     }
 
-    private List<List<?>> primaryKeys() {
+    private List<List<?>> primaryKeyRows() {
         var rows = new ArrayList<List<?>>();
         for (var constraint : engine().constraints()) {
             if (constraint instanceof ConstraintUnique key
@@ -105,7 +105,7 @@ record DriverMetadata(Dialect dialect) {
                 for (int i = 0; i < key.getColumns().length; i++) {
                     rows.add(
                             List.of(
-                                    database(),
+                                    databaseName(),
                                     key.getSchema().getName(),
                                     key.getTable().getName(),
                                     key.getColumns()[i].column.getName(),
@@ -117,18 +117,18 @@ record DriverMetadata(Dialect dialect) {
         return rows;
     }
 
-    private List<List<?>> foreignKeys() {
+    private List<List<?>> foreignKeyRows() {
         var rows = new ArrayList<List<?>>();
         for (var constraint : engine().constraints()) {
             if (constraint instanceof ConstraintReferential key) {
                 for (int i = 0; i < key.getColumns().length; i++) {
                     rows.add(
                             List.of(
-                                    database(),
+                                    databaseName(),
                                     key.getRefTable().getSchema().getName(),
                                     key.getRefTable().getName(),
                                     key.getRefColumns()[i].column.getName(),
-                                    database(),
+                                    databaseName(),
                                     key.getSchema().getName(),
                                     key.getTable().getName(),
                                     key.getColumns()[i].column.getName(),
@@ -153,7 +153,7 @@ record DriverMetadata(Dialect dialect) {
         };
     }
 
-    private List<List<?>> indexes() {
+    private List<List<?>> indexRows() {
         var rows = new ArrayList<List<?>>();
         for (var table : engine().tables()) {
             for (var index : table.getIndexes()) {
@@ -164,12 +164,12 @@ record DriverMetadata(Dialect dialect) {
                 for (int i = 0; i < index.getColumns().length; i++) {
                     rows.add(
                             Arrays.asList(
-                                    database(),
+                                    databaseName(),
                                     table.getSchema().getName(),
                                     table.getName(),
                                     !type.isUnique(),
                                     null,
-                                    EngineErrors.nameOf(index),
+                                    EngineErrors.postgresIndexName(index),
                                     DatabaseMetaData.tableIndexOther,
                                     i + 1,
                                     index.getColumns()[i].getName(),

@@ -36,26 +36,26 @@ final class EngineErrors {
                 || sql.contains("information_schema")) {
             return SqlError.unsupported("this catalog query (H2: " + withoutSql(message) + ")");
         }
-        var name = firstQuoted(message);
+        var name = firstQuotedText(message);
         return switch (e.getErrorCode()) {
             case ErrorCode.DUPLICATE_KEY_1 ->
                     constraintViolation(
                             "23505",
                             "duplicate key value violates unique",
-                            e.getSource() instanceof Index index ? nameOf(index) : "");
+                            e.getSource() instanceof Index index ? postgresIndexName(index) : "");
             case ErrorCode.REFERENTIAL_INTEGRITY_VIOLATED_CHILD_EXISTS_1 ->
                     constraintViolation(
                             "23503",
                             "update or delete violates foreign key",
-                            constraintIn(message, engine));
+                            constraintNameIn(message, engine));
             case ErrorCode.REFERENTIAL_INTEGRITY_VIOLATED_PARENT_MISSING_1 ->
                     constraintViolation(
                             "23503",
                             "insert or update violates foreign key",
-                            constraintIn(message, engine));
+                            constraintNameIn(message, engine));
             case ErrorCode.CHECK_CONSTRAINT_VIOLATED_1 ->
                     constraintViolation(
-                            "23514", "new row violates check", constraintIn(message, engine));
+                            "23514", "new row violates check", constraintNameIn(message, engine));
             case ErrorCode.NULL_NOT_ALLOWED ->
                     new SqlError(
                             "23502",
@@ -100,10 +100,10 @@ final class EngineErrors {
                 var text = cause.getMessage();
                 int start = text.lastIndexOf(LOCK_HOLDER_MARKER) + LOCK_HOLDER_MARKER.length();
                 int id = Integer.parseInt(text, start, text.indexOf(' ', start), 10);
-                return new Blocked(other -> other.h2().hasTransaction(id));
+                return new Blocked(other -> other.engineSession().ownsLockingTransaction(id));
             }
         }
-        return new Blocked(other -> other.h2().holdsLocks());
+        return new Blocked(other -> other.engineSession().holdsLocks());
     }
 
     /// If some table has such a column, H2 may only resolve names differently, as in `LATERAL`.
@@ -122,7 +122,7 @@ final class EngineErrors {
     }
 
     /// As in PostgreSQL, the index of a unique constraint has the constraint's name.
-    static String nameOf(Index index) {
+    static String postgresIndexName(Index index) {
         for (var constraint : index.getTable().getConstraints()) {
             var type = constraint.getConstraintType();
             if (index.getIndexType().isScan()
@@ -134,15 +134,15 @@ final class EngineErrors {
         return index.getName();
     }
 
-    private static String constraintIn(String message, H2Engine engine) {
+    private static String constraintNameIn(String message, H2Engine engine) {
         return engine.constraints().stream()
                 .map(Constraint::getName)
-                .filter(firstQuoted(message)::startsWith)
+                .filter(firstQuotedText(message)::startsWith)
                 .max(Comparator.comparing(String::length))
                 .orElse("");
     }
 
-    private static String firstQuoted(String message) {
+    private static String firstQuotedText(String message) {
         int start = message.indexOf('"') + 1;
         return message.substring(start, Math.max(start, message.indexOf('"', start)));
     }

@@ -32,17 +32,17 @@ import java.util.function.Function;
 final class EngineSession {
 
     /// H2 reads a lock timeout of zero as its default, so the field is set directly.
-    private static final VarHandle LOCK_TIMEOUT = lockTimeoutHandle();
+    private static final VarHandle LOCK_TIMEOUT_FIELD = lockTimeoutHandle();
 
     private final H2Engine engine;
-    private final SessionLocal h2;
+    private final SessionLocal h2Session;
 
     /// A position in the current transaction.
     record Mark(long position) {}
 
-    EngineSession(H2Engine engine, SessionLocal h2) {
+    EngineSession(H2Engine engine, SessionLocal h2Session) {
         this.engine = engine;
-        this.h2 = h2;
+        this.h2Session = h2Session;
     }
 
     private static VarHandle lockTimeoutHandle() {
@@ -58,12 +58,12 @@ final class EngineSession {
         return engine;
     }
 
-    SessionLocal h2() {
-        return h2;
+    SessionLocal h2Session() {
+        return h2Session;
     }
 
     StatementResult query(String sql, List<BoundValue> parameters) {
-        return run(
+        return runCommand(
                 sql,
                 parameters,
                 command -> {
@@ -72,21 +72,22 @@ final class EngineSession {
                         while (result.next()) {
                             rows.add(result.currentRow());
                         }
-                        return new StatementResult(fields(result), rows, "SELECT " + rows.size());
+                        return new StatementResult(
+                                columnsOf(result), rows, "SELECT " + rows.size());
                     }
                 });
     }
 
     /// @return the number of affected rows
     long update(String sql, List<BoundValue> parameters) {
-        return run(sql, parameters, command -> command.update(null).getUpdateCount());
+        return runCommand(sql, parameters, command -> command.update(null).getUpdateCount());
     }
 
-    List<Field> describe(String sql, List<BoundValue> parameters) {
-        return run(sql, parameters, command -> fields(command.queryMeta()));
+    List<Field> describeColumns(String sql, List<BoundValue> parameters) {
+        return runCommand(sql, parameters, command -> columnsOf(command.queryMeta()));
     }
 
-    private static List<Field> fields(ResultInterface result) {
+    private static List<Field> columnsOf(ResultInterface result) {
         var fields = new ArrayList<Field>();
         for (int i = 0; i < result.getVisibleColumnCount(); i++) {
             fields.add(new Field(result.getAlias(i), result.getColumnType(i)));
@@ -95,10 +96,10 @@ final class EngineSession {
     }
 
     /// Bypasses `Command.executeUpdate`, which spins while a unique key is locked.
-    private <T> T run(String sql, List<BoundValue> parameters, Function<Command, T> action) {
+    private <T> T runCommand(String sql, List<BoundValue> parameters, Function<Command, T> action) {
         engine.registerFunctionsUsedBy(sql);
-        var outer = h2.setThreadLocalSession();
-        try (var command = h2.prepareLocal(sql)) {
+        var outer = h2Session.setThreadLocalSession();
+        try (var command = h2Session.prepareLocal(sql)) {
             var places = command.getParameters();
             if (places.size() > parameters.size()) {
                 throw new SqlError("42P02", "there is no parameter $" + places.size());
@@ -106,17 +107,17 @@ final class EngineSession {
             for (int i = 0; i < places.size(); i++) {
                 places.get(i).setValue(parameters.get(i).coerceTo(places.get(i).getType()), true);
             }
-            h2.startStatementWithinTransaction(command);
-            LOCK_TIMEOUT.set(h2.getTransaction(), 0);
+            h2Session.startStatementWithinTransaction(command);
+            LOCK_TIMEOUT_FIELD.set(h2Session.getTransaction(), 0);
             try {
                 return action.apply(command);
             } finally {
-                h2.endStatement();
+                h2Session.endStatement();
             }
         } catch (DbException e) {
             throw EngineErrors.translate(e, engine, sql);
         } finally {
-            h2.resetThreadLocalSession(outer);
+            h2Session.resetThreadLocalSession(outer);
         }
     }
 
@@ -125,17 +126,17 @@ final class EngineSession {
     /// @return its redo entry; empty if it changed nothing
     Optional<byte[]> executeDdl(String sql) {
         engine.registerFunctionsUsedBy(sql);
-        long version = h2.getDatabase().getModificationMetaId();
+        long version = h2Session.getDatabase().getModificationMetaId();
         runDdl(sql);
-        return version == h2.getDatabase().getModificationMetaId()
+        return version == h2Session.getDatabase().getModificationMetaId()
                 ? Optional.empty()
                 : Optional.of(
                         RedoEntries.encodeDdl(
-                                h2.getCurrentSchemaName(), sql, engine.onSchemaChange()));
+                                h2Session.getCurrentSchemaName(), sql, engine.onSchemaChange()));
     }
 
     void runDdl(String sql) {
-        try (var command = h2.prepareLocal(sql)) {
+        try (var command = h2Session.prepareLocal(sql)) {
             command.executeUpdate(null);
         } catch (DbException e) {
             throw EngineErrors.translate(e, engine, sql);
@@ -144,38 +145,38 @@ final class EngineSession {
 
     /// Begins a transaction, with a snapshot for each statement or one for all.
     void begin(boolean keepsSnapshot) {
-        h2.setIsolationLevel(
+        h2Session.setIsolationLevel(
                 keepsSnapshot ? IsolationLevel.SNAPSHOT : IsolationLevel.READ_COMMITTED);
     }
 
     void commit() {
-        h2.commit(false);
+        h2Session.commit(false);
     }
 
     void rollback() {
-        h2.rollback();
+        h2Session.rollback();
     }
 
     void close() {
-        h2.close();
+        h2Session.close();
     }
 
     /// Whether its transaction has changed or locked rows.
     boolean holdsLocks() {
-        return h2.containsUncommitted();
+        return h2Session.containsUncommitted();
     }
 
-    boolean hasTransaction(int id) {
-        return holdsLocks() && h2.getTransaction().getId() == id;
+    boolean ownsLockingTransaction(int id) {
+        return holdsLocks() && h2Session.getTransaction().getId() == id;
     }
 
-    Mark mark() {
-        return new Mark(h2.getTransaction().setSavepoint());
+    Mark markPosition() {
+        return new Mark(h2Session.getTransaction().setSavepoint());
     }
 
     void rollbackTo(Mark mark) {
-        if (h2.getTransaction().setSavepoint() > mark.position()) {
-            h2.getTransaction().rollbackToSavepoint(mark.position());
+        if (h2Session.getTransaction().setSavepoint() > mark.position()) {
+            h2Session.getTransaction().rollbackToSavepoint(mark.position());
         }
     }
 
@@ -183,7 +184,8 @@ final class EngineSession {
     List<RowChange> changesSince(Mark mark) {
         var changes = new LinkedHashMap<Map.Entry<String, Object>, RowChange>();
         // H2's undo log runs from the newest change to the oldest.
-        h2.getTransaction()
+        h2Session
+                .getTransaction()
                 .getChanges(mark.position())
                 .forEachRemaining(change -> {
                     for (var table : engine.tables()) {
@@ -208,14 +210,14 @@ final class EngineSession {
     }
 
     /// @param schema empty for the search path
-    Table table(String schema, String name) {
+    Table requireTable(String schema, String name) {
         return findTable(schema, name)
                 .orElseThrow(
                         () -> new SqlError("42P01", "relation \"" + name + "\" does not exist"));
     }
 
     Optional<Table> findTable(String schema, String name) {
-        return schemasFor(schema).stream()
+        return schemasToSearch(schema).stream()
                 .flatMap(it ->
                         engine.tables().stream()
                                 .filter(table ->
@@ -224,8 +226,8 @@ final class EngineSession {
                 .findFirst();
     }
 
-    Optional<Sequence> sequence(String schema, String name) {
-        return schemasFor(schema).stream()
+    Optional<Sequence> findSequence(String schema, String name) {
+        return schemasToSearch(schema).stream()
                 .flatMap(it ->
                         engine.sequences().stream()
                                 .filter(sequence ->
@@ -234,20 +236,20 @@ final class EngineSession {
                 .findFirst();
     }
 
-    private List<String> schemasFor(String schema) {
-        return schema.isEmpty() ? List.of(h2.getSchemaSearchPath()) : List.of(schema);
+    private List<String> schemasToSearch(String schema) {
+        return schema.isEmpty() ? List.of(h2Session.getSchemaSearchPath()) : List.of(schema);
     }
 
     /// Applies `search_path`, without the schemas that do not exist.
     void setSearchPath(List<String> schemas) {
         var existing =
                 schemas.stream()
-                        .filter(it -> h2.getDatabase().findSchema(it) != null)
+                        .filter(it -> h2Session.getDatabase().findSchema(it) != null)
                         .toArray(String[]::new);
         var path = existing.length == 0 ? new String[] {"public"} : existing;
-        if (!Arrays.equals(path, h2.getSchemaSearchPath())) {
-            h2.setCurrentSchemaName(path[0]);
-            h2.setSchemaSearchPath(path);
+        if (!Arrays.equals(path, h2Session.getSchemaSearchPath())) {
+            h2Session.setCurrentSchemaName(path[0]);
+            h2Session.setSchemaSearchPath(path);
         }
     }
 }

@@ -14,24 +14,24 @@ record FrozenSubqueries(Dialect dialect) {
     Clause in(Clause statement) {
         var tokens = new ArrayList<SqlToken>();
         for (var token : statement.tokens()) {
-            tokens.add(token.isParentheses() ? freeze(token) : token);
+            tokens.add(token.isParentheses() ? replaceWithResult(token) : token);
         }
         return new Clause(tokens);
     }
 
-    private SqlToken freeze(SqlToken group) {
-        var query = group.inner();
+    private SqlToken replaceWithResult(SqlToken group) {
+        var query = group.nestedTokens();
         if (!query.matchesAt(0, "select")) {
-            return SqlToken.parentheses(in(query));
+            return SqlToken.parenthesise(in(query));
         }
-        if (query.contains("for")) {
+        if (query.containsKeywords("for")) {
             return group;
         }
         try {
-            return SqlToken.translated(
+            return SqlToken.ofTranslatedSql(
                     toSqlConstant(
                             dialect.session()
-                                    .h2()
+                                    .engineSession()
                                     .query(dialect.translate(query), dialect.parameters())));
         } catch (SqlError _) {
             return group; // It is correlated, or the statement itself will fail.
@@ -45,9 +45,9 @@ record FrozenSubqueries(Dialect dialect) {
             var column = result.columns().get(i);
             names.add("c" + (i + 1));
             list.add(
-                    Dialect.cast(result.rows().isEmpty() ? "NULL" : "c" + (i + 1), column.type())
+                    Dialect.castSql(result.rows().isEmpty() ? "NULL" : "c" + (i + 1), column.type())
                             + " "
-                            + Dialect.quoted(column.name()));
+                            + Dialect.quoteIdentifier(column.name()));
         }
         var rows =
                 new StringJoiner(", ", " FROM (VALUES ", names.toString())

@@ -30,7 +30,7 @@ import java.util.function.Function;
 /// replaying the redo log, and used by one thread at a time.
 final class H2Engine {
 
-    private static final String OPTIONS =
+    private static final String URL_OPTIONS =
             ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH"
                     + ";OPTIMIZE_REUSE_RESULTS=0;BUILTIN_ALIAS_OVERRIDE=1;QUERY_CACHE_SIZE=64"
                     + ";DB_CLOSE_ON_EXIT=FALSE;ANALYZE_AUTO=0;TRACE_LEVEL_FILE=0";
@@ -51,7 +51,7 @@ final class H2Engine {
     private List<Sequence> sequences = List.of();
 
     H2Engine(List<ByteBuffer> log) {
-        adminSession = new EngineSession(this, connect(url + OPTIONS));
+        adminSession = new EngineSession(this, connect(url + URL_OPTIONS));
         log.forEach(record -> RedoEntries.replay(record, adminSession));
         takeChangedSequences();
     }
@@ -73,7 +73,7 @@ final class H2Engine {
     }
 
     private Database database() {
-        return adminSession.h2().getDatabase();
+        return adminSession.h2Session().getDatabase();
     }
 
     /// The user's schemas.
@@ -109,7 +109,7 @@ final class H2Engine {
     /// Registers the functions that a statement calls. Registering all would slow every start.
     void registerFunctionsUsedBy(String sql) {
         if (sql.contains(SqlFunctions.SCHEMA)) {
-            SqlFunctions.METHODS.forEach((name, method) -> {
+            SqlFunctions.METHOD_NAMES_BY_FUNCTION.forEach((name, method) -> {
                 if (sql.contains(SqlFunctions.qualifiedName(name))
                         && registeredFunctions.add(name)) {
                     adminSession.runDdl("CREATE SCHEMA IF NOT EXISTS " + SqlFunctions.SCHEMA);
@@ -170,12 +170,12 @@ final class H2Engine {
         var schema = object.getSchema();
         var free = name;
         for (int i = 1;
-                schema.findConstraint(adminSession.h2(), free) != null
+                schema.findConstraint(adminSession.h2Session(), free) != null
                         || schema.findSequence(free) != null;
                 i++) {
             free = name + i;
         }
-        database().renameSchemaObject(adminSession.h2(), object, free);
+        database().renameSchemaObject(adminSession.h2Session(), object, free);
     }
 
     private static String nameOf(Constraint constraint) {

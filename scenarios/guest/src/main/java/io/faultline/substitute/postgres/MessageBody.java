@@ -10,35 +10,35 @@ final class MessageBody {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    MessageBody int8(int value) {
+    MessageBody writeInt8(int value) {
         out.write(value);
         return this;
     }
 
-    MessageBody int16(int value) {
-        return int8(value >> 8).int8(value);
+    MessageBody writeInt16(int value) {
+        return writeInt8(value >> 8).writeInt8(value);
     }
 
-    MessageBody int32(int value) {
-        return int16(value >> 16).int16(value);
+    MessageBody writeInt32(int value) {
+        return writeInt16(value >> 16).writeInt16(value);
     }
 
-    MessageBody int64(long value) {
-        return int32((int) (value >> 32)).int32((int) value);
+    MessageBody writeInt64(long value) {
+        return writeInt32((int) (value >> 32)).writeInt32((int) value);
     }
 
-    MessageBody bytes(byte[] bytes) {
+    MessageBody writeBytes(byte[] bytes) {
         out.writeBytes(bytes);
         return this;
     }
 
     /// Bytes after their length, which is -1 for null.
     MessageBody lengthPrefixed(byte[] bytes) {
-        return bytes == null ? int32(-1) : int32(bytes.length).bytes(bytes);
+        return bytes == null ? writeInt32(-1) : writeInt32(bytes.length).writeBytes(bytes);
     }
 
-    MessageBody string(String text) {
-        return bytes(text.getBytes(StandardCharsets.UTF_8)).int8(0);
+    MessageBody writeString(String text) {
+        return writeBytes(text.getBytes(StandardCharsets.UTF_8)).writeInt8(0);
     }
 
     byte[] toBytes() {

@@ -27,7 +27,7 @@ final class OpenTransaction {
     /// The writes that other transactions have committed since this one's snapshot.
     private final List<WriteSet> concurrentWrites = new ArrayList<>();
 
-    private String isolation = "";
+    private String isolationLevel = "";
     private int ddlCount;
     private boolean usesSequences;
 
@@ -36,16 +36,16 @@ final class OpenTransaction {
     }
 
     /// Whether its isolation level is fixed, which the first query does.
-    boolean hasStarted() {
-        return !isolation.isEmpty();
+    boolean hasFixedIsolationLevel() {
+        return !isolationLevel.isEmpty();
     }
 
     void startWithIsolation(String level) {
-        isolation = level;
+        isolationLevel = level;
     }
 
     boolean keepsSnapshot() {
-        return isolation.equals("repeatable read") || isolation.equals("serializable");
+        return isolationLevel.equals("repeatable read") || isolationLevel.equals("serializable");
     }
 
     void tablesReferenced(Set<String> tables) {
@@ -74,7 +74,7 @@ final class OpenTransaction {
         return ddlCount > 0;
     }
 
-    boolean locksAnyOf(Set<String> names) {
+    boolean holdsDdlLockOnAnyOf(Set<String> names) {
         return wasCommittedByDdl() && !Collections.disjoint(tablesReferenced, names);
     }
 
@@ -92,13 +92,13 @@ final class OpenTransaction {
         }
     }
 
-    boolean missesChangesTo(Set<String> tables) {
+    boolean hasConcurrentWritesTo(Set<String> tables) {
         return concurrentWrites.stream()
                 .anyMatch(set -> !Collections.disjoint(set.tables(), tables));
     }
 
     /// Fails if a row has been written since its snapshot. H2 notices that only if a value differs.
-    void checkUnchanged(RowChange row) {
+    void checkRowUnchanged(RowChange row) {
         if (row.before() != null
                 && concurrentWrites.stream()
                         .anyMatch(set -> set.rowVersions().contains(row.before()))) {
@@ -113,17 +113,17 @@ final class OpenTransaction {
             throw SqlError.serializationFailure("concurrent update");
         }
         if (!writes.isEmpty()) {
-            checkReads();
+            checkSerializableReads();
         }
     }
 
-    void checkReads() {
-        if (isolation.equals("serializable") && missesChangesTo(tablesRead)) {
+    void checkSerializableReads() {
+        if (isolationLevel.equals("serializable") && hasConcurrentWritesTo(tablesRead)) {
             throw SqlError.serializationFailure("read/write dependencies among transactions");
         }
     }
 
-    byte[] redoRecord(byte[] sequences) {
+    byte[] encodeRedoRecord(byte[] sequences) {
         var record = new ByteArrayOutputStream();
         writes.forEach(write -> record.writeBytes(write.redoEntry));
         record.writeBytes(sequences);

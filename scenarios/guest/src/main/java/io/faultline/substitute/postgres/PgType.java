@@ -31,7 +31,7 @@ enum PgType {
     NUMERIC(1700, 1231, "DECFLOAT"),
     UUID(2950, 2951, "UUID");
 
-    private static final long TEXT_LENGTH = 999_999_999;
+    private static final long TEXT_MARKER_LENGTH = 999_999_999;
 
     private final int oid;
     private final int arrayOid;
@@ -74,11 +74,11 @@ enum PgType {
     }
 
     /// The type modifier: a length, or a precision and scale; -1 if there is none.
-    static int modifierOf(TypeInfo type) {
+    static int typeModifierOf(TypeInfo type) {
         long precision = type.getDeclaredPrecision();
         return switch (type.getValueType()) {
             case Value.CHAR, Value.VARCHAR ->
-                    precision > 0 && of(type) != TEXT && precision < TEXT_LENGTH - 2
+                    precision > 0 && of(type) != TEXT && precision < TEXT_MARKER_LENGTH - 2
                             ? (int) precision + 4
                             : -1;
             case Value.NUMERIC ->
@@ -101,7 +101,7 @@ enum PgType {
             case Value.REAL -> FLOAT4;
             case Value.DOUBLE -> FLOAT8;
             case Value.CHAR -> BPCHAR;
-            case Value.VARCHAR -> ofLength(type.getPrecision());
+            case Value.VARCHAR -> stringTypeOfLength(type.getPrecision());
             case Value.DATE -> DATE;
             case Value.TIME -> TIME;
             case Value.TIMESTAMP -> TIMESTAMP;
@@ -120,10 +120,12 @@ enum PgType {
         };
     }
 
-    private static PgType ofLength(long length) {
-        if (length == TEXT_LENGTH - 1) {
+    private static PgType stringTypeOfLength(long length) {
+        if (length == TEXT_MARKER_LENGTH - 1) {
             return JSON;
         }
-        return length == TEXT_LENGTH - 2 ? JSONB : length == TEXT_LENGTH ? TEXT : VARCHAR;
+        return length == TEXT_MARKER_LENGTH - 2
+                ? JSONB
+                : length == TEXT_MARKER_LENGTH ? TEXT : VARCHAR;
     }
 }

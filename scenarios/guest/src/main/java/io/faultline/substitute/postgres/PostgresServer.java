@@ -19,12 +19,12 @@ public final class PostgresServer {
 
     static final int MAX_CONNECTIONS = 100;
 
-    private final Path directory;
+    private final Path dataDirectory;
     private final Map<String, SharedDatabase> databases = new HashMap<>();
     private final Map<Integer, SqlSession> sessions = new HashMap<>();
 
-    private PostgresServer(Path directory) {
-        this.directory = directory;
+    private PostgresServer(Path dataDirectory) {
+        this.dataDirectory = dataDirectory;
     }
 
     /// @param arguments the port, the data directory, and optionally the address to listen on
@@ -33,7 +33,7 @@ public final class PostgresServer {
         var address = arguments.length > 2 ? InetAddress.getByName(arguments[2]) : null;
         try (var listener =
                 new ServerSocket(Integer.parseInt(arguments[0]), 2 * MAX_CONNECTIONS, address)) {
-            System.out.println(Substitute.POSTGRES.banner());
+            System.out.println(Substitute.POSTGRES.startupBanner());
             new SubstituteStarted(Substitute.POSTGRES.name()).send();
             System.out.println("accepting connections on port " + listener.getLocalPort());
             for (int id = 1; !listener.isClosed(); id++) {
@@ -47,7 +47,7 @@ public final class PostgresServer {
         if (sessions.size() >= MAX_CONNECTIONS) {
             throw new SqlError("53300", "sorry, too many clients already");
         }
-        var file = directory.resolve(URLEncoder.encode(name, StandardCharsets.UTF_8) + ".redo");
+        var file = dataDirectory.resolve(URLEncoder.encode(name, StandardCharsets.UTF_8) + ".redo");
         var database =
                 databases.computeIfAbsent(name, _ -> new SharedDatabase(name, new RedoLog(file)));
         var session = new SqlSession(database, user, id, disconnect);
@@ -59,9 +59,9 @@ public final class PostgresServer {
         sessions.remove(id);
     }
 
-    synchronized void cancel(int id) {
+    synchronized void cancelStatement(int id) {
         if (sessions.containsKey(id)) {
-            sessions.get(id).cancel();
+            sessions.get(id).cancelStatement();
         }
     }
 }

@@ -41,7 +41,7 @@ final class RedoEntries {
                     .forEach((key, row) ->
                             changes.add(new RowChange(table, key, null, row.getCurrentValue())));
         }
-        return bytes(out.put(encodeRows(changes)));
+        return toBytes(out.put(encodeRows(changes)));
     }
 
     static byte[] encodeRows(List<RowChange> changes) {
@@ -53,7 +53,7 @@ final class RedoEntries {
                     out,
                     ValueVarchar.get(table.getSchema().getName()),
                     ValueVarchar.get(table.getName()),
-                    ValueBigint.get(change.key()),
+                    ValueBigint.get(change.rowKey()),
                     ValueBigint.get(change.after() == null ? 0 : 1));
             for (int i = 0; change.after() != null && i < table.getColumns().length; i++) {
                 var value = change.after().getValue(i);
@@ -64,7 +64,7 @@ final class RedoEntries {
                                 : value);
             }
         }
-        return bytes(out);
+        return toBytes(out);
     }
 
     static byte[] encodeSequences(Map<Sequence, Long> next) {
@@ -76,7 +76,7 @@ final class RedoEntries {
                         ValueVarchar.get(sequence.getSchema().getName()),
                         ValueVarchar.get(sequence.getName()),
                         ValueBigint.get(value)));
-        return bytes(out);
+        return toBytes(out);
     }
 
     private static void write(WriteBuffer out, int kind, Value... values) {
@@ -90,7 +90,7 @@ final class RedoEntries {
         }
     }
 
-    private static byte[] bytes(WriteBuffer out) {
+    private static byte[] toBytes(WriteBuffer out) {
         var bytes = new byte[out.position()];
         out.getBuffer().get(0, bytes);
         return bytes;
@@ -98,7 +98,7 @@ final class RedoEntries {
 
     /// Applies the record of one transaction.
     static void replay(ByteBuffer in, EngineSession session) {
-        var format = new ValueDataType(session.h2(), null, null, null);
+        var format = new ValueDataType(session.h2Session(), null, null, null);
         while (in.hasRemaining()) {
             int kind = in.get();
             if (kind == ROWS_ENTRY) {
@@ -107,16 +107,16 @@ final class RedoEntries {
                 var schema = format.read(in).getString();
                 var text = format.read(in).getString();
                 if (kind == DDL_ENTRY) {
-                    session.h2().setCurrentSchemaName(schema);
+                    session.h2Session().setCurrentSchemaName(schema);
                     session.executeDdl(text);
                 } else if (kind == CLEAR_ENTRY) {
-                    var table = session.table(schema, text);
+                    var table = session.requireTable(schema, text);
                     List.copyOf(EngineSession.rowsOf(table).keyList())
-                            .forEach(key -> remove(table, key, session));
+                            .forEach(key -> removeRow(table, key, session));
                 } else {
                     long next = format.read(in).getLong();
                     // It is missing if the transaction that created it had not committed yet.
-                    session.sequence(schema, text)
+                    session.findSequence(schema, text)
                             .ifPresent(it -> it.modify(next, null, null, null, null, null, null));
                 }
             }
@@ -128,27 +128,29 @@ final class RedoEntries {
     private static void replayRows(ByteBuffer in, ValueDataType format, EngineSession session) {
         var additions = new ArrayList<RowChange>();
         for (long left = format.read(in).getLong(); left > 0; left--) {
-            var table = session.table(format.read(in).getString(), format.read(in).getString());
+            var table =
+                    session.requireTable(format.read(in).getString(), format.read(in).getString());
             long key = format.read(in).getLong();
-            remove(table, key, session);
+            removeRow(table, key, session);
             if (format.read(in).getLong() != 0) {
                 var row = table.getTemplateRow();
                 row.setKey(key);
                 for (var column : table.getColumns()) {
                     row.setValue(
-                            column.getColumnId(), column.convert(session.h2(), format.read(in)));
+                            column.getColumnId(),
+                            column.convert(session.h2Session(), format.read(in)));
                 }
                 additions.add(new RowChange(table, key, null, row));
             }
         }
-        additions.forEach(it -> it.table().addRow(session.h2(), (Row) it.after()));
+        additions.forEach(it -> it.table().addRow(session.h2Session(), (Row) it.after()));
     }
 
-    private static void remove(Table table, long key, EngineSession session) {
+    private static void removeRow(Table table, long key, EngineSession session) {
         var stored = EngineSession.rowsOf(table).get(key);
         if (stored != null && stored.getCurrentValue() instanceof Row row) {
             row.setKey(key);
-            table.removeRow(session.h2(), row);
+            table.removeRow(session.h2Session(), row);
         }
     }
 }

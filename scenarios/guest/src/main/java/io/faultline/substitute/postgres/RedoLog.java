@@ -58,7 +58,7 @@ final class RedoLog {
         }
         file.truncate(end);
         file.force(true);
-        DataDirectory.sync(path.getParent());
+        DataDirectory.fsyncWithParent(path.getParent());
         durableLength = end;
         return records;
     }

@@ -23,46 +23,51 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
         for (var token : statement.tokens()) {
             tokens.add(
                     token.isParentheses()
-                            ? SqlToken.parentheses(lockAndStripClauses(token.inner()))
+                            ? SqlToken.parenthesise(lockAndStripClauses(token.nestedTokens()))
                             : token);
         }
         var query = new Clause(tokens);
-        if (query.contains("for", "share") || query.contains("for", "key", "share")) {
+        if (query.containsKeywords("for", "share")
+                || query.containsKeywords("for", "key", "share")) {
             throw SqlError.unsupported("shared row locks");
         }
-        int start = Math.min(query.find("for", "update"), query.find("for", "no", "key", "update"));
+        int start =
+                Math.min(
+                        query.findKeywords("for", "update"),
+                        query.findKeywords("for", "no", "key", "update"));
         if (start == query.size()) {
             return query;
         }
-        int end = start + query.sliceFrom(start).findAny("limit", "offset", "fetch");
+        int end = start + query.sliceFrom(start).findAnyKeyword("limit", "offset", "fetch");
         var plain = query.replace(start, end);
-        return isExecuted ? lock(plain, query.slice(start, end)) : plain;
+        return isExecuted ? lockSelectedRows(plain, query.slice(start, end)) : plain;
     }
 
-    private Clause lock(Clause query, Clause locking) {
+    private Clause lockSelectedRows(Clause query, Clause locking) {
         dialect.session().checkWritable("SELECT FOR UPDATE");
         var targets = targetTables(query, locking);
         if (targets.isEmpty()) {
             return query;
         }
-        boolean skips = locking.contains("skip", "locked");
+        boolean skips = locking.containsKeywords("skip", "locked");
         var ids = new StringJoiner(", ");
-        targets.forEach(target -> ids.add(Dialect.quoted(target.alias()) + "._ROWID_"));
-        int from = query.find("from");
-        var all = skips ? query.slice(0, query.findAny("limit", "offset", "fetch")) : query;
+        targets.forEach(target -> ids.add(Dialect.quoteIdentifier(target.alias()) + "._ROWID_"));
+        int from = query.findKeywords("from");
+        var all = skips ? query.slice(0, query.findAnyKeyword("limit", "offset", "fetch")) : query;
         var candidates =
                 dialect.session()
-                        .h2()
+                        .engineSession()
                         .query(
                                 dialect.translate(
-                                        all.replace(from, from, SqlToken.translated(", " + ids))),
+                                        all.replace(
+                                                from, from, SqlToken.ofTranslatedSql(", " + ids))),
                                 dialect.parameters());
-        long wanted = skips ? limit(query) : Long.MAX_VALUE;
+        long wanted = skips ? limitPlusOffset(query) : Long.MAX_VALUE;
         int width = candidates.columns().size();
         var locked = new ArrayList<String>();
         for (var row : candidates.rows()) {
             var keys = List.of(row).subList(width - targets.size(), width);
-            if (locked.size() < wanted && lockAll(targets, keys, locking)) {
+            if (locked.size() < wanted && tryLockAll(targets, keys, locking)) {
                 var tuple = new StringJoiner(", ", "(", ")");
                 keys.forEach(key -> tuple.add(key.getSQL(0)));
                 locked.add(tuple.toString());
@@ -80,10 +85,15 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
     private List<TableName> targetTables(Clause query, Clause locking) {
         var from =
                 query.slice(
-                        query.find("from"),
-                        Math.min(query.find("where"), query.findAny(TRAILING_CLAUSE_KEYWORDS)));
+                        query.findKeywords("from"),
+                        Math.min(
+                                query.findKeywords("where"),
+                                query.findAnyKeyword(TRAILING_CLAUSE_KEYWORDS)));
         var named =
-                locking.slice(locking.find("of") + 1, locking.findAny("nowait", "skip")).split(",");
+                locking.slice(
+                                locking.findKeywords("of") + 1,
+                                locking.findAnyKeyword("nowait", "skip"))
+                        .split(",");
         var targets = new ArrayList<TableName>();
         for (int i = 0; i < from.size(); i++) {
             if (from.matchesAt(i, "from") || from.matchesAt(i, "join") || from.matchesAt(i, ",")) {
@@ -103,25 +113,25 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
     }
 
     /// @return false if a row is locked already and is to be skipped
-    private boolean lockAll(List<TableName> targets, List<Value> keys, Clause locking) {
-        var h2 = dialect.session().h2();
+    private boolean tryLockAll(List<TableName> targets, List<Value> keys, Clause locking) {
+        var h2 = dialect.session().engineSession();
         try {
             for (int i = 0; i < keys.size(); i++) {
-                var table = h2.table(targets.get(i).schema(), targets.get(i).name());
+                var table = h2.requireTable(targets.get(i).schema(), targets.get(i).name());
                 h2.query(
                         "SELECT 1 FROM " + table.getSQL(0) + " WHERE _ROWID_ = ?1 FOR UPDATE",
                         List.of(new BoundValue(keys.get(i), "")));
             }
             return true;
         } catch (Blocked blocked) {
-            if (locking.contains("nowait")) {
+            if (locking.containsKeywords("nowait")) {
                 throw new SqlError(
                         "55P03",
                         "could not obtain lock on row in relation \""
                                 + targets.getFirst().name()
                                 + '"');
             }
-            if (locking.contains("skip", "locked")) {
+            if (locking.containsKeywords("skip", "locked")) {
                 return false;
             }
             throw blocked;
@@ -129,25 +139,28 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
     }
 
     /// How many rows the query reads, including those that `OFFSET` discards.
-    private long limit(Clause query) {
-        int limit = Math.min(query.find("limit") + 1, query.find("fetch") + 2);
+    private long limitPlusOffset(Clause query) {
+        int limit = Math.min(query.findKeywords("limit") + 1, query.findKeywords("fetch") + 2);
         if (limit >= query.size() || query.matchesAt(limit, "all")) {
             return Long.MAX_VALUE;
         }
         long offset =
-                query.contains("offset") ? evaluate(query.sliceFrom(query.find("offset") + 1)) : 0;
+                query.containsKeywords("offset")
+                        ? evaluateRowCount(query.sliceFrom(query.findKeywords("offset") + 1))
+                        : 0;
         return offset
                 + (query.matchesAt(limit, "row") || query.matchesAt(limit, "rows")
                         ? 1
-                        : evaluate(query.sliceFrom(limit)));
+                        : evaluateRowCount(query.sliceFrom(limit)));
     }
 
-    private long evaluate(Clause rest) {
+    private long evaluateRowCount(Clause rest) {
         var count =
                 dialect.translate(
-                        rest.slice(0, rest.findAny("limit", "offset", "fetch", "row", "rows")));
+                        rest.slice(
+                                0, rest.findAnyKeyword("limit", "offset", "fetch", "row", "rows")));
         return dialect.session()
-                .h2()
+                .engineSession()
                 .query("SELECT " + count, dialect.parameters())
                 .rows()
                 .getFirst()[0]
@@ -155,14 +168,14 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
     }
 
     private static Clause withCondition(Clause query, String condition) {
-        int tail = query.findAny(TRAILING_CLAUSE_KEYWORDS);
-        int where = query.find("where");
+        int tail = query.findAnyKeyword(TRAILING_CLAUSE_KEYWORDS);
+        int where = query.findKeywords("where");
         return where > tail || where == query.size()
-                ? query.replace(tail, tail, SqlToken.translated("WHERE " + condition))
+                ? query.replace(tail, tail, SqlToken.ofTranslatedSql("WHERE " + condition))
                 : query.replace(
                         where + 1,
                         tail,
-                        SqlToken.parentheses(query.slice(where + 1, tail)),
-                        SqlToken.translated("AND " + condition));
+                        SqlToken.parenthesise(query.slice(where + 1, tail)),
+                        SqlToken.ofTranslatedSql("AND " + condition));
     }
 }

@@ -21,7 +21,7 @@ record SchemaStatement(Clause statement, Dialect dialect) {
     }
 
     private int objectKindIndex() {
-        return statement.skip(statement.skip(1, "or", "replace"), "unique");
+        return statement.skipKeywords(statement.skipKeywords(1, "or", "replace"), "unique");
     }
 
     String commandTag() {
@@ -34,20 +34,20 @@ record SchemaStatement(Clause statement, Dialect dialect) {
 
     /// The statements for H2; none if nothing that a client can observe would change.
     List<String> translate() {
-        statement.walk(token -> {
-            if (token.is("deferred")) {
+        statement.forEachToken(token -> {
+            if (token.isKeywordOrSymbol("deferred")) {
                 throw SqlError.unsupported("deferred constraints");
             }
         });
         int name =
-                statement.skip(
-                        statement.skip(objectKindIndex() + 1, "if", "not", "exists"),
+                statement.skipKeywords(
+                        statement.skipKeywords(objectKindIndex() + 1, "if", "not", "exists"),
                         "if",
                         "exists");
         return switch (commandTag()) {
-            case "CREATE TABLE" -> List.of(createTable(name));
-            case "ALTER TABLE" -> alterTable(statement.skip(name, "only"));
-            case "CREATE INDEX" -> List.of(createIndex());
+            case "CREATE TABLE" -> List.of(translateCreateTable(name));
+            case "ALTER TABLE" -> translateAlterTable(statement.skipKeywords(name, "only"));
+            case "CREATE INDEX" -> List.of(translateCreateIndex());
             case "CREATE EXTENSION" -> {
                 if (!SUPPORTED_EXTENSIONS.contains(statement.get(name).text())) {
                     throw SqlError.unsupported("the extension " + statement.get(name).text());
@@ -66,16 +66,16 @@ record SchemaStatement(Clause statement, Dialect dialect) {
                     "DROP TYPE",
                     "DROP SCHEMA",
                     "DROP VIEW" ->
-                    List.of(dialect.translate(statement.without("concurrently")));
+                    List.of(dialect.translate(statement.withoutKeywords("concurrently")));
             default -> throw SqlError.unsupported(commandTag() + " statements");
         };
     }
 
     private String translateSequence() {
-        int start = statement.find("start") + 1;
+        int start = statement.findKeywords("start") + 1;
         var standard =
                 start < statement.size() && !statement.matchesAt(start, "with")
-                        ? statement.replace(start, start, SqlToken.translated("WITH"))
+                        ? statement.replace(start, start, SqlToken.ofTranslatedSql("WITH"))
                         : statement;
         return dialect.translate(standard);
     }
@@ -84,7 +84,7 @@ record SchemaStatement(Clause statement, Dialect dialect) {
         return statement.matchesAt(at + 1, ".") ? at + 3 : at + 1;
     }
 
-    private String createTable(int name) {
+    private String translateCreateTable(int name) {
         int body = indexAfterName(name);
         if (!statement.get(body).isParentheses()) {
             return dialect.translate(statement);
@@ -92,7 +92,7 @@ record SchemaStatement(Clause statement, Dialect dialect) {
         var elements = new StringJoiner(", ", " (", ") ");
         statement
                 .get(body)
-                .inner()
+                .nestedTokens()
                 .split(",")
                 .forEach(it -> elements.add(translateTableElement(it)));
         return dialect.translate(statement.slice(0, body))
@@ -102,12 +102,12 @@ record SchemaStatement(Clause statement, Dialect dialect) {
 
     /// A column or a constraint of a table.
     private String translateTableElement(Clause element) {
-        if (CONSTRAINT_KEYWORDS.stream().anyMatch(element.get(0)::is)) {
+        if (CONSTRAINT_KEYWORDS.stream().anyMatch(element.get(0)::isKeywordOrSymbol)) {
             return dialect.translate(element);
         }
         var type = dialect.type(element, 1);
-        var rest = element.sliceFrom(type.end());
-        int value = rest.find("default") + 1;
+        var rest = element.sliceFrom(type.endIndex());
+        int value = rest.findKeywords("default") + 1;
         if (type.sql().endsWith("ARRAY")
                 && rest.get(value).type() == SqlToken.Type.STRING
                 && !rest.matchesAt(value + 1, "::")) {
@@ -115,18 +115,18 @@ record SchemaStatement(Clause statement, Dialect dialect) {
                     rest.replace(
                             value,
                             value + 1,
-                            SqlToken.translated(Dialect.arrayLiteral(rest.get(value).text())));
+                            SqlToken.ofTranslatedSql(Dialect.arrayLiteral(rest.get(value).text())));
         }
-        return Dialect.quoted(element.get(0).text())
+        return Dialect.quoteIdentifier(element.get(0).text())
                 + " "
                 + type.sql()
                 + " "
-                + dialect.translate(reorderColumnOptions(rest.without("stored")));
+                + dialect.translate(reorderColumnOptions(rest.withoutKeywords("stored")));
     }
 
     /// H2 wants a column's default or generation before its constraints.
     private static Clause reorderColumnOptions(Clause options) {
-        int start = options.findAny("generated", "default");
+        int start = options.findAnyKeyword("generated", "default");
         if (start == options.size() || options.matchesAt(start - 1, "set")) {
             return options;
         }
@@ -134,7 +134,7 @@ record SchemaStatement(Clause statement, Dialect dialect) {
         while (end < options.size()
                 && List.of("not", "null", "constraint", "primary", "unique", "references", "check")
                         .stream()
-                        .noneMatch(options.get(end)::is)) {
+                        .noneMatch(options.get(end)::isKeywordOrSymbol)) {
             end++;
         }
         return options.replace(start, end)
@@ -142,13 +142,15 @@ record SchemaStatement(Clause statement, Dialect dialect) {
     }
 
     /// H2 takes one action in a statement.
-    private List<String> alterTable(int name) {
+    private List<String> translateAlterTable(int name) {
         var table =
-                dialect.translate(statement.slice(0, indexAfterName(name)).without("only")) + " ";
+                dialect.translate(statement.slice(0, indexAfterName(name)).withoutKeywords("only"))
+                        + " ";
         var statements = new ArrayList<String>();
         for (var action : statement.sliceFrom(indexAfterName(name)).split(",")) {
-            int column = action.skip(action.skip(1, "column"), "if", "not", "exists");
-            int type = action.skip(column + 1, "set", "data");
+            int column =
+                    action.skipKeywords(action.skipKeywords(1, "column"), "if", "not", "exists");
+            int type = action.skipKeywords(column + 1, "set", "data");
             if (action.matchesAt(0, "add")) {
                 statements.add(
                         table
@@ -160,11 +162,11 @@ record SchemaStatement(Clause statement, Dialect dialect) {
                 statements.add(
                         table
                                 + "ALTER COLUMN "
-                                + Dialect.quoted(action.get(column).text())
+                                + Dialect.quoteIdentifier(action.get(column).text())
                                 + " SET DATA TYPE "
                                 + target.sql()
                                 + " "
-                                + dialect.translate(action.sliceFrom(target.end())));
+                                + dialect.translate(action.sliceFrom(target.endIndex())));
             } else if (!action.matchesAt(0, "owner", "to")) {
                 statements.add(table + dialect.translate(action));
             }
@@ -173,12 +175,15 @@ record SchemaStatement(Clause statement, Dialect dialect) {
     }
 
     /// An index that is not unique affects only speed, so it needs no predicate or expressions.
-    private String createIndex() {
-        var index = statement.without("concurrently");
-        int on = index.find("on");
+    private String translateCreateIndex() {
+        var index = statement.withoutKeywords("concurrently");
+        int on = index.findKeywords("on");
         var table = index.tableAt(on + 1);
-        int list = index.matchesAt(table.end(), "using") ? table.end() + 2 : table.end();
-        var columns = index.get(list).inner();
+        int list =
+                index.matchesAt(table.endIndex(), "using")
+                        ? table.endIndex() + 2
+                        : table.endIndex();
+        var columns = index.get(list).nestedTokens();
         boolean isPlain =
                 columns.split(",").stream()
                         .allMatch(it ->
@@ -187,18 +192,20 @@ record SchemaStatement(Clause statement, Dialect dialect) {
                                                 && (it.matchesAt(1, "asc")
                                                         || it.matchesAt(1, "desc")));
         if (index.matchesAt(1, "unique")
-                && (!isPlain || index.contains("where") || index.contains("nulls"))) {
+                && (!isPlain
+                        || index.containsKeywords("where")
+                        || index.containsKeywords("nulls"))) {
             throw SqlError.unsupported("unique indexes with expressions or predicates");
         }
         var keys =
                 isPlain
                         ? dialect.translate(columns)
-                        : Dialect.quoted(
+                        : Dialect.quoteIdentifier(
                                 dialect.session()
-                                        .h2()
-                                        .table(table.schema(), table.name())
+                                        .engineSession()
+                                        .requireTable(table.schema(), table.name())
                                         .getColumn(0)
                                         .getName());
-        return dialect.translate(index.slice(0, table.end())) + " (" + keys + ")";
+        return dialect.translate(index.slice(0, table.endIndex())) + " (" + keys + ")";
     }
 }

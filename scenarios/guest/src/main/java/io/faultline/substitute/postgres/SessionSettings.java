@@ -16,9 +16,9 @@ import java.util.TreeMap;
 /// their transactional scoping. Unknown parameters are rejected as unsupported, not ignored.
 final class SessionSettings {
 
-    static final String VERSION = "18.0";
-    static final String ISOLATION = "transaction_isolation";
-    static final String READ_ONLY = "transaction_read_only";
+    static final String SERVER_VERSION = "18.0";
+    static final String ISOLATION_PARAMETER = "transaction_isolation";
+    static final String READ_ONLY_PARAMETER = "transaction_read_only";
 
     private static final Map<String, String> MUTABLE_DEFAULTS =
             Map.ofEntries(
@@ -43,37 +43,37 @@ final class SessionSettings {
                     Map.entry("max_connections", Integer.toString(PostgresServer.MAX_CONNECTIONS)),
                     Map.entry("max_index_keys", "32"),
                     Map.entry("server_encoding", "UTF8"),
-                    Map.entry("server_version", VERSION),
+                    Map.entry("server_version", SERVER_VERSION),
                     Map.entry("server_version_num", "180000"),
                     Map.entry("standard_conforming_strings", "on"),
                     Map.entry("synchronous_commit", "on"));
 
-    private final Map<String, String> initial = new HashMap<>(MUTABLE_DEFAULTS);
-    private final Map<String, String> committed = new HashMap<>();
-    private final Map<String, String> pending = new HashMap<>();
-    private final Map<String, String> local = new HashMap<>();
+    private final Map<String, String> initialValues = new HashMap<>(MUTABLE_DEFAULTS);
+    private final Map<String, String> committedValues = new HashMap<>();
+    private final Map<String, String> pendingValues = new HashMap<>();
+    private final Map<String, String> transactionLocalValues = new HashMap<>();
 
     /// Makes the current values those to which `RESET` returns.
     void keepAsInitial() {
-        initial.putAll(pending);
-        pending.clear();
+        initialValues.putAll(pendingValues);
+        pendingValues.clear();
     }
 
     /// @param value null for the default
     /// @param isLocal whether it lasts only until the end of the transaction
     void set(String parameter, String value, boolean isLocal) {
         var name = parameter.toLowerCase(Locale.ROOT);
-        var text = value == null ? initial.getOrDefault(name, "") : value;
-        if (name.equals(ISOLATION) || name.equals(READ_ONLY)) {
-            local.put(name, text.toLowerCase(Locale.ROOT));
+        var text = value == null ? initialValues.getOrDefault(name, "") : value;
+        if (name.equals(ISOLATION_PARAMETER) || name.equals(READ_ONLY_PARAMETER)) {
+            transactionLocalValues.put(name, text.toLowerCase(Locale.ROOT));
         } else if (MUTABLE_DEFAULTS.containsKey(name) || name.contains(".")) {
             if (name.endsWith("_timeout")) {
                 parseDuration(text);
             } else if (name.equals("timezone")) {
                 zone(text);
             }
-            local.remove(name);
-            (isLocal ? local : pending)
+            transactionLocalValues.remove(name);
+            (isLocal ? transactionLocalValues : pendingValues)
                     .put(name, name.startsWith("default_") ? text.toLowerCase(Locale.ROOT) : text);
         } else if (!FIXED_SETTINGS.containsKey(name)
                 || !FIXED_SETTINGS
@@ -89,27 +89,33 @@ final class SessionSettings {
     }
 
     void resetAll() {
-        all().keySet().stream()
+        allValues().keySet().stream()
                 .filter(it -> MUTABLE_DEFAULTS.containsKey(it) || it.contains("."))
                 .forEach(name -> set(name, null, false));
     }
 
     void endTransaction(boolean isCommitted) {
         if (isCommitted) {
-            committed.putAll(pending);
+            committedValues.putAll(pendingValues);
         }
-        pending.clear();
-        local.clear();
+        pendingValues.clear();
+        transactionLocalValues.clear();
     }
 
     String show(String parameter) {
         var name = parameter.toLowerCase(Locale.ROOT);
-        for (var values : List.of(local, pending, committed, initial, FIXED_SETTINGS)) {
+        for (var values :
+                List.of(
+                        transactionLocalValues,
+                        pendingValues,
+                        committedValues,
+                        initialValues,
+                        FIXED_SETTINGS)) {
             if (values.containsKey(name)) {
                 return values.get(name);
             }
         }
-        if (name.equals(ISOLATION) || name.equals(READ_ONLY)) {
+        if (name.equals(ISOLATION_PARAMETER) || name.equals(READ_ONLY_PARAMETER)) {
             return show("default_" + name);
         }
         throw name.contains(".")
@@ -117,14 +123,15 @@ final class SessionSettings {
                 : SqlError.unsupported("the setting " + name);
     }
 
-    SortedMap<String, String> all() {
+    SortedMap<String, String> allValues() {
         var all = new TreeMap<>(FIXED_SETTINGS);
-        List.of(initial, committed, pending, local).forEach(all::putAll);
+        List.of(initialValues, committedValues, pendingValues, transactionLocalValues)
+                .forEach(all::putAll);
         return all;
     }
 
     boolean isReadOnly() {
-        return Set.of("on", "true", "yes", "1").contains(show(READ_ONLY));
+        return Set.of("on", "true", "yes", "1").contains(show(READ_ONLY_PARAMETER));
     }
 
     /// Zero if there is none.
@@ -157,7 +164,7 @@ final class SessionSettings {
 
     List<String> searchPath(String user) {
         var schemas = new ArrayList<String>();
-        for (var names : SqlLexer.statements(show("search_path"))) {
+        for (var names : SqlLexer.splitStatements(show("search_path"))) {
             names.split(",")
                     .forEach(name -> schemas.add(name.get(0).text().replace("$user", user)));
         }

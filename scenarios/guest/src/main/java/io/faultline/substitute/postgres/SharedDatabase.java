@@ -18,12 +18,12 @@ import java.util.function.Supplier;
 final class SharedDatabase {
 
     /// The SQLSTATE of an I/O error, after which the connection is closed.
-    static final String IO_ERROR = "58030";
+    static final String IO_ERROR_SQLSTATE = "58030";
 
     private static final long DEADLOCK_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     private final String name;
-    private final RedoLog log;
+    private final RedoLog redoLog;
     private final AdvisoryLocks advisoryLocks = new AdvisoryLocks();
     private final List<SqlSession> sessions = new ArrayList<>();
 
@@ -41,9 +41,9 @@ final class SharedDatabase {
     /// Null until it is recovered from the log.
     private H2Engine engine;
 
-    SharedDatabase(String name, RedoLog log) {
+    SharedDatabase(String name, RedoLog redoLog) {
         this.name = name;
-        this.log = log;
+        this.redoLog = redoLog;
     }
 
     String name() {
@@ -56,7 +56,7 @@ final class SharedDatabase {
 
     H2Engine engine() {
         if (engine == null) {
-            throw new SqlError(IO_ERROR, "the database system is in recovery mode");
+            throw new SqlError(IO_ERROR_SQLSTATE, "the database system is in recovery mode");
         }
         return engine;
     }
@@ -85,7 +85,7 @@ final class SharedDatabase {
         if (callWithLock(() -> engine == null)) {
             withCommitLock(() -> {
                 if (engine == null) {
-                    reload();
+                    reloadFromRedoLog();
                 }
             });
         }
@@ -99,7 +99,9 @@ final class SharedDatabase {
     }
 
     List<SqlSession> otherSessions(SqlSession session) {
-        return sessions.stream().filter(other -> other != session && other.isActive()).toList();
+        return sessions.stream()
+                .filter(other -> other != session && other.isInActiveTransaction())
+                .toList();
     }
 
     /// Repeats an attempt until no lock blocks it.
@@ -109,16 +111,19 @@ final class SharedDatabase {
                 try {
                     return attempt.get();
                 } catch (Blocked blocked) {
-                    await(session, blocked);
+                    awaitLockRelease(session, blocked);
                 }
             }
         });
     }
 
-    private void await(SqlSession session, Blocked blocked) {
+    private void awaitLockRelease(SqlSession session, Blocked blocked) {
         var holders =
                 sessions.stream()
-                        .filter(it -> it != session && it.h2() != null && blocked.mayBeHeldBy(it))
+                        .filter(it ->
+                                it != session
+                                        && it.engineSession() != null
+                                        && blocked.mayBeHeldBy(it))
                         .toList();
         if (holders.isEmpty()) {
             throw SqlError.unsupported("this statement (H2 reports a lock that has no holder)");
@@ -139,7 +144,8 @@ final class SharedDatabase {
                     }
                     check = waited + DEADLOCK_TIMEOUT;
                 }
-                pause(session, (timeout > 0 ? Math.min(timeout, check) : check) - waited);
+                yieldToOtherSessions(
+                        session, (timeout > 0 ? Math.min(timeout, check) : check) - waited);
             }
         } finally {
             waitForGraph.remove(session);
@@ -147,9 +153,9 @@ final class SharedDatabase {
     }
 
     /// Lets other sessions run for at most this time, unless the statement is cancelled.
-    void pause(SqlSession session, long nanos) {
+    void yieldToOtherSessions(SqlSession session, long nanos) {
         try {
-            lockReleased.awaitNanos(Math.min(nanos, session.nanosLeft()));
+            lockReleased.awaitNanos(Math.min(nanos, session.nanosUntilStatementTimeout()));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -192,12 +198,12 @@ final class SharedDatabase {
                         if (transaction.wasCommittedByDdl()) {
                             engine.forgetLoggedSequences();
                         }
-                        return transaction.redoRecord(
+                        return transaction.encodeRedoRecord(
                                 RedoEntries.encodeSequences(engine.takeChangedSequences()));
                     });
             try {
                 if (record.length > 0) {
-                    log.append(record);
+                    redoLog.append(record);
                 }
             } catch (IOException e) {
                 throw panic(e);
@@ -213,15 +219,15 @@ final class SharedDatabase {
     /// Rolls back a transaction with DDL, by replacing the engine with the log's state.
     void rollBackDdl(SqlSession session) {
         withCommitLock(() -> {
-            if (isCurrentEngine(session.h2().engine())) {
-                reload();
+            if (isCurrentEngine(session.engineSession().engine())) {
+                reloadFromRedoLog();
             }
         });
     }
 
-    private void reload() {
+    private void reloadFromRedoLog() {
         try {
-            var records = log.recover();
+            var records = redoLog.recover();
             runWithLock(() -> replaceEngine(new H2Engine(records)));
         } catch (IOException e) {
             throw panic(e);
@@ -245,7 +251,7 @@ final class SharedDatabase {
             replaceEngine(null);
             sessions.forEach(SqlSession::terminate);
         });
-        return new SqlError(IO_ERROR, "could not write to the log: " + e.getMessage());
+        return new SqlError(IO_ERROR_SQLSTATE, "could not write to the log: " + e.getMessage());
     }
 
     private void withCommitLock(Runnable action) {

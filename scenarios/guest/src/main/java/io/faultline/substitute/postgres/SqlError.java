@@ -4,25 +4,25 @@ package io.faultline.substitute.postgres;
 /// `ErrorResponse` message.
 final class SqlError extends RuntimeException {
 
-    private static final String UNSUPPORTED = "0A000";
+    private static final String UNSUPPORTED_SQLSTATE = "0A000";
 
     private final String sqlState;
-    private final String constraint;
+    private final String constraintName;
 
     SqlError(String sqlState, String message) {
         this(sqlState, message, "");
     }
 
-    /// @param constraint the name of the violated constraint; empty if there is none
-    SqlError(String sqlState, String message, String constraint) {
+    /// @param constraintName the name of the violated constraint; empty if there is none
+    SqlError(String sqlState, String message, String constraintName) {
         super(message, null, false, false);
         this.sqlState = sqlState;
-        this.constraint = constraint;
+        this.constraintName = constraintName;
     }
 
     /// A limitation of the substitute, as opposed to an error that PostgreSQL would also report.
     static SqlError unsupported(String feature) {
-        return new SqlError(UNSUPPORTED, feature);
+        return new SqlError(UNSUPPORTED_SQLSTATE, feature);
     }
 
     static SqlError serializationFailure(String cause) {
@@ -30,14 +30,14 @@ final class SqlError extends RuntimeException {
     }
 
     boolean isUnsupported() {
-        return sqlState.equals(UNSUPPORTED);
+        return sqlState.equals(UNSUPPORTED_SQLSTATE);
     }
 
     String sqlState() {
         return sqlState;
     }
 
-    String constraint() {
-        return constraint;
+    String constraintName() {
+        return constraintName;
     }
 }

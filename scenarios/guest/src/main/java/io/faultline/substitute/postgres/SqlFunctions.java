@@ -22,14 +22,14 @@ public final class SqlFunctions {
     static final String SCHEMA = "faultline_functions";
 
     /// The names of the methods, by the names of their functions.
-    static final SortedMap<String, String> METHODS = methods();
+    static final SortedMap<String, String> METHOD_NAMES_BY_FUNCTION = findFunctionMethods();
 
     /// The session whose statement is running; unbound while the redo log is replayed.
     static final ScopedValue<SqlSession> CURRENT_SESSION = ScopedValue.newInstance();
 
     private SqlFunctions() {}
 
-    private static SortedMap<String, String> methods() {
+    private static SortedMap<String, String> findFunctionMethods() {
         var methods = new TreeMap<String, String>();
         for (var method : SqlFunctions.class.getMethods()) {
             if (method.getDeclaringClass() == SqlFunctions.class) {
@@ -75,7 +75,7 @@ public final class SqlFunctions {
     }
 
     public static String version() {
-        return "PostgreSQL " + SessionSettings.VERSION + " (Faultline's substitute)";
+        return "PostgreSQL " + SessionSettings.SERVER_VERSION + " (Faultline's substitute)";
     }
 
     public static String currentDatabase() {
@@ -93,7 +93,7 @@ public final class SqlFunctions {
 
     public static String currentSetting(String name, boolean mayBeMissing) {
         return mayBeMissing && name.contains(".")
-                ? CURRENT_SESSION.get().settings().all().get(name)
+                ? CURRENT_SESSION.get().settings().allValues().get(name)
                 : currentSetting(name);
     }
 
@@ -124,12 +124,12 @@ public final class SqlFunctions {
     }
 
     public static long setval(String name, long value, boolean isCalled) {
-        var table = SqlLexer.statements(name).getFirst().tableAt(0);
+        var table = SqlLexer.splitStatements(name).getFirst().tableAt(0);
         var sequence =
                 CURRENT_SESSION
                         .get()
-                        .h2()
-                        .sequence(table.schema(), table.name())
+                        .engineSession()
+                        .findSequence(table.schema(), table.name())
                         .orElseThrow(() ->
                                 new SqlError("42P01", "relation \"" + name + "\" does not exist"));
         sequence.modify(
@@ -144,47 +144,47 @@ public final class SqlFunctions {
     }
 
     public static String pgGetSerialSequence(String name, String column) {
-        var table = SqlLexer.statements(name).getFirst().tableAt(0);
+        var table = SqlLexer.splitStatements(name).getFirst().tableAt(0);
         var sequence =
                 CURRENT_SESSION
                         .get()
-                        .h2()
-                        .table(table.schema(), table.name())
+                        .engineSession()
+                        .requireTable(table.schema(), table.name())
                         .getColumn(column)
                         .getSequence();
         return sequence == null ? null : sequence.getSchema().getName() + "." + sequence.getName();
     }
 
     public static String pgAdvisoryLock(Long... key) {
-        locks().acquire(CURRENT_SESSION.get(), List.of(key), false);
+        advisoryLocks().acquire(CURRENT_SESSION.get(), List.of(key), false);
         return "";
     }
 
     public static String pgAdvisoryXactLock(Long... key) {
-        locks().acquire(CURRENT_SESSION.get(), List.of(key), true);
+        advisoryLocks().acquire(CURRENT_SESSION.get(), List.of(key), true);
         return "";
     }
 
     public static boolean pgTryAdvisoryLock(Long... key) {
-        return locks().tryAcquire(CURRENT_SESSION.get(), List.of(key), false);
+        return advisoryLocks().tryAcquire(CURRENT_SESSION.get(), List.of(key), false);
     }
 
     public static boolean pgTryAdvisoryXactLock(Long... key) {
-        return locks().tryAcquire(CURRENT_SESSION.get(), List.of(key), true);
+        return advisoryLocks().tryAcquire(CURRENT_SESSION.get(), List.of(key), true);
     }
 
     public static boolean pgAdvisoryUnlock(Long... key) {
         CURRENT_SESSION.get().database().wakeWaitersOf(CURRENT_SESSION.get());
-        return locks().release(CURRENT_SESSION.get(), List.of(key));
+        return advisoryLocks().release(CURRENT_SESSION.get(), List.of(key));
     }
 
     public static String pgAdvisoryUnlockAll() {
         CURRENT_SESSION.get().database().wakeWaitersOf(CURRENT_SESSION.get());
-        locks().releaseAll(CURRENT_SESSION.get(), false);
+        advisoryLocks().releaseAll(CURRENT_SESSION.get(), false);
         return "";
     }
 
-    private static AdvisoryLocks locks() {
+    private static AdvisoryLocks advisoryLocks() {
         return CURRENT_SESSION.get().database().advisoryLocks();
     }
 

@@ -20,13 +20,13 @@ final class SqlLexer {
         this.text = text;
     }
 
-    static List<Clause> statements(String text) {
+    static List<Clause> splitStatements(String text) {
         return new SqlLexer(text).readUntil('\0').split(";");
     }
 
     private Clause readUntil(char close) {
         var tokens = new ArrayList<SqlToken>();
-        for (skipBlanks(); peek(0) != close; skipBlanks()) {
+        for (skipWhitespaceAndComments(); peek(0) != close; skipWhitespaceAndComments()) {
             if (position >= text.length() || peek(0) == ')' || peek(0) == ']') {
                 throw new SqlError("42601", "syntax error: unbalanced parentheses");
             }
@@ -52,7 +52,7 @@ final class SqlLexer {
         return text.startsWith("--", position) || text.startsWith("/*", position);
     }
 
-    private void skipBlanks() {
+    private void skipWhitespaceAndComments() {
         for (takeWhile(Character::isWhitespace);
                 isAtComment();
                 takeWhile(Character::isWhitespace)) {
@@ -77,7 +77,7 @@ final class SqlLexer {
         if (first == '(' || first == '[') {
             position++;
             return first == '('
-                    ? SqlToken.parentheses(readUntil(')'))
+                    ? SqlToken.parenthesise(readUntil(')'))
                     : new SqlToken(Type.BRACKETS, "", readUntil(']'));
         }
         if (first == '\'' || first == '"') {

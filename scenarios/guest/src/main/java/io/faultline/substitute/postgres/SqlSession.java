@@ -34,23 +34,23 @@ final class SqlSession {
     private final SharedDatabase database;
     private final String user;
     private final int id;
-    private final Runnable disconnect;
+    private final Runnable disconnectCallback;
     private final SessionSettings settings = new SessionSettings();
 
-    private EngineSession h2;
+    private EngineSession engineSession;
     private OpenTransaction transaction;
-    private boolean isInBlock;
-    private boolean hasFailed;
-    private String zone = "";
-    private long statementStart;
-    private Duration sleep = Duration.ZERO;
+    private boolean isInTransactionBlock;
+    private boolean hasFailedTransaction;
+    private String appliedTimeZone = "";
+    private long statementStartNanos;
+    private Duration deferredSleep = Duration.ZERO;
     private volatile boolean isCancelled;
 
-    SqlSession(SharedDatabase database, String user, int id, Runnable disconnect) {
+    SqlSession(SharedDatabase database, String user, int id, Runnable disconnectCallback) {
         this.database = database;
         this.user = user;
         this.id = id;
-        this.disconnect = disconnect;
+        this.disconnectCallback = disconnectCallback;
     }
 
     SharedDatabase database() {
@@ -69,8 +69,8 @@ final class SqlSession {
         return settings;
     }
 
-    EngineSession h2() {
-        return h2;
+    EngineSession engineSession() {
+        return engineSession;
     }
 
     OpenTransaction transaction() {
@@ -83,21 +83,21 @@ final class SqlSession {
     }
 
     /// Whether it is in a transaction on the database's current engine.
-    boolean isActive() {
-        return transaction != null && database.isCurrentEngine(h2.engine());
+    boolean isInActiveTransaction() {
+        return transaction != null && database.isCurrentEngine(engineSession.engine());
     }
 
-    boolean isInBlock() {
-        return isInBlock;
+    boolean isInTransactionBlock() {
+        return isInTransactionBlock;
     }
 
-    boolean hasFailed() {
-        return hasFailed;
+    boolean hasFailedTransaction() {
+        return hasFailedTransaction;
     }
 
     /// The status that `ReadyForQuery` reports.
-    char status() {
-        return hasFailed ? 'E' : isInBlock ? 'T' : 'I';
+    char transactionStatus() {
+        return hasFailedTransaction ? 'E' : isInTransactionBlock ? 'T' : 'I';
     }
 
     StatementResult execute(Clause statement, List<BoundValue> parameters) {
@@ -110,7 +110,7 @@ final class SqlSession {
                             () ->
                                     runAtomically(
                                             statement, data.tablesWrittenOnly(), data::execute));
-            sleep();
+            deferredSleep();
             return result;
         }
         if (SchemaStatement.isDdl(statement)) {
@@ -120,7 +120,7 @@ final class SqlSession {
     }
 
     /// The columns of its result; empty if it returns no rows.
-    List<Field> describe(Clause statement, List<BoundValue> parameters) {
+    List<Field> describeColumns(Clause statement, List<BoundValue> parameters) {
         prepareFor(statement);
         return isDataStatement(statement)
                 ? database.run(
@@ -129,8 +129,9 @@ final class SqlSession {
                                 runAtomically(
                                         statement,
                                         Set.of(),
-                                        new DataStatement(this, statement, parameters)::describe))
-                : new ControlStatement(this, statement).describe();
+                                        new DataStatement(this, statement, parameters)
+                                                ::describeColumns))
+                : new ControlStatement(this, statement).describeColumns();
     }
 
     private static boolean isDataStatement(Clause statement) {
@@ -139,7 +140,7 @@ final class SqlSession {
     }
 
     private void prepareFor(Clause statement) {
-        if (hasFailed && !ControlStatement.endsTransaction(statement)) {
+        if (hasFailedTransaction && !ControlStatement.endsTransaction(statement)) {
             throw new SqlError(
                     "25P02",
                     "current transaction is aborted, commands ignored until end of transaction"
@@ -148,9 +149,9 @@ final class SqlSession {
         if (transaction == null) {
             database.runWithLock(() -> transaction = new OpenTransaction());
         }
-        statementStart = System.nanoTime();
+        statementStartNanos = System.nanoTime();
         isCancelled = false;
-        sleep = Duration.ZERO;
+        deferredSleep = Duration.ZERO;
     }
 
     /// Runs a statement atomically, and records what it changed.
@@ -159,31 +160,31 @@ final class SqlSession {
     private <T> T runAtomically(Clause statement, Set<String> unread, Supplier<T> body) {
         var read = new HashSet<>(beginStatement(statement));
         read.removeAll(unread);
-        var mark = h2.mark();
+        var mark = engineSession.markPosition();
         try {
             T result = ScopedValue.where(SqlFunctions.CURRENT_SESSION, this).call(body::get);
             transaction.tablesRead(read);
-            recordChanges(h2.changesSince(mark));
+            recordChanges(engineSession.changesSince(mark));
             return result;
         } catch (RuntimeException e) {
-            h2.rollbackTo(mark);
+            engineSession.rollbackTo(mark);
             if (e instanceof SqlError error && error.sqlState().equals("23505")) {
                 // PostgreSQL reports a duplicate that an earlier read missed as a failure to
                 // serialize.
-                transaction.checkReads();
+                transaction.checkSerializableReads();
             }
             throw e;
         }
     }
 
     private void recordChanges(List<RowChange> rows) {
-        rows.forEach(transaction::checkUnchanged);
+        rows.forEach(transaction::checkRowUnchanged);
         var changes = rows.stream().filter(RowChange::isWrite).toList();
         if (changes.isEmpty()) {
             return;
         }
-        var writes = WriteSet.of(changes, h2.h2());
-        if (writes.hasKeys()) {
+        var writes = WriteSet.of(changes, engineSession.h2Session());
+        if (writes.affectsForeignKeys()) {
             blockIfConflicting(other -> other.breaksForeignKeyWith(writes));
         }
         transaction.recordWrite(RedoEntries.encodeRows(changes), writes);
@@ -202,18 +203,18 @@ final class SqlSession {
     /// @return the tables that the statement may use
     private Set<String> beginStatement(Clause statement) {
         attachToCurrentEngine();
-        if (!transaction.hasStarted()) {
-            transaction.startWithIsolation(settings.show(SessionSettings.ISOLATION));
+        if (!transaction.hasFixedIsolationLevel()) {
+            transaction.startWithIsolation(settings.show(SessionSettings.ISOLATION_PARAMETER));
             // A savepoint may already have begun H2's transaction, which has no changes yet.
-            h2.begin(transaction.keepsSnapshot());
+            engineSession.begin(transaction.keepsSnapshot());
         }
-        h2.setSearchPath(settings.searchPath(user));
-        if (!zone.equals(settings.show("timezone"))) {
-            zone = settings.show("timezone");
-            h2.h2().setTimeZone(TimeZoneProvider.ofId(settings.zone().getId()));
+        engineSession.setSearchPath(settings.searchPath(user));
+        if (!appliedTimeZone.equals(settings.show("timezone"))) {
+            appliedTimeZone = settings.show("timezone");
+            engineSession.h2Session().setTimeZone(TimeZoneProvider.ofId(settings.zone().getId()));
         }
         var names = namesIn(statement);
-        blockIfConflicting(other -> other.locksAnyOf(names));
+        blockIfConflicting(other -> other.holdsDdlLockOnAnyOf(names));
         if (names.contains("nextval") || names.contains("setval")) {
             transaction.markSequencesUsed();
         }
@@ -224,7 +225,7 @@ final class SqlSession {
 
     private static Set<String> namesIn(Clause statement) {
         var names = new HashSet<String>();
-        statement.walk(token -> {
+        statement.forEachToken(token -> {
             if (token.isName()) {
                 names.add(token.text());
             }
@@ -234,7 +235,7 @@ final class SqlSession {
 
     /// A view may read any table.
     private Set<String> tablesAmong(Set<String> names) {
-        var all = h2.engine().tables();
+        var all = engineSession.engine().tables();
         boolean hasView =
                 all.stream()
                         .anyMatch(it -> !(it instanceof MVTable) && names.contains(it.getName()));
@@ -252,12 +253,12 @@ final class SqlSession {
                     this,
                     () -> {
                         beginStatement(statement);
-                        if (h2.holdsLocks()) {
+                        if (engineSession.holdsLocks()) {
                             transaction.markCommittedByDdl();
                         }
                         var redo =
                                 ScopedValue.where(SqlFunctions.CURRENT_SESSION, this)
-                                        .call(() -> h2.executeDdl(sql));
+                                        .call(() -> engineSession.executeDdl(sql));
                         if (redo.isPresent()) {
                             transaction.markCommittedByDdl();
                             transaction.tablesReferenced(tablesAmong(namesIn(statement)));
@@ -279,45 +280,47 @@ final class SqlSession {
     /// Follows the database to a new engine, if the transaction has nothing in the old one.
     private void attachToCurrentEngine() {
         var engine = database.engine();
-        if (h2 == null || h2.engine() != engine) {
+        if (engineSession == null || engineSession.engine() != engine) {
             if (transaction != null
-                    && transaction.hasStarted()
-                    && (h2.holdsLocks()
+                    && transaction.hasFixedIsolationLevel()
+                    && (engineSession.holdsLocks()
                             || transaction.wasCommittedByDdl()
                             || transaction.keepsSnapshot())) {
                 checkEngineIsCurrent();
             }
-            if (h2 != null) {
-                h2.close();
+            if (engineSession != null) {
+                engineSession.close();
             }
-            h2 = engine.connect();
-            zone = "";
+            engineSession = engine.connect();
+            appliedTimeZone = "";
         }
     }
 
     void checkEngineIsCurrent() {
-        if (h2.engine() != database.engine()) {
+        if (engineSession.engine() != database.engine()) {
             throw SqlError.serializationFailure("a concurrent rollback of DDL");
         }
     }
 
     void sleepAfterStatement(Duration duration) {
-        sleep = sleep.plus(duration);
+        deferredSleep = deferredSleep.plus(duration);
     }
 
-    private void sleep() {
-        long end = System.nanoTime() + sleep.toNanos();
-        while (sleep.isPositive() && end - System.nanoTime() > 0) {
-            database.runWithLock(() -> database.pause(this, end - System.nanoTime()));
+    private void deferredSleep() {
+        long end = System.nanoTime() + deferredSleep.toNanos();
+        while (deferredSleep.isPositive() && end - System.nanoTime() > 0) {
+            database.runWithLock(
+                    () -> database.yieldToOtherSessions(this, end - System.nanoTime()));
         }
     }
 
     /// How long the current statement may still wait.
     ///
     /// @throws SqlError if it was cancelled or has timed out
-    long nanosLeft() {
+    long nanosUntilStatementTimeout() {
         long timeout = settings.timeout("statement_timeout").toNanos();
-        long left = timeout == 0 ? Long.MAX_VALUE : statementStart + timeout - System.nanoTime();
+        long left =
+                timeout == 0 ? Long.MAX_VALUE : statementStartNanos + timeout - System.nanoTime();
         if (isCancelled || left <= 0) {
             throw new SqlError(
                     "57014",
@@ -327,46 +330,46 @@ final class SqlSession {
         return left;
     }
 
-    void cancel() {
+    void cancelStatement() {
         isCancelled = true;
         database.wakeAll();
     }
 
     void terminate() {
         isCancelled = true;
-        disconnect.run();
+        disconnectCallback.run();
     }
 
     void begin() {
-        isInBlock = true;
+        isInTransactionBlock = true;
     }
 
     void savepoint(String name) {
         database.runWithLock(() -> {
             attachToCurrentEngine();
-            transaction.addSavepoint(name, h2.mark());
+            transaction.addSavepoint(name, engineSession.markPosition());
         });
     }
 
     void rollbackTo(String name) {
         database.runWithLock(() -> {
             checkEngineIsCurrent();
-            transaction.rollbackTo(name, h2);
+            transaction.rollbackTo(name, engineSession);
             database.wakeWaitersOf(this);
         });
-        hasFailed = false;
+        hasFailedTransaction = false;
     }
 
     /// Commits the statements since the last call, unless they are in a transaction block.
-    void sync() {
-        if (!isInBlock && transaction != null) {
+    void commitImplicitTransaction() {
+        if (!isInTransactionBlock && transaction != null) {
             commit();
         }
     }
 
     /// If it fails, the caller must call [#abortAfterError].
     void commit() {
-        isInBlock = false;
+        isInTransactionBlock = false;
         if (transaction.needsLogging()) {
             database.commit(this, transaction);
         } else {
@@ -375,26 +378,26 @@ final class SqlSession {
     }
 
     void rollback() {
-        isInBlock = false;
-        hasFailed = false;
-        abort();
+        isInTransactionBlock = false;
+        hasFailedTransaction = false;
+        abortTransaction();
     }
 
     /// Aborts the transaction after an error. Its locks are released at once, but a block refuses
     /// statements until the client ends it.
     void abortAfterError() {
-        hasFailed = isInBlock;
-        if (isInBlock && transaction != null && transaction.hasSavepoints()) {
+        hasFailedTransaction = isInTransactionBlock;
+        if (isInTransactionBlock && transaction != null && transaction.hasSavepoints()) {
             database.runWithLock(() -> {
-                transaction.abortSubtransaction(h2);
+                transaction.abortSubtransaction(engineSession);
                 database.wakeWaitersOf(this);
             });
         } else {
-            abort();
+            abortTransaction();
         }
     }
 
-    private void abort() {
+    private void abortTransaction() {
         if (transaction != null) {
             try {
                 if (transaction.wasCommittedByDdl()) {
@@ -409,9 +412,9 @@ final class SqlSession {
     /// Ends the transaction in H2, and releases its locks.
     void endTransaction(boolean isCommitted) {
         if (isCommitted) {
-            h2.commit();
+            engineSession.commit();
         } else {
-            h2.rollback();
+            engineSession.rollback();
         }
         transaction = null;
         settings.endTransaction(isCommitted);
@@ -421,12 +424,12 @@ final class SqlSession {
 
     void close() {
         try {
-            abort();
+            abortTransaction();
         } finally {
             database.runWithLock(() -> {
                 database.removeSession(this);
-                if (h2 != null) {
-                    h2.close();
+                if (engineSession != null) {
+                    engineSession.close();
                 }
             });
         }

@@ -1,10 +1,10 @@
 package io.faultline.substitute.postgres;
 
 /// A lexical token of a SQL statement in the PostgreSQL substitute. A group in parentheses or
-/// brackets is a single token with the nested tokens in `inner`.
+/// brackets is a single token with the nested tokens in `nestedTokens`.
 ///
 /// @param text in lower case for a word; without quotes and escapes for a string or quoted name
-record SqlToken(Type type, String text, Clause inner) {
+record SqlToken(Type type, String text, Clause nestedTokens) {
 
     enum Type {
         WORD,
@@ -26,16 +26,16 @@ record SqlToken(Type type, String text, Clause inner) {
         this(type, text, null);
     }
 
-    static SqlToken translated(String sql) {
+    static SqlToken ofTranslatedSql(String sql) {
         return new SqlToken(Type.TRANSLATED, sql);
     }
 
-    static SqlToken parentheses(Clause inner) {
+    static SqlToken parenthesise(Clause inner) {
         return new SqlToken(Type.PARENTHESES, "", inner);
     }
 
     /// Whether it is this keyword or symbol.
-    boolean is(String word) {
+    boolean isKeywordOrSymbol(String word) {
         return (type == Type.WORD || type == Type.SYMBOL) && text.equals(word);
     }
 

@@ -8,8 +8,8 @@ import java.util.List;
 /// The columns, rows and command tag that the PostgreSQL substitute returns for one SQL statement.
 ///
 /// @param columns empty if the statement returns no rows
-/// @param tag the command tag, such as `UPDATE 3`
-record StatementResult(List<Field> columns, List<Value[]> rows, String tag) {
+/// @param commandTag the command tag, such as `UPDATE 3`
+record StatementResult(List<Field> columns, List<Value[]> rows, String commandTag) {
 
     record Field(String name, TypeInfo type) {}
 

@@ -24,22 +24,23 @@ record SystemCatalog(SqlSession session) {
     private static final int FIRST_USER_OID = 16_384;
 
     /// The relation as a subquery; empty if it is not supported.
-    Optional<String> relation(String name) {
+    Optional<String> relationAsSubquery(String name) {
         return Optional.ofNullable(
                 switch (name) {
-                    case "pg_namespace" -> constantTable("oid,nspname", namespaces());
-                    case "pg_class" -> constantTable("oid,relname,relnamespace,relkind", classes());
-                    case "pg_tables" -> constantTable("schemaname,tablename", tables());
+                    case "pg_namespace" -> constantTable("oid,nspname", pgNamespaceRows());
+                    case "pg_class" ->
+                            constantTable("oid,relname,relnamespace,relkind", pgClassRows());
+                    case "pg_tables" -> constantTable("schemaname,tablename", pgTablesRows());
                     case "pg_attribute" ->
                             constantTable(
                                     "attrelid,attname,attnum,atttypid,atttypmod,attlen,attnotnull,attisdropped,attidentity,attgenerated",
-                                    attributes());
-                    case "pg_attrdef" -> constantTable("adrelid,adnum,adbin", defaults());
+                                    pgAttributeRows());
+                    case "pg_attrdef" -> constantTable("adrelid,adnum,adbin", pgAttrdefRows());
                     case "pg_type" ->
                             constantTable(
                                     "oid,typname,typnamespace,typtype,typcategory,typinput,typelem,typarray,typlen,typdelim,typbasetype,typtypmod,typnotnull,typrelid",
-                                    types());
-                    case "pg_settings" -> constantTable("name,setting", settings());
+                                    pgTypeRows());
+                    case "pg_settings" -> constantTable("name,setting", pgSettingsRows());
                     case "pg_roles" ->
                             constantTable("oid,rolname", List.of(List.of(10, session.user())));
                     case "pg_get_keywords" ->
@@ -67,7 +68,7 @@ record SystemCatalog(SqlSession session) {
             row.forEach(cell ->
                     cells.add(
                             cell instanceof String text
-                                    ? Dialect.literal(text)
+                                    ? Dialect.quoteLiteral(text)
                                     : String.valueOf(cell)));
             values.add(cells.toString());
         }
@@ -83,21 +84,21 @@ record SystemCatalog(SqlSession session) {
     }
 
     private H2Engine engine() {
-        return session.h2().engine();
+        return session.engineSession().engine();
     }
 
     private static int oid(DbObject object) {
         return FIRST_USER_OID + object.getId();
     }
 
-    private List<List<?>> namespaces() {
+    private List<List<?>> pgNamespaceRows() {
         var rows = new ArrayList<List<?>>();
         rows.add(List.of(CATALOG_SCHEMA_OID, "pg_catalog"));
         engine().schemas().forEach(schema -> rows.add(List.of(oid(schema), schema.getName())));
         return rows;
     }
 
-    private List<List<?>> classes() {
+    private List<List<?>> pgClassRows() {
         var rows = new ArrayList<List<?>>();
         engine().tables()
                 .forEach(it ->
@@ -112,7 +113,7 @@ record SystemCatalog(SqlSession session) {
         return rows;
     }
 
-    private List<List<?>> tables() {
+    private List<List<?>> pgTablesRows() {
         return engine().tables().stream()
                 .filter(MVTable.class::isInstance)
                 .<List<?>>map(it -> List.of(it.getSchema().getName(), it.getName()))
@@ -123,7 +124,7 @@ record SystemCatalog(SqlSession session) {
         return engine().tables().stream().flatMap(it -> List.of(it.getColumns()).stream()).toList();
     }
 
-    private List<List<?>> attributes() {
+    private List<List<?>> pgAttributeRows() {
         return columns().stream()
                 .<List<?>>map(it ->
                         List.of(
@@ -133,7 +134,7 @@ record SystemCatalog(SqlSession session) {
                                 it.getType().getValueType() == Value.ENUM
                                         ? PgType.VARCHAR.oid()
                                         : PgType.oidOf(it.getType()),
-                                PgType.modifierOf(it.getType()),
+                                PgType.typeModifierOf(it.getType()),
                                 -1,
                                 !it.isNullable(),
                                 false,
@@ -142,7 +143,7 @@ record SystemCatalog(SqlSession session) {
                 .toList();
     }
 
-    private List<List<?>> defaults() {
+    private List<List<?>> pgAttrdefRows() {
         return columns().stream()
                 .filter(it -> it.getDefaultSQL() != null)
                 .<List<?>>map(
@@ -150,7 +151,7 @@ record SystemCatalog(SqlSession session) {
                 .toList();
     }
 
-    private static List<List<?>> types() {
+    private static List<List<?>> pgTypeRows() {
         var rows = new ArrayList<List<?>>();
         rows.add(
                 List.of(
@@ -205,9 +206,9 @@ record SystemCatalog(SqlSession session) {
         return rows;
     }
 
-    private List<List<?>> settings() {
+    private List<List<?>> pgSettingsRows() {
         var rows = new ArrayList<List<?>>();
-        session.settings().all().forEach((name, value) -> rows.add(List.of(name, value)));
+        session.settings().allValues().forEach((name, value) -> rows.add(List.of(name, value)));
         return rows;
     }
 }

@@ -195,7 +195,7 @@ final class TextFormat {
                     at++;
                 } else {
                     var unit = at < words.length ? words[at++] : "s";
-                    seconds = seconds.add(new BigDecimal(amount).multiply(secondsOf(unit)));
+                    seconds = seconds.add(new BigDecimal(amount).multiply(secondsPerUnit(unit)));
                 }
             }
         } catch (NumberFormatException | DateTimeException _) {
@@ -204,7 +204,7 @@ final class TextFormat {
         return Duration.ofNanos(seconds.movePointRight(9).longValue());
     }
 
-    private static BigDecimal secondsOf(String unit) {
+    private static BigDecimal secondsPerUnit(String unit) {
         return new BigDecimal(
                 switch (unit) {
                     case "us", "microsecond", "microseconds" -> "0.000001";

@@ -24,8 +24,8 @@ import java.util.function.ToLongBiFunction;
 final class Upsert {
 
     private final Dialect dialect;
-    private final EngineSession h2;
-    private final TableName name;
+    private final EngineSession engineSession;
+    private final TableName tableName;
     private final Table table;
     private final Clause insert;
     private final Clause conflictClause;
@@ -39,16 +39,16 @@ final class Upsert {
             ToLongBiFunction<String, List<BoundValue>> updateExecutor) {
         this.dialect = dialect;
         this.updateExecutor = updateExecutor;
-        h2 = dialect.session().h2();
-        name = statement.tableAt(2);
-        table = h2.table(name.schema(), name.name());
-        insert = statement.slice(name.end(), statement.find("on", "conflict"));
-        conflictClause = statement.sliceFrom(statement.find("on", "conflict") + 2);
+        engineSession = dialect.session().engineSession();
+        tableName = statement.tableAt(2);
+        table = engineSession.requireTable(tableName.schema(), tableName.name());
+        insert = statement.slice(tableName.endIndex(), statement.findKeywords("on", "conflict"));
+        conflictClause = statement.sliceFrom(statement.findKeywords("on", "conflict") + 2);
     }
 
     long execute() {
         var arbiters = arbiterKeys();
-        boolean updates = conflictClause.contains("do", "update");
+        boolean updates = conflictClause.containsKeywords("do", "update");
         var affected = new HashSet<List<Value>>();
         long count = 0;
         for (var row : proposedRows()) {
@@ -67,7 +67,7 @@ final class Upsert {
                             "ON CONFLICT DO UPDATE command cannot affect row a second time");
                 }
             }
-            if (arbiters.stream().noneMatch(columns -> exists(columns, values))) {
+            if (arbiters.stream().noneMatch(columns -> rowExists(columns, values))) {
                 count += insert(values);
             } else if (updates) {
                 count += update(arbiters.getFirst(), values);
@@ -112,7 +112,7 @@ final class Upsert {
         if (!conflictClause.get(0).isParentheses() || !conflictClause.matchesAt(1, "do")) {
             throw SqlError.unsupported("this conflict target");
         }
-        var target = Set.copyOf(columns(conflictClause.get(0).inner()));
+        var target = Set.copyOf(resolveColumns(conflictClause.get(0).nestedTokens()));
         return List.of(
                 keys.stream()
                         .filter(key -> Set.copyOf(key).equals(target))
@@ -124,7 +124,7 @@ final class Upsert {
                                                 + " CONFLICT specification")));
     }
 
-    private List<Column> columns(Clause names) {
+    private List<Column> resolveColumns(Clause names) {
         var columns = new ArrayList<Column>();
         for (var each : names.split(",")) {
             if (each.size() > 1) {
@@ -142,13 +142,17 @@ final class Upsert {
     /// The rows to insert, with their defaults. As in PostgreSQL, a conflict uses up a serial.
     private List<Row> proposedRows() {
         boolean hasList =
-                insert.get(0).isParentheses() && !insert.get(0).inner().matchesAt(0, "select");
-        var columns = hasList ? columns(insert.get(0).inner()) : List.of(table.getColumns());
+                insert.get(0).isParentheses()
+                        && !insert.get(0).nestedTokens().matchesAt(0, "select");
+        var columns =
+                hasList
+                        ? resolveColumns(insert.get(0).nestedTokens())
+                        : List.of(table.getColumns());
         var source = insert.sliceFrom(hasList ? 1 : 0);
         var rows = new ArrayList<Row>();
         if (source.matchesAt(0, "values")) {
             for (var tuple : source.sliceFrom(1).split(",")) {
-                var expressions = tuple.get(0).inner().split(",");
+                var expressions = tuple.get(0).nestedTokens().split(",");
                 var given = new ArrayList<Column>();
                 var list = new StringJoiner(", ", "SELECT ", "");
                 for (int i = 0; i < expressions.size(); i++) {
@@ -160,10 +164,14 @@ final class Upsert {
                 rows.add(
                         fillDefaults(
                                 given,
-                                h2.query(list.toString(), dialect.parameters()).rows().getFirst()));
+                                engineSession
+                                        .query(list.toString(), dialect.parameters())
+                                        .rows()
+                                        .getFirst()));
             }
         } else {
-            h2.query(dialect.translate(source), dialect.parameters())
+            engineSession
+                    .query(dialect.translate(source), dialect.parameters())
                     .rows()
                     .forEach(values -> rows.add(fillDefaults(columns, values)));
         }
@@ -178,27 +186,31 @@ final class Upsert {
                         columns.get(i).getColumnId(),
                         new BoundValue(values[i], "").coerceTo(columns.get(i).getType()));
             }
-            table.convertInsertRow(h2.h2(), row, null);
+            table.convertInsertRow(engineSession.h2Session(), row, null);
             return row;
         } catch (DbException e) {
-            throw EngineErrors.translate(e, h2.engine(), "");
+            throw EngineErrors.translate(e, engineSession.engine(), "");
         }
     }
 
     private String proposedValueSql(Column column) {
-        return Dialect.cast(
+        return Dialect.castSql(
                 "?" + (dialect.parameters().size() + column.getColumnId() + 1), column.getType());
     }
 
     private String keyCondition(List<Column> key) {
         var condition = new StringJoiner(" AND ", " WHERE ", "");
         key.forEach(column ->
-                condition.add(Dialect.quoted(column.getName()) + " = " + proposedValueSql(column)));
+                condition.add(
+                        Dialect.quoteIdentifier(column.getName())
+                                + " = "
+                                + proposedValueSql(column)));
         return condition.toString();
     }
 
-    private boolean exists(List<Column> key, List<BoundValue> values) {
-        return !h2.query("SELECT 1 FROM " + table.getSQL(0) + keyCondition(key), values)
+    private boolean rowExists(List<Column> key, List<BoundValue> values) {
+        return !engineSession
+                .query("SELECT 1 FROM " + table.getSQL(0) + keyCondition(key), values)
                 .rows()
                 .isEmpty();
     }
@@ -208,7 +220,7 @@ final class Upsert {
         var row = new StringJoiner(", ", " (", ")");
         for (var column : table.getColumns()) {
             if (!column.isGenerated()) {
-                names.add(Dialect.quoted(column.getName()));
+                names.add(Dialect.quoteIdentifier(column.getName()));
                 row.add(proposedValueSql(column));
             }
         }
@@ -225,15 +237,16 @@ final class Upsert {
                     e.sqlState().equals("23505")
                             && dialect.session()
                                     .transaction()
-                                    .missesChangesTo(Set.of(table.getName()));
+                                    .hasConcurrentWritesTo(Set.of(table.getName()));
             throw isBeyondSnapshot ? SqlError.serializationFailure("concurrent update") : e;
         }
     }
 
     private long update(List<Column> key, List<BoundValue> values) {
         var action =
-                replaceExcluded(conflictClause.sliceFrom(conflictClause.find("do", "update") + 2));
-        int where = action.find("where");
+                replaceExcluded(
+                        conflictClause.sliceFrom(conflictClause.findKeywords("do", "update") + 2));
+        int where = action.findKeywords("where");
         var condition =
                 where < action.size()
                         ? " AND (" + dialect.translate(action.sliceFrom(where + 1)) + ")"
@@ -242,7 +255,7 @@ final class Upsert {
                 "UPDATE "
                         + table.getSQL(0)
                         + " "
-                        + Dialect.quoted(name.alias())
+                        + Dialect.quoteIdentifier(tableName.alias())
                         + " "
                         + dialect.translate(action.slice(0, where))
                         + keyCondition(key)
@@ -258,14 +271,14 @@ final class Upsert {
             var token = clause.get(at);
             if (clause.matchesAt(at, "excluded", ".")) {
                 tokens.add(
-                        SqlToken.translated(
+                        SqlToken.ofTranslatedSql(
                                 proposedValueSql(
-                                        columns(clause.slice(at + 2, at + 3)).getFirst())));
+                                        resolveColumns(clause.slice(at + 2, at + 3)).getFirst())));
                 at += 3;
             } else {
                 tokens.add(
                         token.isParentheses()
-                                ? SqlToken.parentheses(replaceExcluded(token.inner()))
+                                ? SqlToken.parenthesise(replaceExcluded(token.nestedTokens()))
                                 : token);
                 at++;
             }

@@ -42,21 +42,22 @@ final class WireConnection implements Runnable {
                     "application_name");
 
     /// @param statement empty for an empty query
-    /// @param omitsTypes whether the client listed fewer types than there are parameters
-    private record Parsed(String sql, Clause statement, List<Integer> types, boolean omitsTypes) {}
+    /// @param omitsParameterTypes whether the client listed fewer types than there are parameters
+    private record Parsed(
+            String sql, Clause statement, List<Integer> types, boolean omitsParameterTypes) {}
 
     /// A statement with its parameters, and the rows that the client has not yet fetched.
     private static final class Portal {
         final Parsed parsed;
         final List<BoundValue> parameters;
-        final List<Integer> formats;
+        final List<Integer> resultFormats;
         StatementResult result;
         int rowsSent;
 
-        Portal(Parsed parsed, List<BoundValue> parameters, List<Integer> formats) {
+        Portal(Parsed parsed, List<BoundValue> parameters, List<Integer> resultFormats) {
             this.parsed = parsed;
             this.parameters = parameters;
-            this.formats = formats;
+            this.resultFormats = resultFormats;
         }
     }
 
@@ -71,7 +72,7 @@ final class WireConnection implements Runnable {
     private SqlSession session;
 
     /// The statement being handled, for error messages.
-    private String sql = "";
+    private String currentSql = "";
 
     /// After an error in the extended protocol, messages are ignored until `Sync`.
     private boolean isSkippingUntilSync;
@@ -138,7 +139,7 @@ final class WireConnection implements Runnable {
         int code = body.getInt();
         while (code >> 16 != PROTOCOL_VERSION >> 16) {
             if (code == CANCEL_REQUEST) {
-                server.cancel(body.getInt());
+                server.cancelStatement(body.getInt());
                 return false;
             }
             socket.getOutputStream().write('N');
@@ -146,7 +147,7 @@ final class WireConnection implements Runnable {
             code = body.getInt();
         }
         if (code != PROTOCOL_VERSION) {
-            send('v', new MessageBody().int32(PROTOCOL_VERSION).int32(0));
+            sendMessage('v', new MessageBody().writeInt32(PROTOCOL_VERSION).writeInt32(0));
         }
         var options = new LinkedHashMap<String, String>();
         for (var key = MessageBody.readString(body);
@@ -154,7 +155,7 @@ final class WireConnection implements Runnable {
                 key = MessageBody.readString(body)) {
             options.put(key, MessageBody.readString(body));
         }
-        sql = "connect with " + options;
+        currentSql = "connect with " + options;
         var user = options.getOrDefault("user", "postgres");
         session =
                 server.openSession(
@@ -171,10 +172,14 @@ final class WireConnection implements Runnable {
         options.forEach((name, value) -> session.settings().set(name, value, false));
         session.settings().keepAsInitial();
         session.open();
-        send('R', new MessageBody().int32(0));
+        sendMessage('R', new MessageBody().writeInt32(0));
         REPORTED_PARAMETERS.forEach(name ->
-                send('S', new MessageBody().string(name).string(session.settings().show(name))));
-        send('K', new MessageBody().int32(id).int32(0));
+                sendMessage(
+                        'S',
+                        new MessageBody()
+                                .writeString(name)
+                                .writeString(session.settings().show(name))));
+        sendMessage('K', new MessageBody().writeInt32(id).writeInt32(0));
         sendReadyForQuery();
         return true;
     }
@@ -193,11 +198,11 @@ final class WireConnection implements Runnable {
             boolean endsRequest = type == 'S' || type == 'Q' || type == 'F';
             try {
                 if (!isSkippingUntilSync || type == 'S') {
-                    handle(type, body);
+                    handleMessage(type, body);
                 }
             } catch (RuntimeException e) {
                 var error = asSqlError(e);
-                if (error.sqlState().equals(SharedDatabase.IO_ERROR)) {
+                if (error.sqlState().equals(SharedDatabase.IO_ERROR_SQLSTATE)) {
                     throw error;
                 }
                 sendError("ERROR", error);
@@ -220,18 +225,21 @@ final class WireConnection implements Runnable {
                 : SqlError.unsupported("this request (" + e + ")");
     }
 
-    private void handle(int type, ByteBuffer body) {
+    private void handleMessage(int type, ByteBuffer body) {
         switch (type) {
-            case 'Q' -> query(MessageBody.readString(body));
-            case 'P' -> parse(body);
-            case 'B' -> bind(body);
-            case 'D' -> describe(body.get(), MessageBody.readString(body));
-            case 'E' -> execute(find(portals, MessageBody.readString(body)), body.getInt());
+            case 'Q' -> handleSimpleQuery(MessageBody.readString(body));
+            case 'P' -> handleParse(body);
+            case 'B' -> handleBind(body);
+            case 'D' -> handleDescribe(body.get(), MessageBody.readString(body));
+            case 'E' ->
+                    handleExecute(
+                            requireStatementOrPortal(portals, MessageBody.readString(body)),
+                            body.getInt());
             case 'C' -> {
                 (body.get() == 'S' ? statements : portals).remove(MessageBody.readString(body));
-                send('3', new MessageBody());
+                sendMessage('3', new MessageBody());
             }
-            case 'S' -> session.sync();
+            case 'S' -> session.commitImplicitTransaction();
             case 'H' -> {
                 // The caller flushes.
             }
@@ -243,25 +251,25 @@ final class WireConnection implements Runnable {
         }
     }
 
-    private void query(String text) {
-        sql = text;
-        var all = SqlLexer.statements(text);
+    private void handleSimpleQuery(String text) {
+        currentSql = text;
+        var all = SqlLexer.splitStatements(text);
         for (var statement : all.isEmpty() ? List.of(new Clause(List.of())) : all) {
             var portal =
                     new Portal(new Parsed(text, statement, List.of(), false), List.of(), List.of());
-            var columns = result(portal).columns();
+            var columns = executeIfNeeded(portal).columns();
             if (!columns.isEmpty()) {
                 sendRowDescription(columns, List.of());
             }
-            execute(portal, 0);
+            handleExecute(portal, 0);
         }
-        session.sync();
+        session.commitImplicitTransaction();
     }
 
-    private void parse(ByteBuffer body) {
+    private void handleParse(ByteBuffer body) {
         var name = MessageBody.readString(body);
-        sql = MessageBody.readString(body);
-        var all = SqlLexer.statements(sql);
+        currentSql = MessageBody.readString(body);
+        var all = SqlLexer.splitStatements(currentSql);
         if (all.size() > 1) {
             throw new SqlError(
                     "42601", "cannot insert multiple commands into a prepared statement");
@@ -269,20 +277,20 @@ final class WireConnection implements Runnable {
         var statement = all.isEmpty() ? new Clause(List.of()) : all.getFirst();
         var types = new ArrayList<>(Stream.generate(body::getInt).limit(body.getChar()).toList());
         int listed = types.size();
-        statement.walk(token -> {
+        statement.forEachToken(token -> {
             while (token.type() == SqlToken.Type.PARAMETER
                     && types.size() < Integer.parseInt(token.text())) {
                 types.add(0);
             }
         });
-        statements.put(name, new Parsed(sql, statement, types, types.size() > listed));
-        send('1', new MessageBody());
+        statements.put(name, new Parsed(currentSql, statement, types, types.size() > listed));
+        sendMessage('1', new MessageBody());
     }
 
-    private void bind(ByteBuffer body) {
+    private void handleBind(ByteBuffer body) {
         var name = MessageBody.readString(body);
-        var parsed = find(statements, MessageBody.readString(body));
-        sql = parsed.sql;
+        var parsed = requireStatementOrPortal(statements, MessageBody.readString(body));
+        currentSql = parsed.sql;
         var formats = readFormatCodes(body);
         var parameters = new ArrayList<BoundValue>();
         int count = body.getChar();
@@ -292,10 +300,10 @@ final class WireConnection implements Runnable {
                             MessageBody.readField(body),
                             parsed.types.get(i),
                             isBinary(formats, i),
-                            session.h2().h2()));
+                            session.engineSession().h2Session()));
         }
         portals.put(name, new Portal(parsed, parameters, readFormatCodes(body)));
-        send('2', new MessageBody());
+        sendMessage('2', new MessageBody());
     }
 
     private static List<Integer> readFormatCodes(ByteBuffer body) {
@@ -307,7 +315,7 @@ final class WireConnection implements Runnable {
         return !formats.isEmpty() && formats.get(formats.size() == 1 ? 0 : index) == 1;
     }
 
-    private static <T> T find(Map<String, T> known, String name) {
+    private static <T> T requireStatementOrPortal(Map<String, T> known, String name) {
         if (!known.containsKey(name)) {
             throw new SqlError(
                     "26000", "prepared statement or portal \"" + name + "\" does not exist");
@@ -316,30 +324,30 @@ final class WireConnection implements Runnable {
     }
 
     /// A portal is executed when it is described, which saves planning it twice.
-    private void describe(int kind, String name) {
+    private void handleDescribe(int kind, String name) {
         if (kind == 'P') {
-            var portal = find(portals, name);
-            sendRowDescription(result(portal).columns(), portal.formats);
+            var portal = requireStatementOrPortal(portals, name);
+            sendRowDescription(executeIfNeeded(portal).columns(), portal.resultFormats);
             return;
         }
-        var parsed = find(statements, name);
-        sql = parsed.sql;
-        if (parsed.omitsTypes) {
+        var parsed = requireStatementOrPortal(statements, name);
+        currentSql = parsed.sql;
+        if (parsed.omitsParameterTypes) {
             throw SqlError.unsupported("inferring the types of parameters");
         }
-        var types = new MessageBody().int16(parsed.types.size());
-        parsed.types.forEach(oid -> types.int32(oid == 0 ? PgType.TEXT.oid() : oid));
+        var types = new MessageBody().writeInt16(parsed.types.size());
+        parsed.types.forEach(oid -> types.writeInt32(oid == 0 ? PgType.TEXT.oid() : oid));
         var nulls =
                 parsed.types.stream()
                         .map(oid -> BoundValue.decode(null, oid, false, null))
                         .toList();
-        var columns = session.describe(parsed.statement, nulls);
-        send('t', types);
+        var columns = session.describeColumns(parsed.statement, nulls);
+        sendMessage('t', types);
         sendRowDescription(columns, List.of());
     }
 
-    private StatementResult result(Portal portal) {
-        sql = portal.parsed.sql;
+    private StatementResult executeIfNeeded(Portal portal) {
+        currentSql = portal.parsed.sql;
         if (portal.result == null) {
             var statement = portal.parsed.statement;
             portal.result =
@@ -352,45 +360,46 @@ final class WireConnection implements Runnable {
 
     private void sendRowDescription(List<Field> columns, List<Integer> formats) {
         if (columns.isEmpty()) {
-            send('n', new MessageBody());
+            sendMessage('n', new MessageBody());
             return;
         }
-        var body = new MessageBody().int16(columns.size());
+        var body = new MessageBody().writeInt16(columns.size());
         for (int i = 0; i < columns.size(); i++) {
             var type = columns.get(i).type();
-            body.string(columns.get(i).name())
-                    .int32(0)
-                    .int16(0)
-                    .int32(PgType.oidOf(type))
-                    .int16(-1)
-                    .int32(PgType.modifierOf(type))
-                    .int16(isBinary(formats, i) ? 1 : 0);
+            body.writeString(columns.get(i).name())
+                    .writeInt32(0)
+                    .writeInt16(0)
+                    .writeInt32(PgType.oidOf(type))
+                    .writeInt16(-1)
+                    .writeInt32(PgType.typeModifierOf(type))
+                    .writeInt16(isBinary(formats, i) ? 1 : 0);
         }
-        send('T', body);
+        sendMessage('T', body);
     }
 
     /// @param limit the most rows to send; 0 for all
-    private void execute(Portal portal, int limit) {
-        var result = result(portal);
+    private void handleExecute(Portal portal, int limit) {
+        var result = executeIfNeeded(portal);
         int end =
                 limit == 0
                         ? result.rows().size()
                         : Math.min(result.rows().size(), portal.rowsSent + limit);
         while (portal.rowsSent < end) {
-            sendDataRow(result.rows().get(portal.rowsSent++), result.columns(), portal.formats);
+            sendDataRow(
+                    result.rows().get(portal.rowsSent++), result.columns(), portal.resultFormats);
         }
         if (end < result.rows().size()) {
-            send('s', new MessageBody());
-        } else if (result.tag().isEmpty()) {
-            send('I', new MessageBody());
+            sendMessage('s', new MessageBody());
+        } else if (result.commandTag().isEmpty()) {
+            sendMessage('I', new MessageBody());
         } else {
-            send('C', new MessageBody().string(result.tag()));
+            sendMessage('C', new MessageBody().writeString(result.commandTag()));
         }
     }
 
     private void sendDataRow(Value[] row, List<Field> columns, List<Integer> formats) {
-        var body = new MessageBody().int16(columns.size());
-        var h2 = session.h2().h2();
+        var body = new MessageBody().writeInt16(columns.size());
+        var h2 = session.engineSession().h2Session();
         for (int i = 0; i < columns.size(); i++) {
             var type = PgType.of(columns.get(i).type());
             if (row[i] == ValueNull.INSTANCE) {
@@ -403,37 +412,37 @@ final class WireConnection implements Runnable {
                                         .getBytes(StandardCharsets.UTF_8));
             }
         }
-        send('D', body);
+        sendMessage('D', body);
     }
 
     private void sendError(String severity, SqlError error) {
         var message =
                 error.isUnsupported()
-                        ? Substitute.POSTGRES.reportUnsupported(error.getMessage(), sql)
+                        ? Substitute.POSTGRES.reportUnsupported(error.getMessage(), currentSql)
                         : error.getMessage();
         if (!error.isUnsupported()) {
             System.err.println(severity + ": " + message);
         }
         var body =
                 new MessageBody()
-                        .string("S" + severity)
-                        .string("V" + severity)
-                        .string("C" + error.sqlState())
-                        .string("M" + message);
-        if (!error.constraint().isEmpty()) {
-            body.string("n" + error.constraint());
+                        .writeString("S" + severity)
+                        .writeString("V" + severity)
+                        .writeString("C" + error.sqlState())
+                        .writeString("M" + message);
+        if (!error.constraintName().isEmpty()) {
+            body.writeString("n" + error.constraintName());
         }
-        send('E', body.int8(0));
+        sendMessage('E', body.writeInt8(0));
     }
 
     private void sendReadyForQuery() throws IOException {
-        if (!session.isInBlock()) {
+        if (!session.isInTransactionBlock()) {
             portals.clear();
         }
-        send('Z', new MessageBody().int8(session.status()));
+        sendMessage('Z', new MessageBody().writeInt8(session.transactionStatus()));
         flush();
         socket.setSoTimeout(
-                session.isInBlock()
+                session.isInTransactionBlock()
                         ? (int)
                                 session.settings()
                                         .timeout("idle_in_transaction_session_timeout")
@@ -441,9 +450,10 @@ final class WireConnection implements Runnable {
                         : 0);
     }
 
-    private void send(char type, MessageBody body) {
+    private void sendMessage(char type, MessageBody body) {
         var bytes = body.toBytes();
-        outputBuffer.writeBytes(new MessageBody().int8(type).int32(bytes.length + 4).toBytes());
+        outputBuffer.writeBytes(
+                new MessageBody().writeInt8(type).writeInt32(bytes.length + 4).toBytes());
         outputBuffer.writeBytes(bytes);
     }
 

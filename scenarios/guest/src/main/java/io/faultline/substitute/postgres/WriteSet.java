@@ -82,7 +82,7 @@ record WriteSet(
                 : Optional.empty();
     }
 
-    boolean hasKeys() {
+    boolean affectsForeignKeys() {
         return !referencedKeys.isEmpty() || !removedKeys.isEmpty();
     }
 

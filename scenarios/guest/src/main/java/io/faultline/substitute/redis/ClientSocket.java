@@ -20,7 +20,7 @@ final class ClientSocket extends Socket {
     private volatile boolean hasEnded;
 
     /// Runs until the connection ends.
-    void receive() {
+    void receiveUntilClosed() {
         var buffer = new byte[8192];
         try {
             setTcpNoDelay(true);

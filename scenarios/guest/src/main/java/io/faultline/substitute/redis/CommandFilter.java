@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// and rejects commands that jedis-mock lacks or only pretends to support.
 final class CommandFilter implements RedisCommandInterceptor {
 
-    private static final String VERSION = "7.4.0";
+    private static final String REDIS_VERSION = "7.4.0";
 
     private static final Set<String> WRITE_COMMANDS =
             Set.of(
@@ -56,40 +56,40 @@ final class CommandFilter implements RedisCommandInterceptor {
                     "java.",
                     "-null");
 
-    private final SavePolicy policy;
+    private final SavePolicy savePolicy;
 
     /// The state of the connection that loaded the snapshot; null before its first command.
     private volatile OperationExecutorState loaderState;
 
-    private volatile boolean isLoaded;
+    private volatile boolean isSnapshotLoaded;
     private volatile boolean notificationsEnabled;
 
-    CommandFilter(SavePolicy policy) {
-        this.policy = policy;
+    CommandFilter(SavePolicy savePolicy) {
+        this.savePolicy = savePolicy;
     }
 
     void markLoaded() {
-        isLoaded = true;
+        isSnapshotLoaded = true;
     }
 
-    private void save() {
-        policy.save(loaderState);
+    private void saveSnapshot() {
+        savePolicy.save(loaderState);
     }
 
     /// Saves and exits. Like Redis, it acknowledges no write that the last snapshot lacks.
     void shutDown() {
-        synchronized (policy) {
+        synchronized (savePolicy) {
             synchronized (loaderState.lock()) {
-                Runtime.getRuntime().halt(policy.save(loaderState) ? 0 : 1);
+                Runtime.getRuntime().halt(savePolicy.save(loaderState) ? 0 : 1);
             }
         }
     }
 
     /// Runs once a second to save a due snapshot and expire keys. Keys expire when they are read,
     /// so they are swept only if a client may be waiting for the event.
-    void tick() {
-        if (policy.isDue()) {
-            save();
+    void runPeriodicTasks() {
+        if (savePolicy.isSaveDue()) {
+            saveSnapshot();
         }
         for (int index = 0; notificationsEnabled && index < SnapshotFile.DATABASE_COUNT; index++) {
             synchronized (loaderState.lock()) {
@@ -100,7 +100,7 @@ final class CommandFilter implements RedisCommandInterceptor {
 
     @Override
     public Slice execCommand(OperationExecutorState state, String name, List<Slice> arguments) {
-        if (!isLoaded) {
+        if (!isSnapshotLoaded) {
             loaderState = state;
             return MockExecutor.proceed(state, name, arguments);
         }
@@ -108,11 +108,13 @@ final class CommandFilter implements RedisCommandInterceptor {
         return switch (name) {
             // Older versions of Lettuce fall back to RESP2 after this error, but not after NOPROTO.
             case "hello" ->
-                    first.equals("3") ? Response.error("ERR unknown command 'HELLO'") : hello();
+                    first.equals("3")
+                            ? Response.error("ERR unknown command 'HELLO'")
+                            : helloReply();
             case "info" ->
                     bulkString(
                             "# Server\r\nredis_version:"
-                                    + VERSION
+                                    + REDIS_VERSION
                                     + "\r\n"
                                     + "redis_mode:standalone\r\n"
                                     + "# Persistence\r\n"
@@ -120,11 +122,13 @@ final class CommandFilter implements RedisCommandInterceptor {
                                     + "# Replication\r\n"
                                     + "role:master\r\n"
                                     + "connected_slaves:0\r\n");
-            case "lastsave" -> Response.integer(policy.lastSave());
+            case "lastsave" -> Response.integer(savePolicy.lastSaveEpochSeconds());
             case "save" ->
-                    policy.save(loaderState) ? Response.OK : Response.error("ERR saving failed");
+                    savePolicy.save(loaderState)
+                            ? Response.OK
+                            : Response.error("ERR saving failed");
             case "bgsave" -> {
-                new Thread(this::save, "bgsave").start();
+                new Thread(this::saveSnapshot, "bgsave").start();
                 yield Slice.create("+Background saving started\r\n");
             }
             case "client" -> {
@@ -134,7 +138,7 @@ final class CommandFilter implements RedisCommandInterceptor {
                 }
                 yield Set.of("setname", "getname", "setinfo", "reply").contains(first)
                         ? checkAndExecute(state, name, arguments)
-                        : refuse(state, "this command", name, arguments);
+                        : refuseCommand(state, "this command", name, arguments);
             }
             case "config" -> {
                 boolean isSupported =
@@ -143,7 +147,7 @@ final class CommandFilter implements RedisCommandInterceptor {
                 notificationsEnabled |= isSupported && first.equals("set");
                 yield isSupported
                         ? checkAndExecute(state, name, arguments)
-                        : refuse(state, "this setting", name, arguments);
+                        : refuseCommand(state, "this setting", name, arguments);
             }
             case "type" -> {
                 // jedis-mock replies with a bulk string instead of a status.
@@ -168,14 +172,14 @@ final class CommandFilter implements RedisCommandInterceptor {
     private Slice checkAndExecute(
             OperationExecutorState state, String name, List<Slice> arguments) {
         boolean writes = WRITE_COMMANDS.contains(name);
-        if (writes && policy.hasFailed()) {
+        if (writes && savePolicy.hasLastSaveFailed()) {
             state.errorTransaction();
             return Response.error(
                     "MISCONF Redis is configured to save RDB snapshots, but it's currently unable"
                             + " to persist to disk.");
         }
         if (SCORE_ROUNDING_COMMANDS.contains(name) && hasFractionalScores(state, arguments)) {
-            return refuse(state, "fractional scores in this command", name, arguments);
+            return refuseCommand(state, "fractional scores in this command", name, arguments);
         }
         var reply = execute(state, name, arguments);
         var error = errorIn(reply, name);
@@ -186,10 +190,10 @@ final class CommandFilter implements RedisCommandInterceptor {
                             : "this command, if it is valid (jedis-mock: "
                                     + error.substring(1)
                                     + ")";
-            return refuse(state, what, name, arguments);
+            return refuseCommand(state, what, name, arguments);
         }
         if (writes && error.isEmpty() && !reply.equals(Response.NULL)) {
-            policy.recordChange();
+            savePolicy.recordChange();
         }
         return reply;
     }
@@ -204,7 +208,7 @@ final class CommandFilter implements RedisCommandInterceptor {
         var reply = command.execute();
         if (state.tx().size() > queued) {
             var operation = withWorkarounds(state, name, arguments, state.tx().removeLast());
-            state.tx().add(() -> replyOrError(operation));
+            state.tx().add(() -> executeCatchingErrors(operation));
         }
         return reply;
     }
@@ -215,7 +219,7 @@ final class CommandFilter implements RedisCommandInterceptor {
     }
 
     /// An exception would make jedis-mock skip the rest of the transaction.
-    private static Slice replyOrError(RedisOperation queued) {
+    private static Slice executeCatchingErrors(RedisOperation queued) {
         try {
             return queued.execute();
         } catch (RuntimeException e) {
@@ -247,7 +251,7 @@ final class CommandFilter implements RedisCommandInterceptor {
                 .orElse("");
     }
 
-    static Slice refuse(
+    static Slice refuseCommand(
             OperationExecutorState state, String what, String name, List<Slice> arguments) {
         state.errorTransaction();
         var command =
@@ -258,13 +262,13 @@ final class CommandFilter implements RedisCommandInterceptor {
         return Response.error("ERR " + Substitute.REDIS.reportUnsupported(what, command));
     }
 
-    private static Slice hello() {
+    private static Slice helloReply() {
         return Response.array(
                 List.of(
                         bulkString("server"),
                         bulkString("redis"),
                         bulkString("version"),
-                        bulkString(VERSION),
+                        bulkString(REDIS_VERSION),
                         bulkString("proto"),
                         Response.integer(2),
                         bulkString("id"),

@@ -15,18 +15,21 @@ import java.util.Set;
 /// changes a value in place, it drops the key's expiry time and does not notify `WATCH` of removed
 /// elements.
 record InPlaceWrite(
-        OperationExecutorState state, String name, List<Slice> arguments, RedisOperation write)
+        OperationExecutorState state,
+        String commandName,
+        List<Slice> arguments,
+        RedisOperation wrappedWrite)
         implements RedisOperation {
 
     /// With the commands that end in `store`, those that may remove an expiry time in Redis too.
     private static final Set<String> EXPIRY_CLEARING_COMMANDS =
             Set.of("copy", "getex", "getset", "mset", "persist", "rename", "set");
 
-    /// @param deadline null or negative if it does not expire
-    private record Key(Slice name, RMDataStructure value, int size, Long deadline) {
+    /// @param expiryTime null or negative if it does not expire
+    private record Key(Slice name, RMDataStructure value, int size, Long expiryTime) {
 
-        boolean expires() {
-            return deadline != null && deadline >= 0;
+        boolean hasExpiry() {
+            return expiryTime != null && expiryTime >= 0;
         }
     }
 
@@ -35,27 +38,28 @@ record InPlaceWrite(
         synchronized (state.lock()) {
             var keys =
                     arguments.stream().map(this::keyState).filter(it -> it.value != null).toList();
-            var reply = write.execute();
+            var reply = wrappedWrite.execute();
             for (var before : keys) {
                 var after = keyState(before.name);
                 if (after.size != before.size) {
                     state.base().markKeyModified(before.name);
                 }
-                if (after.value == null || after.expires() || !before.expires()) {
+                if (after.value == null || after.hasExpiry() || !before.hasExpiry()) {
                     continue;
                 }
-                if (name.startsWith("eval")) {
+                if (commandName.startsWith("eval")) {
                     // The script may have called PERSIST, so the right expiry time is unknown.
                     if (after.value == before.value) {
                         reply =
-                                CommandFilter.refuse(
+                                CommandFilter.refuseCommand(
                                         state,
                                         "scripts that change an expiring key and set no new expiry",
-                                        name,
+                                        commandName,
                                         arguments);
                     }
-                } else if (!EXPIRY_CLEARING_COMMANDS.contains(name) && !name.endsWith("store")) {
-                    state.base().setDeadline(before.name, before.deadline);
+                } else if (!EXPIRY_CLEARING_COMMANDS.contains(commandName)
+                        && !commandName.endsWith("store")) {
+                    state.base().setDeadline(before.name, before.expiryTime);
                 }
             }
             return reply;

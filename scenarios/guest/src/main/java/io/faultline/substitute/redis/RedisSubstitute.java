@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /// Redis on a simulated host. It loads the last snapshot at startup, and saves one on `SIGTERM`.
 public final class RedisSubstitute {
 
-    private static final int BACKLOG = 511;
+    private static final int LISTEN_BACKLOG = 511;
 
     private RedisSubstitute() {}
 
@@ -32,20 +32,20 @@ public final class RedisSubstitute {
         var file = new SnapshotFile(Path.of(arguments[1], "dump.resp").toAbsolutePath());
         var filter = new CommandFilter(new SavePolicy(file));
         var server = new RedisServer().setOptions(ServiceOptions.withInterceptor(filter));
-        connect(server, replaySocket(file.read())).run();
+        createClientForSocket(server, replaySocket(file.read())).run();
         filter.markLoaded();
         Runtime.getRuntime().addShutdownHook(new Thread(filter::shutDown, "shutdown"));
         var address = arguments.length > 2 ? InetAddress.getByName(arguments[2]) : null;
         try (var listener = new Listener(Integer.parseInt(arguments[0]), address)) {
             Executors.newSingleThreadScheduledExecutor()
-                    .scheduleWithFixedDelay(filter::tick, 1, 1, TimeUnit.SECONDS);
-            System.out.println(Substitute.REDIS.banner());
+                    .scheduleWithFixedDelay(filter::runPeriodicTasks, 1, 1, TimeUnit.SECONDS);
+            System.out.println(Substitute.REDIS.startupBanner());
             new SubstituteStarted(Substitute.REDIS.name()).send();
             System.out.println("accepting connections on port " + listener.getLocalPort());
             for (int id = 1; !listener.isClosed(); id++) {
                 var socket = listener.accept();
-                new Thread(connect(server, socket), "client-" + id).start();
-                new Thread(socket::receive, "receiver-" + id).start();
+                new Thread(createClientForSocket(server, socket), "client-" + id).start();
+                new Thread(socket::receiveUntilClosed, "receiver-" + id).start();
             }
         }
     }
@@ -53,7 +53,7 @@ public final class RedisSubstitute {
     private static final class Listener extends ServerSocket {
 
         Listener(int port, InetAddress address) throws IOException {
-            super(port, BACKLOG, address);
+            super(port, LISTEN_BACKLOG, address);
         }
 
         @Override
@@ -65,7 +65,7 @@ public final class RedisSubstitute {
     }
 
     /// jedis-mock offers no public way to serve a socket that it has not accepted itself.
-    private static RedisClient connect(RedisServer server, Socket socket)
+    private static RedisClient createClientForSocket(RedisServer server, Socket socket)
             throws ReflectiveOperationException {
         var constructor =
                 RedisClient.class.getDeclaredConstructor(

@@ -13,8 +13,8 @@ final class SavePolicy {
 
     private final SnapshotFile file;
     private final AtomicLong unsavedChanges = new AtomicLong();
-    private volatile long lastSave = Instant.now().getEpochSecond();
-    private volatile boolean hasFailed;
+    private volatile long lastSaveEpochSeconds = Instant.now().getEpochSecond();
+    private volatile boolean hasLastSaveFailed;
 
     SavePolicy(SnapshotFile file) {
         this.file = file;
@@ -25,19 +25,19 @@ final class SavePolicy {
     }
 
     /// In seconds since the epoch.
-    long lastSave() {
-        return lastSave;
+    long lastSaveEpochSeconds() {
+        return lastSaveEpochSeconds;
     }
 
     /// Whether the last snapshot failed, after which Redis refuses writes.
-    boolean hasFailed() {
-        return hasFailed;
+    boolean hasLastSaveFailed() {
+        return hasLastSaveFailed;
     }
 
-    boolean isDue() {
-        long seconds = Instant.now().getEpochSecond() - lastSave;
+    boolean isSaveDue() {
+        long seconds = Instant.now().getEpochSecond() - lastSaveEpochSeconds;
         long count = unsavedChanges.get();
-        return hasFailed
+        return hasLastSaveFailed
                 || seconds > 3600 && count >= 1
                 || seconds > 300 && count >= 100
                 || seconds > 60 && count >= 10_000;
@@ -49,13 +49,13 @@ final class SavePolicy {
         try {
             file.write(SnapshotFile.takeSnapshot(state));
             unsavedChanges.addAndGet(-saved);
-            lastSave = Instant.now().getEpochSecond();
-            hasFailed = false;
+            lastSaveEpochSeconds = Instant.now().getEpochSecond();
+            hasLastSaveFailed = false;
             System.out.println("DB saved on disk");
         } catch (IOException e) {
-            hasFailed = true;
+            hasLastSaveFailed = true;
             System.err.println("Failed saving the DB: " + e.getMessage());
         }
-        return !hasFailed;
+        return !hasLastSaveFailed;
     }
 }

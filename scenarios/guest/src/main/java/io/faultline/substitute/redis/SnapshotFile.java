@@ -61,7 +61,7 @@ record SnapshotFile(Path path) {
             file.force(true);
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        DataDirectory.sync(path.getParent());
+        DataDirectory.fsyncWithParent(path.getParent());
     }
 
     private static int checksum(byte[] bytes, int length) {

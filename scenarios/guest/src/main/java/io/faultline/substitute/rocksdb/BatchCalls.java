@@ -27,19 +27,19 @@ final class BatchCalls {
     private BatchCalls() {}
 
     static Object execute(NativeCall call) {
-        return switch (call.method()) {
-            case "newWriteBatch", "newWriteBatchWithIndex" -> NativeHandles.add(create(call));
+        return switch (call.methodName()) {
+            case "newWriteBatch", "newWriteBatchWithIndex" -> NativeHandles.add(createBatch(call));
             case "createNewHandler0" ->
-                    NativeHandles.add(new Visitor(call.owner(), call.receiver()));
-            default -> call.selfObject(BatchCalls.class).run(call);
+                    NativeHandles.add(new Visitor(call.declaringClass(), call.receiver()));
+            default -> call.selfObject(BatchCalls.class).executeOnInstance(call);
         };
     }
 
-    private static BatchCalls create(NativeCall call) {
+    private static BatchCalls createBatch(NativeCall call) {
         var batch = new BatchCalls();
-        if (!call.buffers().isEmpty()) {
-            var contents = BatchContents.decode(call.bytes(0));
-            batch.sequence = contents.sequence();
+        if (!call.bufferArguments().isEmpty()) {
+            var contents = BatchContents.decode(call.copyBufferArgument(0));
+            batch.sequence = contents.sequenceNumber();
             batch.changes.addAll(contents.changes());
         }
         return batch;
@@ -49,9 +49,9 @@ final class BatchCalls {
         sequence = database.write(options, List.copyOf(changes));
     }
 
-    private Object run(NativeCall call) {
+    private Object executeOnInstance(NativeCall call) {
         var kind = Kind.of(call);
-        if (kind == Kind.DELETE_RANGE && call.owner().getSimpleName().endsWith("Index")) {
+        if (kind == Kind.DELETE_RANGE && call.declaringClass().getSimpleName().endsWith("Index")) {
             throw new StatusException(
                     StatusException.Code.NotSupported,
                     "DeleteRange unsupported in WriteBatchWithIndex");
@@ -60,8 +60,8 @@ final class BatchCalls {
             return changes.add(KeyChange.of(kind, call));
         }
         var contents = new BatchContents(sequence, changes);
-        return switch (call.method()) {
-            case "count0" -> contents.count();
+        return switch (call.methodName()) {
+            case "count0" -> contents.sequencedChangeCount();
             case "data" -> contents.encode();
             case "getDataSize" -> contents.encode().length;
             case "hasPut" -> hasChangeOfKind(Kind.PUT);
@@ -79,7 +79,7 @@ final class BatchCalls {
     }
 
     private void addChange(NativeCall call) {
-        switch (call.method()) {
+        switch (call.methodName()) {
             case "clear0" -> {
                 changes.clear();
                 savePoints.clear();
@@ -113,9 +113,13 @@ final class BatchCalls {
             if (change.kind() == Kind.LOG_DATA) {
                 visitor.call("logData", (Object) key);
             } else if (change.kind().hasValue) {
-                visitor.call(change.kind().method, change.familyId(), key, change.value().clone());
+                visitor.call(
+                        change.kind().nativeMethodName,
+                        change.familyId(),
+                        key,
+                        change.value().clone());
             } else {
-                visitor.call(change.kind().method, change.familyId(), key);
+                visitor.call(change.kind().nativeMethodName, change.familyId(), key);
             }
         }
     }
@@ -123,11 +127,12 @@ final class BatchCalls {
     /// The value that a key would have if the batch were written.
     private byte[] getFromBatchAndDb(NativeCall call) {
         var database = call.handle(1, RocksDatabase.class);
-        var family = database.family(call);
-        var tree = database.view(call.options()).tree(family);
-        var key = call.bytes(0);
+        var family = database.familyArgument(call);
+        var tree = database.view(call.optionsArgument()).tree(family);
+        var key = call.copyBufferArgument(0);
         for (var change : changes) {
-            if (change.familyId() == family.id() && tree.order().compare(change.key(), key) == 0) {
+            if (change.familyId() == family.id()
+                    && tree.keyOrder().compare(change.key(), key) == 0) {
                 tree = change.applyTo(tree, family.options().mergeFunction());
             }
         }

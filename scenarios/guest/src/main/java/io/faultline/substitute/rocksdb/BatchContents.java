@@ -10,20 +10,20 @@ import java.util.List;
 /// Encodes and decodes a list of key changes in RocksDB's `WriteBatch.data()` format. The RocksDB
 /// substitute also uses that format in its write-ahead log and table files.
 ///
-/// @param sequence the sequence number of the first change
-record BatchContents(long sequence, List<KeyChange> changes) {
+/// @param sequenceNumber the sequence number of the first change
+record BatchContents(long sequenceNumber, List<KeyChange> changes) {
 
     private static final int HEADER_BYTES = 12;
 
     /// The number of changes that take a sequence number.
-    int count() {
+    int sequencedChangeCount() {
         return (int) changes.stream().filter(it -> it.kind() != KeyChange.Kind.LOG_DATA).count();
     }
 
     byte[] encode() {
         var out = new ByteArrayOutputStream();
         var header = ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        out.writeBytes(header.putLong(sequence).putInt(count()).array());
+        out.writeBytes(header.putLong(sequenceNumber).putInt(sequencedChangeCount()).array());
         changes.forEach(change -> {
             out.write(change.familyId() == 0 ? change.kind().tag : change.kind().tagWithFamily);
             if (change.familyId() != 0) {
@@ -59,7 +59,7 @@ record BatchContents(long sequence, List<KeyChange> changes) {
             while (in.hasRemaining()) {
                 batch.changes.add(readChange(in));
             }
-            if (batch.count() != count) {
+            if (batch.sequencedChangeCount() != count) {
                 throw StatusException.corruption("WriteBatch has wrong count");
             }
             return batch;

@@ -16,7 +16,7 @@ final class ColumnFamily {
     static final String DEFAULT_NAME = "default";
 
     /// Approximately what a skip list needs for an entry, besides its key and value.
-    private static final int ENTRY_OVERHEAD = 24;
+    private static final int ENTRY_OVERHEAD_BYTES = 24;
 
     private final OptionSet options;
     private final NavigableSet<byte[]> changedKeys;
@@ -61,7 +61,7 @@ final class ColumnFamily {
 
     /// The native methods of `ColumnFamilyHandle`.
     Object execute(NativeCall call) {
-        return switch (call.method()) {
+        return switch (call.methodName()) {
             case "getName" -> encodeName(storedFiles.name());
             case "getID" -> id();
             default -> throw call.unsupported();
@@ -78,7 +78,7 @@ final class ColumnFamily {
         }
         unflushedEntries++;
         unflushedBytes +=
-                ENTRY_OVERHEAD
+                ENTRY_OVERHEAD_BYTES
                         + change.key().length
                         + (change.value() == null ? 0 : change.value().length);
         return changed;
@@ -87,7 +87,7 @@ final class ColumnFamily {
     /// Whether an unflushed change may affect the keys between two inclusive bounds.
     ///
     /// @param from null for no bound, like `to`
-    boolean hasUnflushed(byte[] from, byte[] to) {
+    boolean hasUnflushedChangesIn(byte[] from, byte[] to) {
         var rest = from == null ? changedKeys : changedKeys.tailSet(from, true);
         var order = changedKeys.comparator();
         return !rest.isEmpty() && (to == null || order.compare(rest.first(), to) <= 0)

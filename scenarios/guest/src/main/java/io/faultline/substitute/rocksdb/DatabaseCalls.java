@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 /// database, for the RocksDB substitute. Reads are delegated to [ReadCalls].
 final class DatabaseCalls {
 
-    private static final Pattern VERSION =
+    private static final Pattern JAR_VERSION_PATTERN =
             Pattern.compile("rocksdbjni-(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");
 
     /// A `Checkpoint` object, which does not own its database.
@@ -25,37 +25,39 @@ final class DatabaseCalls {
     private DatabaseCalls() {}
 
     static Object execute(NativeCall call) {
-        return switch (call.method()) {
-            case "version" -> version(call);
+        return switch (call.methodName()) {
+            case "version" -> libraryVersion(call);
             case "open", "openROnly" -> open(call);
-            case "listColumnFamilies" -> listFamilies(path(call));
+            case "listColumnFamilies" -> listFamilies(pathArgument(call));
             case "newCheckpoint" ->
                     NativeHandles.add(new Checkpointer(call.selfObject(RocksDatabase.class)));
             case "createCheckpoint" -> {
-                call.selfObject(Checkpointer.class).database().checkpoint(path(call));
+                call.selfObject(Checkpointer.class).database().writeCheckpoint(pathArgument(call));
                 yield null;
             }
             case "destroyDB" -> {
-                new DatabaseStorage(path(call), call.options()).destroy();
+                new DatabaseStorage(pathArgument(call), call.optionsArgument()).destroy();
                 yield null;
             }
             default -> {
                 if (call.arguments().isEmpty() || !(call.arguments().getFirst() instanceof Long)) {
                     throw call.unsupported();
                 }
-                yield run(call, call.selfObject(RocksDatabase.class));
+                yield executeOnDatabase(call, call.selfObject(RocksDatabase.class));
             }
         };
     }
 
-    private static Path path(NativeCall call) {
+    private static Path pathArgument(NativeCall call) {
         return Path.of(call.first(String.class)).toAbsolutePath();
     }
 
     /// Only the native library knows its version, so it is taken from the jar's name; 0 if the jar
     /// has been renamed.
-    private static int version(NativeCall call) {
-        var name = VERSION.matcher(String.valueOf(call.owner().getResource("RocksDB.class")));
+    private static int libraryVersion(NativeCall call) {
+        var name =
+                JAR_VERSION_PATTERN.matcher(
+                        String.valueOf(call.declaringClass().getResource("RocksDB.class")));
         return name.find()
                 ? IntStream.rangeClosed(1, 3)
                         .map(group -> Integer.parseInt(name.group(group)))
@@ -81,7 +83,7 @@ final class DatabaseCalls {
                         call.first(String.class),
                         options.getFirst(),
                         wanted,
-                        call.method().equals("openROnly"));
+                        call.methodName().equals("openROnly"));
         long handle = NativeHandles.add(database);
         if (names.isEmpty()) {
             return handle;
@@ -105,23 +107,24 @@ final class DatabaseCalls {
         }
     }
 
-    private static Object run(NativeCall call, RocksDatabase database) {
+    private static Object executeOnDatabase(NativeCall call, RocksDatabase database) {
         var kind = Kind.of(call);
-        if (kind == Kind.MERGE && database.family(call).options().mergeFunction() == null) {
+        if (kind == Kind.MERGE && database.familyArgument(call).options().mergeFunction() == null) {
             throw new StatusException(
                     Code.NotSupported, "Provide a merge_operator when opening DB");
         }
         if (kind != null) {
-            return database.write(call.options(), List.of(KeyChange.of(kind, call)));
+            return database.write(call.optionsArgument(), List.of(KeyChange.of(kind, call)));
         }
-        return switch (call.method()) {
+        return switch (call.methodName()) {
             case "getName" -> database.name();
-            case "getEnv" -> TuningCalls.defaultEnv();
-            case "getDefaultColumnFamily" -> database.defaultHandle();
+            case "getEnv" -> TuningCalls.defaultEnvHandle();
+            case "getDefaultColumnFamily" -> database.defaultFamilyHandle();
             case "createColumnFamily" ->
                     NativeHandles.add(
                             database.createFamily(
-                                    ColumnFamily.decodeName(call.bytes(0)), call.options()));
+                                    ColumnFamily.decodeName(call.copyBufferArgument(0)),
+                                    call.optionsArgument()));
             case "createColumnFamilies" -> createFamilies(call, database);
             case "getLiveFiles" -> liveFiles(database, call.first(Boolean.class));
             default ->
@@ -131,24 +134,25 @@ final class DatabaseCalls {
 
     /// @return false if the call is not one of these
     private static boolean tryMaintenanceCall(NativeCall call, RocksDatabase database) {
-        switch (call.method()) {
+        switch (call.methodName()) {
             case "write0", "write1" ->
-                    call.handle(2, BatchCalls.class).writeTo(database, call.options());
+                    call.handle(2, BatchCalls.class).writeTo(database, call.optionsArgument());
             case "flush" -> flush(call, database);
             case "flushWal" -> database.flushLog(true, call.first(Boolean.class));
             case "syncWal" -> database.flushLog(false, true);
             case "compactRange" ->
-                    database.compact(database.family(call), keyBound(call, 1), keyBound(call, 3));
+                    database.compact(
+                            database.familyArgument(call), keyBound(call, 1), keyBound(call, 3));
             case "dropColumnFamily", "dropColumnFamilies" ->
                     call.objectsOfType(ColumnFamily.class).forEach(database::dropFamily);
-            case "ingestExternalFile" -> ingest(call, database);
+            case "ingestExternalFile" -> ingestExternalFiles(call, database);
             case "verifyChecksum" ->
                     database.withStorage(it -> it.tableFiles().forEach(DatabaseFiles::readTable));
             case "disableFileDeletions" -> database.withStorage(DatabaseStorage::disableDeletions);
             case "enableFileDeletions" ->
                     database.withStorage(it ->
                             it.enableDeletions(call.argumentsOfType(Boolean.class).contains(true)));
-            case "setOptions" -> setOptions(call, database.family(call).options());
+            case "setOptions" -> setOptions(call, database.familyArgument(call).options());
             case "setDBOptions" -> setOptions(call, database.options());
             case "enableAutoCompaction" ->
                     call.objectsOfType(ColumnFamily.class)
@@ -178,8 +182,8 @@ final class DatabaseCalls {
 
     private static void flush(NativeCall call, RocksDatabase database) {
         var named = call.objectsOfType(ColumnFamily.class);
-        var families = named.isEmpty() ? List.of(database.family(call)) : named;
-        if (call.options().isEnabled("waitForFlush")) {
+        var families = named.isEmpty() ? List.of(database.familyArgument(call)) : named;
+        if (call.optionsArgument().isEnabled("waitForFlush")) {
             database.flush(families);
         } else {
             database.runInBackground(() -> database.flush(families));
@@ -199,10 +203,10 @@ final class DatabaseCalls {
         return handles;
     }
 
-    private static void ingest(NativeCall call, RocksDatabase database) {
+    private static void ingestExternalFiles(NativeCall call, RocksDatabase database) {
         var files = List.of(call.first(String[].class)).stream().map(Path::of).toList();
-        database.ingest(database.family(call), files);
-        if (call.options().isEnabled("moveFiles")) {
+        database.ingestExternalFiles(database.familyArgument(call), files);
+        if (call.optionsArgument().isEnabled("moveFiles")) {
             files.forEach(DatabaseFiles::delete);
         }
     }
@@ -212,7 +216,7 @@ final class DatabaseCalls {
         var names = call.argumentsOfType(String[].class).getFirst();
         var values = call.argumentsOfType(String[].class).getLast();
         for (int i = 0; i < names.length; i++) {
-            options.set(names[i], OptionDefaults.parse(values[i]));
+            options.set(names[i], OptionDefaults.parseValue(values[i]));
         }
     }
 
@@ -224,7 +228,7 @@ final class DatabaseCalls {
         var names = new ArrayList<String>();
         database.withStorage(storage -> {
             storage.tableFiles().forEach(table -> names.add("/" + table.getFileName()));
-            names.add("/" + ManifestState.CURRENT);
+            names.add("/" + ManifestState.CURRENT_FILE);
             names.add("/" + storage.manifestFile().getFileName());
             names.add(Long.toString(storage.manifestFile().toFile().length()));
         });

@@ -20,7 +20,7 @@ import java.util.Locale;
 final class DatabaseFiles {
 
     /// The last bytes of a block-based table that the native library wrote.
-    private static final long NATIVE_MAGIC = Long.reverseBytes(0x88e241b785f4cff7L);
+    private static final long NATIVE_TABLE_MAGIC = Long.reverseBytes(0x88e241b785f4cff7L);
 
     private DatabaseFiles() {}
 
@@ -73,7 +73,7 @@ final class DatabaseFiles {
     }
 
     /// Writes a whole file and syncs it, but not its directory.
-    static void write(Path file, byte[] bytes) {
+    static void writeAndSync(Path file, byte[] bytes) {
         runIo(
                 "appending to file",
                 file,
@@ -135,7 +135,7 @@ final class DatabaseFiles {
     }
 
     static void writeTable(Path file, List<KeyChange> changes) {
-        write(file, RecordFile.frame(new BatchContents(0, changes).encode()));
+        writeAndSync(file, RecordFile.frameRecord(new BatchContents(0, changes).encode()));
     }
 
     static List<KeyChange> readTable(Path file) {
@@ -145,7 +145,8 @@ final class DatabaseFiles {
             return BatchContents.decode(table.records().getFirst()).changes();
         }
         if (bytes.length >= Long.BYTES
-                && ByteBuffer.wrap(bytes).getLong(bytes.length - Long.BYTES) == NATIVE_MAGIC) {
+                && ByteBuffer.wrap(bytes).getLong(bytes.length - Long.BYTES)
+                        == NATIVE_TABLE_MAGIC) {
             throw StatusException.unsupported("files of the native library", file.toString());
         }
         throw StatusException.corruption("block checksum mismatch in " + file);

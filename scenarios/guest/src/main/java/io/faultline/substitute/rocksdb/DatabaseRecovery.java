@@ -22,8 +22,8 @@ final class DatabaseRecovery {
 
     private final DatabaseStorage storage;
     private final OptionSet options;
-    private final Map<Integer, SortedTree> trees = new HashMap<>();
-    private long sequence;
+    private final Map<Integer, SortedTree> treesByFamilyId = new HashMap<>();
+    private long lastSequenceNumber;
 
     private DatabaseRecovery(DatabaseStorage storage, OptionSet options) {
         this.storage = storage;
@@ -39,13 +39,13 @@ final class DatabaseRecovery {
             Map<String, OptionSet> wanted,
             boolean isReadOnly) {
         var recovery = new DatabaseRecovery(storage, options);
-        recovery.load(recovery.loadOrCreateManifest(wanted, isReadOnly), wanted, isReadOnly);
+        recovery.loadTables(recovery.loadOrCreateManifest(wanted, isReadOnly), wanted, isReadOnly);
         recovery.replayLogs();
-        return new ReadView(recovery.sequence, recovery.trees);
+        return new ReadView(recovery.lastSequenceNumber, recovery.treesByFamilyId);
     }
 
     private ManifestState loadOrCreateManifest(Map<String, OptionSet> wanted, boolean isReadOnly) {
-        var current = storage.directory().resolve(ManifestState.CURRENT);
+        var current = storage.directory().resolve(ManifestState.CURRENT_FILE);
         if (!wanted.containsKey(ColumnFamily.DEFAULT_NAME)) {
             throw StatusException.invalidArgument("Default column family not specified");
         }
@@ -77,11 +77,12 @@ final class DatabaseRecovery {
         return state;
     }
 
-    private void load(ManifestState state, Map<String, OptionSet> wanted, boolean isReadOnly) {
+    private void loadTables(
+            ManifestState state, Map<String, OptionSet> wanted, boolean isReadOnly) {
         var unopened = new ArrayList<String>();
         for (var stored : state.families()) {
             if (wanted.containsKey(stored.name())) {
-                load(new ColumnFamily(stored, wanted.get(stored.name())));
+                loadTables(new ColumnFamily(stored, wanted.get(stored.name())));
             } else {
                 unopened.add(stored.name());
             }
@@ -90,17 +91,17 @@ final class DatabaseRecovery {
             throw StatusException.invalidArgument(
                     "Column families not opened: " + String.join(", ", unopened));
         }
-        storage.continueFrom(state);
-        sequence = state.sequence();
+        storage.resumeFromManifest(state);
+        lastSequenceNumber = state.sequenceNumber();
     }
 
-    private void load(ColumnFamily family) {
+    private void loadTables(ColumnFamily family) {
         var order = family.options().keyOrder();
-        if (!order.name().get().equals(family.storedFiles().comparator())) {
+        if (!order.name().get().equals(family.storedFiles().comparatorName())) {
             throw StatusException.invalidArgument(
                     order.name().get()
                             + ": does not match existing comparator "
-                            + family.storedFiles().comparator());
+                            + family.storedFiles().comparatorName());
         }
         var tree = new SortedTree(order.comparator());
         for (long number : family.storedFiles().tableNumbers()) {
@@ -113,17 +114,17 @@ final class DatabaseRecovery {
             }
         }
         storage.families().put(family.id(), family);
-        trees.put(family.id(), tree);
+        treesByFamilyId.put(family.id(), tree);
     }
 
     private void replayLogs() {
-        long mode = options.number("walRecoveryMode");
+        long mode = options.longValue("walRecoveryMode");
         for (var file : storage.logFiles()) {
             long number = DatabaseStorage.fileNumber(file);
             if (storage.families().values().stream()
                     .anyMatch(it -> it.storedFiles().firstLogNumber() <= number)) {
                 var log = RecordFile.parse(DatabaseFiles.read(file));
-                var ending = replay(log.records(), number) ? log.ending() : Ending.CORRUPT;
+                var ending = replayRecords(log.records(), number) ? log.ending() : Ending.CORRUPT;
                 if (ending == Ending.CORRUPT
                         || ending == Ending.TORN && mode != TOLERATE_CORRUPTED_TAIL) {
                     checkDamageTolerated(file, ending, mode);
@@ -153,17 +154,21 @@ final class DatabaseRecovery {
     }
 
     /// @return false if a change is invalid, which RocksDB treats like a corrupt record
-    private boolean replay(List<byte[]> records, long log) {
+    private boolean replayRecords(List<byte[]> records, long log) {
         try {
             for (var record : records) {
                 var batch = BatchContents.decode(record);
-                sequence = Math.max(sequence, batch.sequence() + batch.count() - 1);
+                lastSequenceNumber =
+                        Math.max(
+                                lastSequenceNumber,
+                                batch.sequenceNumber() + batch.sequencedChangeCount() - 1);
                 for (var change : batch.changes()) {
                     var family = storage.families().get(change.familyId());
                     if (family != null
                             && family.storedFiles().firstLogNumber() <= log
                             && change.kind() != KeyChange.Kind.LOG_DATA) {
-                        trees.compute(family.id(), (_, tree) -> family.apply(change, tree));
+                        treesByFamilyId.compute(
+                                family.id(), (_, tree) -> family.apply(change, tree));
                     }
                 }
             }

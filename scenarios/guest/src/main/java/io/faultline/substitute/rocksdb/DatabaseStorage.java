@@ -30,13 +30,13 @@ final class DatabaseStorage {
     private final Map<Integer, ColumnFamily> families = new TreeMap<>();
 
     /// Replaced logs that were not synced. They remain only if a flush has failed.
-    private final List<WriteAheadLog> closedLogs = new ArrayList<>();
+    private final List<WriteAheadLog> unsyncedOldLogs = new ArrayList<>();
 
-    private WriteAheadLog log;
+    private WriteAheadLog currentLog;
     private long nextFileNumber;
     private long manifestNumber;
     private int lastFamilyId;
-    private int deletionsDisabled;
+    private int disableDeletionsCount;
 
     DatabaseStorage(Path directory, OptionSet options) {
         var walDir = (String) options.get("walDir");
@@ -48,8 +48,8 @@ final class DatabaseStorage {
         return directory;
     }
 
-    WriteAheadLog log() {
-        return log;
+    WriteAheadLog currentLog() {
+        return currentLog;
     }
 
     /// The column families that are not dropped, by id.
@@ -93,10 +93,10 @@ final class DatabaseStorage {
     }
 
     /// Closes the logs without syncing them, and releases the lock.
-    void unlock() {
-        closedLogs.forEach(WriteAheadLog::close);
-        if (log != null) {
-            log.close();
+    void closeLogsAndUnlock() {
+        unsyncedOldLogs.forEach(WriteAheadLog::close);
+        if (currentLog != null) {
+            currentLog.close();
         }
         LOCKED_DIRECTORIES.remove(directory.normalize());
     }
@@ -105,21 +105,21 @@ final class DatabaseStorage {
         if (Files.isDirectory(directory)) {
             lock();
             files().filter(file -> fileNumber(file) >= 0).forEach(DatabaseFiles::delete);
-            DatabaseFiles.delete(directory.resolve(ManifestState.CURRENT));
+            DatabaseFiles.delete(directory.resolve(ManifestState.CURRENT_FILE));
             DatabaseFiles.delete(directory.resolve(LOCK_FILE));
             DatabaseFiles.delete(logDirectory);
             DatabaseFiles.delete(directory);
-            unlock();
+            closeLogsAndUnlock();
         }
     }
 
     /// Creates an empty database.
     void initialise(ManifestState state) {
-        state.install(directory, nextFileNumber++);
+        state.installAsCurrent(directory, nextFileNumber++);
     }
 
     /// Continues from a manifest, whose column families the caller adds.
-    void continueFrom(ManifestState state) {
+    void resumeFromManifest(ManifestState state) {
         lastFamilyId = state.lastFamilyId();
         for (var family : state.families()) {
             nextFileNumber = Math.max(nextFileNumber, family.firstLogNumber() + 1);
@@ -132,44 +132,44 @@ final class DatabaseStorage {
         switchLog();
         var next = writeTables(families.values(), view, false);
         long number = nextFileNumber++;
-        manifestState(view, next).install(directory, number);
+        manifestState(view, next).installAsCurrent(directory, number);
         manifestNumber = number;
-        closedLogs.forEach(WriteAheadLog::close);
-        closedLogs.clear();
+        unsyncedOldLogs.forEach(WriteAheadLog::close);
+        unsyncedOldLogs.clear();
         next.forEach((id, files) -> families.get(id).markFlushed(files));
         deleteObsoleteFiles();
     }
 
     private void switchLog() {
         var next = new WriteAheadLog(logDirectory, nextFileNumber++);
-        if (log != null) {
-            closedLogs.add(log);
+        if (currentLog != null) {
+            unsyncedOldLogs.add(currentLog);
         }
-        log = next;
+        currentLog = next;
     }
 
     /// Flushes column families atomically.
     ///
     /// @param compacts whether to replace all their tables by one
     void flush(Collection<ColumnFamily> some, ReadView view, boolean compacts) {
-        if (!log.isEmpty()) {
-            log.flush();
+        if (!currentLog.isEmpty()) {
+            currentLog.flush();
             switchLog();
         }
-        for (var closed : closedLogs) {
+        for (var closed : unsyncedOldLogs) {
             if (families.size() > 1) {
                 closed.sync(); // Otherwise a part of a batch could survive without the rest.
             }
             closed.close();
         }
-        closedLogs.clear();
+        unsyncedOldLogs.clear();
         var chosen =
                 families.values().stream()
                         .filter(it -> some.contains(it) || !compacts && it.unflushedEntries() == 0)
                         .toList();
         var next = writeTables(chosen, view, compacts);
         DatabaseFiles.syncDirectory(directory);
-        manifestState(view, next).append(directory, manifestNumber);
+        manifestState(view, next).appendToManifest(directory, manifestNumber);
         next.forEach((id, files) -> families.get(id).markFlushed(files));
         deleteObsoleteFiles();
     }
@@ -190,7 +190,7 @@ final class DatabaseStorage {
             if (!changes.isEmpty()) {
                 tables.add(writeTable(changes));
             }
-            next.put(family.id(), family.storedFiles().withFiles(log.number(), tables));
+            next.put(family.id(), family.storedFiles().withFiles(currentLog.fileNumber(), tables));
         }
         return next;
     }
@@ -198,7 +198,7 @@ final class DatabaseStorage {
     private static boolean needsCompaction(ColumnFamily family) {
         return !family.options().isEnabled("disableAutoCompactions")
                 && family.storedFiles().tableNumbers().size()
-                        >= family.options().number("level0FileNumCompactionTrigger");
+                        >= family.options().longValue("level0FileNumCompactionTrigger");
     }
 
     private long writeTable(List<KeyChange> changes) {
@@ -217,8 +217,9 @@ final class DatabaseStorage {
 
     ColumnFamily createFamily(String name, OptionSet options, ReadView view) {
         var comparator = options.keyOrder().name().get();
-        var files = new Stored(++lastFamilyId, name, comparator, log.number(), List.of());
-        manifestState(view, Map.of(files.id(), files)).append(directory, manifestNumber);
+        var files =
+                new Stored(++lastFamilyId, name, comparator, currentLog.fileNumber(), List.of());
+        manifestState(view, Map.of(files.id(), files)).appendToManifest(directory, manifestNumber);
         var family = new ColumnFamily(files, options);
         families.put(family.id(), family);
         return family;
@@ -226,29 +227,30 @@ final class DatabaseStorage {
 
     void dropFamily(ColumnFamily family, ReadView view) {
         families.remove(family.id());
-        manifestState(view, Map.of()).append(directory, manifestNumber);
+        manifestState(view, Map.of()).appendToManifest(directory, manifestNumber);
         deleteObsoleteFiles();
     }
 
     /// Adds a table whose keys have no unflushed changes.
-    void ingest(ColumnFamily family, List<KeyChange> changes, ReadView view) {
+    void ingestTable(ColumnFamily family, List<KeyChange> changes, ReadView view) {
         var tables = new ArrayList<>(family.storedFiles().tableNumbers());
         tables.add(writeTable(changes));
         DatabaseFiles.syncDirectory(directory);
         var files = family.storedFiles().withFiles(family.storedFiles().firstLogNumber(), tables);
-        manifestState(view, Map.of(family.id(), files)).append(directory, manifestNumber);
+        manifestState(view, Map.of(family.id(), files)).appendToManifest(directory, manifestNumber);
         family.setStoredFiles(files);
     }
 
     /// Copies the tables into a new database. Everything must have been flushed.
-    void checkpoint(Path target, ReadView view) {
+    void writeCheckpoint(Path target, ReadView view) {
         var temporary = target.resolveSibling(target.getFileName() + ".tmp");
         DatabaseFiles.list(temporary).forEach(it -> DatabaseFiles.delete(temporary.resolve(it)));
         DatabaseFiles.createDirectory(temporary);
         for (var table : tableFiles()) {
-            DatabaseFiles.write(temporary.resolve(table.getFileName()), DatabaseFiles.read(table));
+            DatabaseFiles.writeAndSync(
+                    temporary.resolve(table.getFileName()), DatabaseFiles.read(table));
         }
-        manifestState(view, Map.of()).install(temporary, manifestNumber);
+        manifestState(view, Map.of()).installAsCurrent(temporary, manifestNumber);
         DatabaseFiles.rename(temporary, target);
         DatabaseFiles.syncDirectory(target);
     }
@@ -265,15 +267,15 @@ final class DatabaseStorage {
     }
 
     void disableDeletions() {
-        deletionsDisabled++;
+        disableDeletionsCount++;
     }
 
     void enableDeletions(boolean force) {
-        deletionsDisabled = force ? 0 : Math.max(0, deletionsDisabled - 1);
+        disableDeletionsCount = force ? 0 : Math.max(0, disableDeletionsCount - 1);
     }
 
     private void deleteObsoleteFiles() {
-        if (deletionsDisabled > 0) {
+        if (disableDeletionsCount > 0) {
             return;
         }
         var live = new HashSet<>(tableFiles());

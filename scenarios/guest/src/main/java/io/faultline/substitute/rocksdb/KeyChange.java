@@ -15,13 +15,13 @@ record KeyChange(Kind kind, int familyId, byte[] key, byte[] value) {
         SINGLE_DELETE("singleDelete", 0x7, 0x8, false),
         DELETE_RANGE("deleteRange", 0xF, 0xE, true);
 
-        final String method;
+        final String nativeMethodName;
         final int tag;
         final int tagWithFamily;
         final boolean hasValue;
 
-        Kind(String method, int tag, int tagWithFamily, boolean hasValue) {
-            this.method = method;
+        Kind(String nativeMethodName, int tag, int tagWithFamily, boolean hasValue) {
+            this.nativeMethodName = nativeMethodName;
             this.tag = tag;
             this.tagWithFamily = tagWithFamily;
             this.hasValue = hasValue;
@@ -29,9 +29,9 @@ record KeyChange(Kind kind, int familyId, byte[] key, byte[] value) {
 
         /// The kind of change that a native method makes; null if it makes none.
         static Kind of(NativeCall call) {
-            var name = call.method().replace("Direct", "");
+            var name = call.methodName().replace("Direct", "");
             for (var kind : values()) {
-                if (kind.method.equals(name)) {
+                if (kind.nativeMethodName.equals(name)) {
                     return kind;
                 }
             }
@@ -42,7 +42,7 @@ record KeyChange(Kind kind, int familyId, byte[] key, byte[] value) {
     /// The change that a call describes by its buffers and its optional column family.
     static KeyChange of(Kind kind, NativeCall call) {
         var family = call.objectOrDefault(ColumnFamily.class, null);
-        var buffers = call.buffers();
+        var buffers = call.bufferArguments();
         if (buffers.size() != (kind.hasValue ? 2 : 1)) {
             throw call.unsupported();
         }
@@ -67,7 +67,7 @@ record KeyChange(Kind kind, int familyId, byte[] key, byte[] value) {
                 yield tree.put(key, merge.merge(tree.get(key), value));
             }
             case DELETE_RANGE -> {
-                if (tree.order().compare(key, value) > 0) {
+                if (tree.keyOrder().compare(key, value) > 0) {
                     throw StatusException.invalidArgument("end key comes before start key");
                 }
                 yield tree.removeRange(key, value);

@@ -19,19 +19,25 @@ record KeyOrder(Supplier<String> name, Comparator<byte[]> comparator) {
 
     /// Wraps a comparator that the program has written in Java.
     static Object execute(NativeCall call) {
-        if (!call.method().equals("createNewComparator")) {
+        if (!call.methodName().equals("createNewComparator")) {
             throw call.unsupported();
         }
-        var name = NativeCall.findMethod(call.owner(), "name", 0);
-        var compare = NativeCall.findMethod(call.owner(), "compare", 2);
+        var name = NativeCall.findMethod(call.declaringClass(), "name", 0);
+        var compare = NativeCall.findMethod(call.declaringClass(), "compare", 2);
         var target = call.receiver();
         return NativeHandles.add(
                 new KeyOrder(
                         () -> (String) NativeCall.invoke(name, target),
-                        (a, b) -> (Integer) NativeCall.invoke(compare, target, wrap(a), wrap(b))));
+                        (a, b) ->
+                                (Integer)
+                                        NativeCall.invoke(
+                                                compare,
+                                                target,
+                                                copyToBuffer(a),
+                                                copyToBuffer(b))));
     }
 
-    private static ByteBuffer wrap(byte[] key) {
+    private static ByteBuffer copyToBuffer(byte[] key) {
         return ByteBuffer.wrap(key.clone());
     }
 }

@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// One manifest record of the RocksDB substitute: the sequence number, and the files of each column
-/// family. Each record holds the complete state, and the file `CURRENT` names the active manifest.
-record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
+/// family. Each record holds the complete state, and the file `CURRENT_FILE` names the active
+/// manifest.
+record ManifestState(long sequenceNumber, int lastFamilyId, List<Stored> families) {
 
-    static final String CURRENT = "CURRENT";
+    static final String CURRENT_FILE = "CURRENT";
 
     /// A column family on the disk.
     ///
@@ -23,10 +24,14 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
     /// @param firstLogNumber the oldest log that may have changes that are not in the tables
     /// @param tableNumbers file numbers, oldest first
     record Stored(
-            int id, String name, String comparator, long firstLogNumber, List<Long> tableNumbers) {
+            int id,
+            String name,
+            String comparatorName,
+            long firstLogNumber,
+            List<Long> tableNumbers) {
 
         Stored withFiles(long newFirstLog, List<Long> newTables) {
-            return new Stored(id, name, comparator, newFirstLog, List.copyOf(newTables));
+            return new Stored(id, name, comparatorName, newFirstLog, List.copyOf(newTables));
         }
     }
 
@@ -35,28 +40,28 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
     }
 
     /// Writes a new manifest and makes it the current one, durably.
-    void install(Path directory, long number) {
-        DatabaseFiles.write(directory.resolve(fileName(number)), encode());
+    void installAsCurrent(Path directory, long number) {
+        DatabaseFiles.writeAndSync(directory.resolve(fileName(number)), encode());
         var temporary = directory.resolve(DatabaseFiles.numberedFileName(number, ".dbtmp"));
-        DatabaseFiles.write(
+        DatabaseFiles.writeAndSync(
                 temporary, (fileName(number) + "\n").getBytes(StandardCharsets.US_ASCII));
-        DatabaseFiles.rename(temporary, directory.resolve(CURRENT));
+        DatabaseFiles.rename(temporary, directory.resolve(CURRENT_FILE));
         DatabaseFiles.syncDirectory(directory);
     }
 
-    void append(Path directory, long number) {
+    void appendToManifest(Path directory, long number) {
         DatabaseFiles.append(directory.resolve(fileName(number)), encode());
     }
 
     private byte[] encode() {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
-            out.writeLong(sequence);
+            out.writeLong(sequenceNumber);
             out.writeInt(lastFamilyId);
             for (var family : families) {
                 out.writeInt(family.id);
                 out.writeUTF(family.name);
-                out.writeUTF(family.comparator);
+                out.writeUTF(family.comparatorName);
                 out.writeLong(family.firstLogNumber);
                 out.writeInt(family.tableNumbers.size());
                 for (long table : family.tableNumbers) {
@@ -66,7 +71,7 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return RecordFile.frame(bytes.toByteArray());
+        return RecordFile.frameRecord(bytes.toByteArray());
     }
 
     static ManifestState read(Path directory) {
@@ -75,7 +80,8 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
         }
         var current =
                 new String(
-                        DatabaseFiles.read(directory.resolve(CURRENT)), StandardCharsets.US_ASCII);
+                        DatabaseFiles.read(directory.resolve(CURRENT_FILE)),
+                        StandardCharsets.US_ASCII);
         if (!current.endsWith("\n") || DatabaseFiles.fileNumber(current.strip()) < 0) {
             throw StatusException.corruption("CURRENT file corrupted");
         }

@@ -13,10 +13,11 @@ import java.util.Optional;
 /// RocksDB substitute. Their positions differ between overloads and versions, so arguments are
 /// found by type.
 ///
-/// @param owner the class that declares the method
-/// @param method its name, without the suffix `Jni` of newer versions
+/// @param declaringClass the class that declares the method
+/// @param methodName its name, without the suffix `Jni` of newer versions
 /// @param receiver null for a static method
-record NativeCall(Class<?> owner, String method, Object receiver, List<Object> arguments) {
+record NativeCall(
+        Class<?> declaringClass, String methodName, Object receiver, List<Object> arguments) {
 
     /// The object behind the first argument.
     <T> T selfObject(Class<T> type) {
@@ -60,7 +61,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     }
 
     /// The options among the pointers, or the defaults.
-    OptionSet options() {
+    OptionSet optionsArgument() {
         return objectOrDefault(OptionSet.class, OptionSet.DEFAULTS);
     }
 
@@ -80,7 +81,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
 
     /// The byte arrays and buffers, each limited by the length, or offset and length, that follow
     /// it. They share the memory of the arguments.
-    List<ByteBuffer> buffers() {
+    List<ByteBuffer> bufferArguments() {
         var buffers = new ArrayList<ByteBuffer>();
         for (int i = 0; i < arguments.size(); i++) {
             var whole =
@@ -89,22 +90,23 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
                         case ByteBuffer buffer -> buffer.duplicate().clear();
                         case null, default -> null;
                     };
-            if (whole != null && isInt(i + 1) && isInt(i + 2)) {
+            if (whole != null && isIntArgument(i + 1) && isIntArgument(i + 2)) {
                 buffers.add(whole.slice((int) longArgument(i + 1), (int) longArgument(i + 2)));
             } else if (whole != null) {
-                buffers.add(isInt(i + 1) ? whole.slice(0, (int) longArgument(i + 1)) : whole);
+                buffers.add(
+                        isIntArgument(i + 1) ? whole.slice(0, (int) longArgument(i + 1)) : whole);
             }
         }
         return buffers;
     }
 
-    private boolean isInt(int index) {
+    private boolean isIntArgument(int index) {
         return index < arguments.size() && arguments.get(index) instanceof Integer;
     }
 
-    /// A copy of one of the [#buffers].
-    byte[] bytes(int index) {
-        return copy(buffers().get(index));
+    /// A copy of one of the [#bufferArguments].
+    byte[] copyBufferArgument(int index) {
+        return copy(bufferArguments().get(index));
     }
 
     static byte[] copy(ByteBuffer buffer) {
@@ -118,11 +120,11 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
         return Optional.ofNullable(value).map(byte[]::clone).orElse(null);
     }
 
-    /// Copies as much of a value as fits into the last of the [#buffers].
+    /// Copies as much of a value as fits into the last of the [#bufferArguments].
     ///
     /// @return the value's full length
     int fillOutputBuffer(byte[] value) {
-        var target = buffers().getLast();
+        var target = bufferArguments().getLast();
         target.put(value, 0, Math.min(value.length, target.remaining()));
         return value.length;
     }
@@ -130,7 +132,8 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     /// A class of the program's rocksdbjni.
     Class<?> type(String simpleName) {
         try {
-            return Class.forName("org.rocksdb." + simpleName, true, owner.getClassLoader());
+            return Class.forName(
+                    "org.rocksdb." + simpleName, true, declaringClass.getClassLoader());
         } catch (ClassNotFoundException _) {
             throw StatusException.unsupported("this version of rocksdbjni", "no " + simpleName);
         }
@@ -181,10 +184,10 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
 
     /// Zero or false, as the method's result type requires.
     Object zeroResult() {
-        for (var declared : owner.getDeclaredMethods()) {
+        for (var declared : declaringClass.getDeclaredMethods()) {
             if (!Modifier.isPublic(declared.getModifiers())
-                    && (declared.getName().equals(method)
-                            || declared.getName().equals(method + "Jni"))
+                    && (declared.getName().equals(methodName)
+                            || declared.getName().equals(methodName + "Jni"))
                     && declared.getReturnType().isPrimitive()) {
                 return declared.getReturnType() == boolean.class ? (Object) false : (Object) 0;
             }
@@ -193,6 +196,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     }
 
     UnsupportedOperationException unsupported() {
-        return StatusException.unsupported("this call", owner.getSimpleName() + "." + method);
+        return StatusException.unsupported(
+                "this call", declaringClass.getSimpleName() + "." + methodName);
     }
 }

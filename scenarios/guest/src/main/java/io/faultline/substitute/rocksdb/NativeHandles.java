@@ -10,20 +10,20 @@ final class NativeHandles {
 
     private static final long FIRST_HANDLE = 0x7f00_0000_0000L;
     private static final AtomicLong NEXT_HANDLE = new AtomicLong(FIRST_HANDLE);
-    private static final Map<Long, Object> OBJECTS = new ConcurrentHashMap<>();
+    private static final Map<Long, Object> OBJECTS_BY_HANDLE = new ConcurrentHashMap<>();
 
     private NativeHandles() {}
 
     static long add(Object object) {
         long handle = NEXT_HANDLE.getAndIncrement();
-        OBJECTS.put(handle, object);
+        OBJECTS_BY_HANDLE.put(handle, object);
         return handle;
     }
 
     /// @return null for a null pointer
     /// @throws IllegalStateException if the object was freed
     static Object get(long handle) {
-        var object = OBJECTS.get(handle);
+        var object = OBJECTS_BY_HANDLE.get(handle);
         if (object == null && handle != 0) {
             throw new IllegalStateException(
                     "a RocksDB object was used after it was closed; with the native library this is"
@@ -34,6 +34,6 @@ final class NativeHandles {
 
     /// @return null if it was already freed
     static Object remove(long handle) {
-        return OBJECTS.remove(handle);
+        return OBJECTS_BY_HANDLE.remove(handle);
     }
 }

@@ -12,7 +12,7 @@ final class OptionCalls {
 
     /// Options that change results and are implemented only for their default value.
     private static final Set<String> DEFAULT_ONLY_OPTIONS =
-            keys(
+            parseOptionKeys(
                     """
                     allowBlockingFlush allowGlobalSeqNo avoidFlushDuringRecovery bestEffortsRecovery
                     ignoreRangeDeletions ingestBehind inplaceUpdateSupport iterStartTs
@@ -22,7 +22,7 @@ final class OptionCalls {
 
     /// Methods without a getter that affect only performance or the information log.
     private static final Set<String> TUNING_METHODS =
-            keys(
+            parseOptionKeys(
                     """
                     optimizeForPointLookup setBottommostCompressionOptions setCompactionOptionsFIFO
                     setCompactionOptionsUniversal setCompactionThreadLimiter setCompressionOptions
@@ -46,14 +46,14 @@ final class OptionCalls {
 
     private OptionCalls() {}
 
-    private static Set<String> keys(String names) {
+    private static Set<String> parseOptionKeys(String names) {
         return Set.of(OptionSet.normalisedKey(names).split("\\s+"));
     }
 
     static Object execute(NativeCall call) {
-        var method = call.method();
+        var method = call.methodName();
         if (method.startsWith("new") || method.startsWith("copy")) {
-            return NativeHandles.add(create(call));
+            return NativeHandles.add(createOptions(call));
         }
         if (method.endsWith("FromProps")) {
             return NativeHandles.add(parse(call.first(String.class)));
@@ -70,7 +70,7 @@ final class OptionCalls {
             case "setMemTableFactory" ->
                     options.set(
                             MEMTABLE_FACTORY_OPTION,
-                            MEMTABLE_FACTORIES.get(TuningCalls.classOf(call, 1)));
+                            MEMTABLE_FACTORIES.get(TuningCalls.creatorClassName(call, 1)));
             case "oldDefaults" -> applyOldDefaults(call, options);
             case "statistics" ->
                     options.get(method) instanceof TickerCounts it ? NativeHandles.add(it) : 0;
@@ -79,7 +79,7 @@ final class OptionCalls {
                     options.set("mergeOperator", call.handle(1, MergeFunction.class));
             case "setMergeOperatorName" ->
                     options.set("mergeOperator", MergeFunction.named(call.first(String.class)));
-            case "setComparatorHandle" -> options.set("comparator", comparator(call));
+            case "setComparatorHandle" -> options.set("comparator", comparatorArgument(call));
             case "useFixedLengthPrefixExtractor", "useCappedPrefixExtractor" ->
                     options.set("prefixLength", call.longArgument(1));
             case "optimizeLevelStyleCompaction", "optimizeUniversalStyleCompaction" ->
@@ -89,7 +89,7 @@ final class OptionCalls {
             case "prepareForBulkLoad" -> options.set("disableAutoCompactions", true);
             case "dbPathsLen", "cfPathsLen" -> 0;
             case "setEnv" -> {
-                if (call.longArgument(1) != TuningCalls.defaultEnv()) {
+                if (call.longArgument(1) != TuningCalls.defaultEnvHandle()) {
                     throw call.unsupported();
                 }
                 yield null;
@@ -103,22 +103,22 @@ final class OptionCalls {
         if (call.longArgument(1) < 4 || call.longArgument(1) == 4 && call.longArgument(2) < 7) {
             options.set("writeBufferSize", 4 << 20);
         }
-        boolean hasDatabaseOptions = call.owner().getSimpleName().equals("Options");
+        boolean hasDatabaseOptions = call.declaringClass().getSimpleName().equals("Options");
         return hasDatabaseOptions ? options.set("walRecoveryMode", 0) : options;
     }
 
-    private static OptionSet create(NativeCall call) {
+    private static OptionSet createOptions(NativeCall call) {
         var options = new OptionSet();
         var sources = call.objectsOfType(OptionSet.class);
         if (sources.size() == 2) {
-            options.addAll(sources.getFirst(), OptionDefaults::isDatabaseOption)
-                    .addAll(sources.getLast(), key -> !OptionDefaults.isDatabaseOption(key));
+            options.putMatching(sources.getFirst(), OptionDefaults::isDatabaseOption)
+                    .putMatching(sources.getLast(), key -> !OptionDefaults.isDatabaseOption(key));
         } else if (sources.size() == 1) {
-            options.addAll(sources.getFirst(), _ -> true);
+            options.putMatching(sources.getFirst(), _ -> true);
         }
         var flags = call.argumentsOfType(Boolean.class);
         var names =
-                call.method().equals("newReadOptions")
+                call.methodName().equals("newReadOptions")
                         ? List.of("verifyChecksums", "fillCache")
                         : List.of(
                                 "moveFiles",
@@ -136,7 +136,7 @@ final class OptionCalls {
         var options = new OptionSet();
         for (var setting : text.split(";")) {
             var parts = setting.split("=", 2);
-            var value = OptionDefaults.parse(parts[parts.length - 1].strip());
+            var value = OptionDefaults.parseValue(parts[parts.length - 1].strip());
             if (parts.length < 2 || value instanceof String) {
                 throw StatusException.unsupported("this option", setting);
             }
@@ -145,7 +145,7 @@ final class OptionCalls {
         return options;
     }
 
-    private static KeyOrder comparator(NativeCall call) {
+    private static KeyOrder comparatorArgument(NativeCall call) {
         if (call.arguments().get(1) instanceof Integer builtIn) {
             return builtIn == 1 ? KeyOrder.REVERSE : KeyOrder.BYTEWISE;
         }
@@ -153,11 +153,11 @@ final class OptionCalls {
     }
 
     private static Object getOrSetOption(NativeCall call, OptionSet options) {
-        if (call.method().startsWith("set") && call.arguments().size() == 2) {
-            set(options, call.method().substring(3), call.arguments().get(1));
+        if (call.methodName().startsWith("set") && call.arguments().size() == 2) {
+            set(options, call.methodName().substring(3), call.arguments().get(1));
             return null;
         }
-        var value = options.get(call.method());
+        var value = options.get(call.methodName());
         if (value == null || call.arguments().size() != 1) {
             throw call.unsupported();
         }

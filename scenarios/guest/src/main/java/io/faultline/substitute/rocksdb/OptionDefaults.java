@@ -7,7 +7,7 @@ import java.util.Map;
 /// them, or 11.8 for newer options.
 final class OptionDefaults {
 
-    private static final Map<String, Object> DATABASE =
+    private static final Map<String, Object> DATABASE_DEFAULTS =
             parseSettings(
                     """
                     accessHintOnCompactionStart=1 adviseRandomOnOpen=true allow2pc=false
@@ -42,7 +42,7 @@ final class OptionDefaults {
                     writeThreadMaxYieldUsec=100 writeThreadSlowYieldUsec=3
                     """);
 
-    private static final Map<String, Object> COLUMN_FAMILY =
+    private static final Map<String, Object> COLUMN_FAMILY_DEFAULTS =
             parseSettings(
                     """
                     arenaBlockSize=0 blobCompactionReadaheadSize=0 blobCompressionType=0
@@ -93,13 +93,13 @@ final class OptionDefaults {
         var values = new HashMap<String, Object>();
         for (var setting : settings.split("\\s+")) {
             var parts = setting.split("=", 2);
-            values.put(OptionSet.normalisedKey(parts[0]), parse(parts[1]));
+            values.put(OptionSet.normalisedKey(parts[0]), parseValue(parts[1]));
         }
         return values;
     }
 
     /// A boolean or a number if the text is one, and otherwise the text.
-    static Object parse(String text) {
+    static Object parseValue(String text) {
         if (text.equals("true") || text.equals("false")) {
             return Boolean.valueOf(text);
         }
@@ -116,12 +116,14 @@ final class OptionDefaults {
             case "compressionperlevel" -> new byte[0];
             case "maxbytesforlevelmultiplieradditional" -> new int[] {1, 1, 1, 1, 1, 1, 1};
             default ->
-                    PER_CALL.getOrDefault(key, DATABASE.getOrDefault(key, COLUMN_FAMILY.get(key)));
+                    PER_CALL.getOrDefault(
+                            key,
+                            DATABASE_DEFAULTS.getOrDefault(key, COLUMN_FAMILY_DEFAULTS.get(key)));
         };
     }
 
     /// Whether an option belongs to `DBOptions`.
     static boolean isDatabaseOption(String key) {
-        return DATABASE.containsKey(key);
+        return DATABASE_DEFAULTS.containsKey(key);
     }
 }

@@ -36,17 +36,17 @@ final class OptionSet {
         return (Boolean) get(name);
     }
 
-    long number(String name) {
+    long longValue(String name) {
         return ((Number) get(name)).longValue();
     }
 
     /// The object behind an option that is a pointer; null if it is not set.
-    <T> T pointer(String name, Class<T> type) {
-        return type.cast(NativeHandles.get(number(name)));
+    <T> T referencedObject(String name, Class<T> type) {
+        return type.cast(NativeHandles.get(longValue(name)));
     }
 
     /// Takes over some of the values of another set.
-    OptionSet addAll(OptionSet other, Predicate<String> keys) {
+    OptionSet putMatching(OptionSet other, Predicate<String> keys) {
         other.values.forEach((key, value) -> {
             if (keys.test(key)) {
                 values.put(key, value);
@@ -56,7 +56,7 @@ final class OptionSet {
     }
 
     OptionSet copy() {
-        return new OptionSet().addAll(this, _ -> true);
+        return new OptionSet().putMatching(this, _ -> true);
     }
 
     KeyOrder keyOrder() {

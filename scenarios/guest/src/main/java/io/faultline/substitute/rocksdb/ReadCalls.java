@@ -12,9 +12,9 @@ final class ReadCalls {
     private static final int NOT_FOUND = -1;
 
     /// The answers of `keyMayExist` with a value.
-    private static final byte ABSENT = 0;
+    private static final byte KEY_ABSENT = 0;
 
-    private static final byte PRESENT_WITH_VALUE = 2;
+    private static final byte KEY_PRESENT_WITH_VALUE = 2;
 
     private final NativeCall call;
     private final RocksDatabase database;
@@ -25,33 +25,34 @@ final class ReadCalls {
     }
 
     static Object execute(NativeCall call, RocksDatabase database) {
-        return new ReadCalls(call, database).run();
+        return new ReadCalls(call, database).dispatch();
     }
 
-    private Object run() {
-        return switch (call.method()) {
+    private Object dispatch() {
+        return switch (call.methodName()) {
             case "get", "getDirect" -> {
-                var value = value();
-                if (call.buffers().size() == 1) {
+                var value = readValue();
+                if (call.bufferArguments().size() == 1) {
                     yield value;
                 }
                 yield value == null ? NOT_FOUND : call.fillOutputBuffer(value);
             }
             case "keyExists", "keyExistsDirect", "keyMayExist", "keyMayExistDirect" ->
-                    value() != null;
+                    readValue() != null;
             case "keyMayExistFoundValue" -> {
-                var value = value();
-                yield new byte[][] {{value == null ? ABSENT : PRESENT_WITH_VALUE}, value};
+                var value = readValue();
+                yield new byte[][] {{value == null ? KEY_ABSENT : KEY_PRESENT_WITH_VALUE}, value};
             }
             case "keyMayExistDirectFoundValue" -> {
-                var value = value();
+                var value = readValue();
                 yield value == null
-                        ? new int[] {ABSENT, 0}
-                        : new int[] {PRESENT_WITH_VALUE, call.fillOutputBuffer(value)};
+                        ? new int[] {KEY_ABSENT, 0}
+                        : new int[] {KEY_PRESENT_WITH_VALUE, call.fillOutputBuffer(value)};
             }
             case "multiGet" -> multiGet();
-            case "iterator", "iteratorCF" -> iterators(List.of(database.family(call)))[0];
-            case "iterators" -> iterators(call.objectsOfType(ColumnFamily.class));
+            case "iterator", "iteratorCF" ->
+                    createIterators(List.of(database.familyArgument(call)))[0];
+            case "iterators" -> createIterators(call.objectsOfType(ColumnFamily.class));
             case "getSnapshot" -> {
                 database.snapshotCount().incrementAndGet();
                 yield NativeHandles.add(latestView());
@@ -62,12 +63,12 @@ final class ReadCalls {
                 yield database.snapshotCount().decrementAndGet();
             }
             case "getLatestSequenceNumber" -> latestView().sequence();
-            case "getLongProperty" -> property(database.family(call));
-            case "getProperty" -> Long.toString(property(database.family(call)));
+            case "getLongProperty" -> propertyValue(database.familyArgument(call));
+            case "getProperty" -> Long.toString(propertyValue(database.familyArgument(call)));
             case "getAggregatedLongProperty" ->
-                    database.families().stream().mapToLong(this::property).sum();
+                    database.families().stream().mapToLong(this::propertyValue).sum();
             case "getApproximateSizes" -> approximateSizes();
-            case "numberLevels" -> database.family(call).options().get("numLevels");
+            case "numberLevels" -> database.familyArgument(call).options().get("numLevels");
             default -> throw call.unsupported();
         };
     }
@@ -76,9 +77,9 @@ final class ReadCalls {
         return database.view(OptionSet.DEFAULTS);
     }
 
-    private byte[] value() {
-        var tree = database.view(call.options()).tree(database.family(call));
-        var value = tree.get(call.bytes(0));
+    private byte[] readValue() {
+        var tree = database.view(call.optionsArgument()).tree(database.familyArgument(call));
+        var value = tree.get(call.copyBufferArgument(0));
         database.addToTicker("NUMBER_KEYS_READ", 1);
         database.addToTicker("BYTES_READ", value == null ? 0 : value.length);
         return NativeCall.copy(value);
@@ -92,20 +93,20 @@ final class ReadCalls {
         var offsets = call.argumentsOfType(int[].class).getFirst();
         var lengths = call.argumentsOfType(int[].class).getLast();
         var families = call.objectsOfType(ColumnFamily.class);
-        var view = database.view(call.options());
+        var view = database.view(call.optionsArgument());
         var values = new byte[keys.length][];
         for (int i = 0; i < keys.length; i++) {
             var key = Arrays.copyOfRange(keys[i], offsets[i], offsets[i] + lengths[i]);
             var value =
-                    view.tree(families.isEmpty() ? database.family(call) : families.get(i))
+                    view.tree(families.isEmpty() ? database.familyArgument(call) : families.get(i))
                             .get(key);
             values[i] = NativeCall.copy(value);
         }
         return values;
     }
 
-    private long[] iterators(List<ColumnFamily> families) {
-        var options = call.options();
+    private long[] createIterators(List<ColumnFamily> families) {
+        var options = call.optionsArgument();
         var view = database.view(options);
         return families.stream()
                 .mapToLong(it -> NativeHandles.add(new TreeCursor(database, it, options, view)))
@@ -113,7 +114,7 @@ final class ReadCalls {
     }
 
     /// Properties that measure RocksDB's caches, levels and background work are 0.
-    private long property(ColumnFamily family) {
+    private long propertyValue(ColumnFamily family) {
         var name = call.first(String.class);
         if (!name.startsWith("rocksdb.")) {
             throw new StatusException(StatusException.Code.NotFound, "NotFound");
@@ -134,7 +135,7 @@ final class ReadCalls {
 
     private long[] approximateSizes() {
         var bounds = call.objectsOfType(SliceBytes.class);
-        var tree = latestView().tree(database.family(call));
+        var tree = latestView().tree(database.familyArgument(call));
         var sizes = new long[bounds.size() / 2];
         for (int i = 0; i < sizes.length; i++) {
             var size = new AtomicLong();

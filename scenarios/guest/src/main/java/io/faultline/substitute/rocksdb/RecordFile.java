@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
 /// marker. The markers are not zero, which distinguishes a torn write from corrupted bits.
 record RecordFile(List<byte[]> records, Ending ending) {
 
-    private static final byte MARKER = (byte) 0xff;
+    private static final byte MARKER_BYTE = (byte) 0xff;
     private static final int HEADER_BYTES = 10;
     private static final int TRAILER_BYTES = 5;
     private static final int SECTOR_BYTES = 512;
@@ -25,11 +25,11 @@ record RecordFile(List<byte[]> records, Ending ending) {
         CORRUPT
     }
 
-    static byte[] frame(byte[] payload) {
+    static byte[] frameRecord(byte[] payload) {
         var record = ByteBuffer.allocate(HEADER_BYTES + payload.length + TRAILER_BYTES);
-        record.put(MARKER).putInt(payload.length).putInt(checksum(record.array(), 1, 4));
-        record.put(MARKER).put(payload).putInt(checksum(payload, 0, payload.length));
-        return record.put(MARKER).array();
+        record.put(MARKER_BYTE).putInt(payload.length).putInt(checksum(record.array(), 1, 4));
+        record.put(MARKER_BYTE).put(payload).putInt(checksum(payload, 0, payload.length));
+        return record.put(MARKER_BYTE).array();
     }
 
     static RecordFile parse(byte[] bytes) {

@@ -26,14 +26,14 @@ final class RocksDatabase {
     private final DatabaseStorage storage;
     private final boolean isReadOnly;
     private final ColumnFamily defaultFamily;
-    private final long defaultHandle;
+    private final long defaultFamilyHandle;
     private final AtomicInteger snapshotCount = new AtomicInteger();
     private volatile ReadView view;
 
     /// The background error, with which every write fails.
     private volatile StatusException backgroundError;
 
-    private long failedAt;
+    private long failedAtNanos;
     private int pauseCount;
     private boolean hasUnloggedWrites;
     private boolean isFlushScheduled;
@@ -66,12 +66,12 @@ final class RocksDatabase {
             missing.forEach(family -> storage.createFamily(family, wanted.get(family), view));
         } catch (RuntimeException e) {
             if (!isReadOnly) {
-                storage.unlock();
+                storage.closeLogsAndUnlock();
             }
             throw e;
         }
         this.defaultFamily = familyNamed(ColumnFamily.DEFAULT_NAME);
-        this.defaultHandle = NativeHandles.add(defaultFamily);
+        this.defaultFamilyHandle = NativeHandles.add(defaultFamily);
     }
 
     String name() {
@@ -82,8 +82,8 @@ final class RocksDatabase {
         return options;
     }
 
-    long defaultHandle() {
-        return defaultHandle;
+    long defaultFamilyHandle() {
+        return defaultFamilyHandle;
     }
 
     /// The number of unreleased snapshots.
@@ -108,13 +108,13 @@ final class RocksDatabase {
     }
 
     /// The column family among a call's arguments, or the default one.
-    ColumnFamily family(NativeCall call) {
+    ColumnFamily familyArgument(NativeCall call) {
         return call.objectOrDefault(ColumnFamily.class, defaultFamily);
     }
 
     /// The snapshot in read options, or the latest contents.
     ReadView view(OptionSet read) {
-        var snapshot = read.pointer("snapshot", ReadView.class);
+        var snapshot = read.referencedObject("snapshot", ReadView.class);
         return snapshot == null ? view : snapshot;
     }
 
@@ -151,33 +151,33 @@ final class RocksDatabase {
             apply(batch, write.isEnabled("ignoreMissingColumnFamilies"));
         });
         if (options.get("statistics") instanceof TickerCounts tickers) {
-            tickers.add("NUMBER_KEYS_WRITTEN", batch.count());
+            tickers.add("NUMBER_KEYS_WRITTEN", batch.sequencedChangeCount());
             tickers.add("BYTES_WRITTEN", batch.encode().length);
         }
         if (!isFlushScheduled && !familiesNeedingFlush().isEmpty()) {
             isFlushScheduled = true;
             runInBackground(() -> {
-                awaitResume();
+                awaitBackgroundWorkResumed();
                 isFlushScheduled = false;
                 flush(options.isEnabled("atomicFlush") ? families() : familiesNeedingFlush());
             });
         }
-        return batch.sequence();
+        return batch.sequenceNumber();
     }
 
     private List<ColumnFamily> familiesNeedingFlush() {
         return storage.families().values().stream()
-                .filter(it -> it.unflushedBytes() > it.options().number("writeBufferSize"))
+                .filter(it -> it.unflushedBytes() > it.options().longValue("writeBufferSize"))
                 .toList();
     }
 
     private void appendToLog(BatchContents batch, boolean sync) {
-        storage.log().add(batch);
+        storage.currentLog().add(batch);
         if (sync || !options.isEnabled("manualWalFlush")) {
-            storage.log().flush();
+            storage.currentLog().flush();
         }
         if (sync) {
-            storage.log().sync();
+            storage.currentLog().sync();
             addToTicker("WAL_FILE_SYNCED", 1);
         }
     }
@@ -199,7 +199,7 @@ final class RocksDatabase {
                 }
             }
         } finally {
-            view = new ReadView(before.sequence() + batch.count(), trees);
+            view = new ReadView(before.sequence() + batch.sequencedChangeCount(), trees);
         }
     }
 
@@ -212,7 +212,7 @@ final class RocksDatabase {
         }
         if (backgroundError != null
                 && (!backgroundError.isNoSpace()
-                        || System.nanoTime() - failedAt < RESUME_INTERVAL_NANOS)) {
+                        || System.nanoTime() - failedAtNanos < RESUME_INTERVAL_NANOS)) {
             throw backgroundError;
         }
         try {
@@ -223,7 +223,7 @@ final class RocksDatabase {
             action.run();
         } catch (StatusException e) {
             backgroundError = e;
-            failedAt = System.nanoTime();
+            failedAtNanos = System.nanoTime();
             if (!options.isEnabled("paranoidChecks")) {
                 throw StatusException.unsupported(
                         "errors with paranoidChecks=false", e.getMessage());
@@ -260,7 +260,7 @@ final class RocksDatabase {
         notifyAll();
     }
 
-    private void awaitResume() {
+    private void awaitBackgroundWorkResumed() {
         boolean wasInterrupted = false;
         while (pauseCount > 0) {
             try {
@@ -275,7 +275,7 @@ final class RocksDatabase {
     }
 
     synchronized void flush(Collection<ColumnFamily> families) {
-        awaitResume();
+        awaitBackgroundWorkResumed();
         if (isShuttingDown) {
             throw new StatusException(Code.ShutdownInProgress, "Database shutdown");
         }
@@ -292,8 +292,8 @@ final class RocksDatabase {
 
     /// @param from null for no bound, like `to`
     synchronized void compact(ColumnFamily family, byte[] from, byte[] to) {
-        awaitResume();
-        if (family.hasUnflushed(from, to)) {
+        awaitBackgroundWorkResumed();
+        if (family.hasUnflushedChangesIn(from, to)) {
             flush(options.isEnabled("atomicFlush") ? families() : List.of(family));
         }
         runChange(() -> {
@@ -307,10 +307,10 @@ final class RocksDatabase {
     synchronized void flushLog(boolean flushes, boolean syncs) {
         runChange(() -> {
             if (flushes) {
-                storage.log().flush();
+                storage.currentLog().flush();
             }
             if (syncs) {
-                storage.log().sync();
+                storage.currentLog().sync();
                 addToTicker("WAL_FILE_SYNCED", 1);
             }
         });
@@ -335,7 +335,7 @@ final class RocksDatabase {
     }
 
     /// Adds the contents of external tables, atomically and durably.
-    synchronized void ingest(ColumnFamily family, List<Path> files) {
+    synchronized void ingestExternalFiles(ColumnFamily family, List<Path> files) {
         if (files.isEmpty()) {
             throw StatusException.invalidArgument("external_files[0] is empty");
         }
@@ -345,7 +345,7 @@ final class RocksDatabase {
             var table = DatabaseFiles.readTable(file);
             var first = table.getFirst().key();
             var last = table.getLast().key();
-            if (family.hasUnflushed(first, last)) {
+            if (family.hasUnflushedChangesIn(first, last)) {
                 flush(options.isEnabled("atomicFlush") ? families() : List.of(family));
                 isNewer = true;
             }
@@ -360,16 +360,16 @@ final class RocksDatabase {
         var trees = new HashMap<>(view.trees());
         trees.put(family.id(), tree);
         var next = new ReadView(view.sequence() + (isNewer ? 1 : 0), trees);
-        runChange(() -> storage.ingest(family, changes, next));
+        runChange(() -> storage.ingestTable(family, changes, next));
         view = next;
     }
 
-    synchronized void checkpoint(Path target) {
+    synchronized void writeCheckpoint(Path target) {
         if (Files.exists(target)) {
             throw StatusException.invalidArgument("Directory exists");
         }
         flush(families());
-        storage.checkpoint(target, view);
+        storage.writeCheckpoint(target, view);
     }
 
     /// Flushes the writes that are not in the log, and stops background work.
@@ -388,11 +388,11 @@ final class RocksDatabase {
             shutDown();
             isClosed = true;
             try {
-                storage.log().flush();
+                storage.currentLog().flush();
             } catch (StatusException _) {
                 // Nothing was promised about buffered records.
             }
-            storage.unlock();
+            storage.closeLogsAndUnlock();
         }
     }
 }

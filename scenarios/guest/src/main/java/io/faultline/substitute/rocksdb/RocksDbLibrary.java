@@ -42,13 +42,13 @@ public final class RocksDbLibrary {
     }
 
     private static Object dispatch(NativeCall call) {
-        if (call.method().equals("disposeInternal")) {
+        if (call.methodName().equals("disposeInternal")) {
             if (NativeHandles.remove(call.longArgument(0)) instanceof RocksDatabase database) {
                 database.close();
             }
             return null;
         }
-        return switch (call.owner().getSimpleName()) {
+        return switch (call.declaringClass().getSimpleName()) {
             case "RocksDB", "Checkpoint" -> DatabaseCalls.execute(call);
             case "ColumnFamilyHandle" -> call.selfObject(ColumnFamily.class).execute(call);
             case "Snapshot" -> call.selfObject(ReadView.class).sequence();

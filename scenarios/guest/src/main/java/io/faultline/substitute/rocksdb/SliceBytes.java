@@ -22,24 +22,24 @@ final class SliceBytes {
 
     static Object execute(NativeCall call) {
         var created =
-                switch (call.method()) {
+                switch (call.methodName()) {
                     case "createNewSliceFromString" ->
                             ByteBuffer.wrap(
                                     call.first(String.class).getBytes(StandardCharsets.UTF_8));
                     case "createNewSlice0" ->
                             ByteBuffer.wrap(call.first(byte[].class).clone())
                                     .position((int) call.longArgument(1));
-                    case "createNewSlice1" -> ByteBuffer.wrap(call.bytes(0));
+                    case "createNewSlice1" -> ByteBuffer.wrap(call.copyBufferArgument(0));
                     case "createNewDirectSlice0" ->
                             call.first(ByteBuffer.class)
                                     .duplicate()
                                     .clear()
                                     .limit((int) call.longArgument(1));
-                    case "createNewDirectSlice1" -> untilNul(call.buffers().getFirst());
+                    case "createNewDirectSlice1" -> untilNul(call.bufferArguments().getFirst());
                     default -> null;
                 };
         return created == null
-                ? call.selfObject(SliceBytes.class).run(call)
+                ? call.selfObject(SliceBytes.class).executeOnInstance(call)
                 : NativeHandles.add(new SliceBytes(created));
     }
 
@@ -51,12 +51,15 @@ final class SliceBytes {
         return buffer.limit(end);
     }
 
-    private Object run(NativeCall call) {
-        return switch (call.method()) {
+    private Object executeOnInstance(NativeCall call) {
+        return switch (call.methodName()) {
             case "size0" -> buffer.remaining();
             case "empty0" -> !buffer.hasRemaining();
             case "get0" -> buffer.get(buffer.position() + (int) call.longArgument(1));
-            case "data0" -> call.owner().getSimpleName().equals("Slice") ? bytes() : buffer.slice();
+            case "data0" ->
+                    call.declaringClass().getSimpleName().equals("Slice")
+                            ? bytes()
+                            : buffer.slice();
             case "toString0" ->
                     call.first(Boolean.class)
                             ? HexFormat.of().withUpperCase().formatHex(bytes())

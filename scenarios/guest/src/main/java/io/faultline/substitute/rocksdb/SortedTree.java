@@ -12,7 +12,7 @@ final class SortedTree {
     /// A key and its value, and the root of a subtree.
     record Item(byte[] key, byte[] value, long priority, Item left, Item right, int size) {
 
-        private Item with(Item newLeft, Item newRight) {
+        private Item withChildren(Item newLeft, Item newRight) {
             return new Item(
                     key,
                     value,
@@ -23,18 +23,18 @@ final class SortedTree {
         }
     }
 
-    private final Comparator<byte[]> order;
+    private final Comparator<byte[]> keyOrder;
     private final Item root;
-    private final long insertions;
+    private final long insertionCount;
 
-    SortedTree(Comparator<byte[]> order) {
-        this(order, null, 0);
+    SortedTree(Comparator<byte[]> keyOrder) {
+        this(keyOrder, null, 0);
     }
 
-    private SortedTree(Comparator<byte[]> order, Item root, long insertions) {
-        this.order = order;
+    private SortedTree(Comparator<byte[]> keyOrder, Item root, long insertionCount) {
+        this.keyOrder = keyOrder;
         this.root = root;
-        this.insertions = insertions;
+        this.insertionCount = insertionCount;
     }
 
     private static int subtreeSize(Item item) {
@@ -45,14 +45,14 @@ final class SortedTree {
         return subtreeSize(root);
     }
 
-    Comparator<byte[]> order() {
-        return order;
+    Comparator<byte[]> keyOrder() {
+        return keyOrder;
     }
 
     /// @return null if the key is absent
     byte[] get(byte[] key) {
         return Optional.ofNullable(after(key, true))
-                .filter(item -> order.compare(item.key, key) == 0)
+                .filter(item -> keyOrder.compare(item.key, key) == 0)
                 .map(Item::value)
                 .orElse(null);
     }
@@ -90,15 +90,15 @@ final class SortedTree {
     }
 
     private boolean isBelow(Item item, byte[] key, boolean orEqual) {
-        return order.compare(item.key, key) < (orEqual ? 1 : 0);
+        return keyOrder.compare(item.key, key) < (orEqual ? 1 : 0);
     }
 
     SortedTree put(byte[] key, byte[] value) {
-        long hash = (insertions + 1) * 0x9e3779b97f4a7c15L;
+        long hash = (insertionCount + 1) * 0x9e3779b97f4a7c15L;
         hash = (hash ^ hash >>> 30) * 0xbf58476d1ce4e5b9L;
         hash = (hash ^ hash >>> 27) * 0x94d049bb133111ebL;
         var item = new Item(key, value, hash, null, null, 1);
-        return new SortedTree(order, insert(root, item), insertions + 1);
+        return new SortedTree(keyOrder, insert(root, item), insertionCount + 1);
     }
 
     private Item insert(Item at, Item item) {
@@ -106,49 +106,55 @@ final class SortedTree {
             return item;
         }
         if (item.priority > at.priority) {
-            return item.with(head(at, item.key, false), tail(at, item.key, false));
+            return item.withChildren(
+                    subtreeBelow(at, item.key, false), subtreeAbove(at, item.key, false));
         }
-        int side = order.compare(item.key, at.key);
+        int side = keyOrder.compare(item.key, at.key);
         if (side == 0) {
             return new Item(item.key, item.value, at.priority, at.left, at.right, at.size);
         }
         return side < 0
-                ? at.with(insert(at.left, item), at.right)
-                : at.with(at.left, insert(at.right, item));
+                ? at.withChildren(insert(at.left, item), at.right)
+                : at.withChildren(at.left, insert(at.right, item));
     }
 
     SortedTree remove(byte[] key) {
         return new SortedTree(
-                order, join(head(root, key, false), tail(root, key, false)), insertions);
+                keyOrder,
+                join(subtreeBelow(root, key, false), subtreeAbove(root, key, false)),
+                insertionCount);
     }
 
     /// Without the keys from `from` up to, but excluding, `to`.
     SortedTree removeRange(byte[] from, byte[] to) {
         return new SortedTree(
-                order, join(head(root, from, false), tail(root, to, true)), insertions);
+                keyOrder,
+                join(subtreeBelow(root, from, false), subtreeAbove(root, to, true)),
+                insertionCount);
     }
 
     /// Only the keys from `from` up to, but excluding, `to`.
     SortedTree range(byte[] from, byte[] to) {
-        return new SortedTree(order, head(tail(root, from, true), to, false), insertions);
+        return new SortedTree(
+                keyOrder, subtreeBelow(subtreeAbove(root, from, true), to, false), insertionCount);
     }
 
-    private Item head(Item at, byte[] key, boolean orEqual) {
+    private Item subtreeBelow(Item at, byte[] key, boolean orEqual) {
         if (at == null) {
             return null;
         }
         return isBelow(at, key, orEqual)
-                ? at.with(at.left, head(at.right, key, orEqual))
-                : head(at.left, key, orEqual);
+                ? at.withChildren(at.left, subtreeBelow(at.right, key, orEqual))
+                : subtreeBelow(at.left, key, orEqual);
     }
 
-    private Item tail(Item at, byte[] key, boolean orEqual) {
+    private Item subtreeAbove(Item at, byte[] key, boolean orEqual) {
         if (at == null) {
             return null;
         }
         return isBelow(at, key, !orEqual)
-                ? tail(at.right, key, orEqual)
-                : at.with(tail(at.left, key, orEqual), at.right);
+                ? subtreeAbove(at.right, key, orEqual)
+                : at.withChildren(subtreeAbove(at.left, key, orEqual), at.right);
     }
 
     private static Item join(Item low, Item high) {
@@ -156,8 +162,8 @@ final class SortedTree {
             return low == null ? high : low;
         }
         return low.priority > high.priority
-                ? low.with(low.left, join(low.right, high))
-                : high.with(join(low, high.left), high.right);
+                ? low.withChildren(low.left, join(low.right, high))
+                : high.withChildren(join(low, high.left), high.right);
     }
 
     /// Visits the keys and values in order.

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 final class StatusException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
-    private static final String NO_SPACE = "No space left on device";
-    private static final String NO_FILE = "No such file or directory";
+    private static final String NO_SPACE_MESSAGE = "No space left on device";
+    private static final String NO_FILE_MESSAGE = "No such file or directory";
 
     /// Named like the constants of `org.rocksdb.Status.Code`.
     enum Code {
@@ -42,7 +42,7 @@ final class StatusException extends RuntimeException {
     }
 
     static StatusException ioError(String action, Path file, IOException cause) {
-        var reason = cause instanceof NoSuchFileException ? NO_FILE : cause.getMessage();
+        var reason = cause instanceof NoSuchFileException ? NO_FILE_MESSAGE : cause.getMessage();
         return new StatusException(Code.IOError, "While " + action + ": " + file + ": " + reason);
     }
 
@@ -58,13 +58,13 @@ final class StatusException extends RuntimeException {
 
     /// A constant of `Status.SubCode`, which has none for RocksDB's `kPathNotFound`.
     String subCode() {
-        if (code == Code.IOError && getMessage().contains(NO_FILE)) {
+        if (code == Code.IOError && getMessage().contains(NO_FILE_MESSAGE)) {
             return "Undefined";
         }
         return isNoSpace() ? "NoSpace" : "None";
     }
 
     boolean isNoSpace() {
-        return code == Code.IOError && getMessage().contains(NO_SPACE);
+        return code == Code.IOError && getMessage().contains(NO_SPACE_MESSAGE);
     }
 }

@@ -12,40 +12,41 @@ import java.util.List;
 /// `finish`.
 final class TableWriter {
 
-    private final Comparator<byte[]> order;
+    private final Comparator<byte[]> keyOrder;
     private final List<KeyChange> changes = new ArrayList<>();
     private Path file;
-    private long size;
+    private long fileSize;
 
-    private TableWriter(Comparator<byte[]> order) {
-        this.order = order;
+    private TableWriter(Comparator<byte[]> keyOrder) {
+        this.keyOrder = keyOrder;
     }
 
     static Object execute(NativeCall call) {
-        if (call.method().equals("newSstFileWriter")) {
-            return NativeHandles.add(new TableWriter(call.options().keyOrder().comparator()));
+        if (call.methodName().equals("newSstFileWriter")) {
+            return NativeHandles.add(
+                    new TableWriter(call.optionsArgument().keyOrder().comparator()));
         }
         var writer = call.selfObject(TableWriter.class);
-        switch (call.method()) {
+        switch (call.methodName()) {
             case "open" -> writer.open(Path.of(call.first(String.class)));
             case "finish" -> writer.finish();
             case "fileSize" -> {
-                return writer.size();
+                return writer.fileSize();
             }
             default -> writer.add(call);
         }
         return null;
     }
 
-    private long size() {
-        return size;
+    private long fileSize() {
+        return fileSize;
     }
 
     private void open(Path path) {
         DatabaseFiles.runIo("closing file", path, () -> DatabaseFiles.create(path).close());
         changes.clear();
         file = path;
-        size = 0;
+        fileSize = 0;
     }
 
     private void add(NativeCall call) {
@@ -63,11 +64,11 @@ final class TableWriter {
                                 0,
                                 slices.getFirst().bytes(),
                                 kind.hasValue ? slices.getLast().bytes() : null);
-        if (!changes.isEmpty() && order.compare(changes.getLast().key(), change.key()) >= 0) {
+        if (!changes.isEmpty() && keyOrder.compare(changes.getLast().key(), change.key()) >= 0) {
             throw StatusException.invalidArgument("Keys must be added in strict ascending order.");
         }
         changes.add(change);
-        size += change.key().length + (kind.hasValue ? change.value().length : 0);
+        fileSize += change.key().length + (kind.hasValue ? change.value().length : 0);
     }
 
     private void finish() {
@@ -76,7 +77,7 @@ final class TableWriter {
             throw StatusException.invalidArgument("Cannot create sst file with no entries");
         }
         DatabaseFiles.writeTable(file, changes);
-        size = file.toFile().length();
+        fileSize = file.toFile().length();
         file = null;
     }
 

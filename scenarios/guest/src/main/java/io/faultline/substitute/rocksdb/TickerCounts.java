@@ -10,30 +10,30 @@ import java.util.stream.Collectors;
 final class TickerCounts {
 
     /// `StatsLevel.EXCEPT_DETAILED_TIMERS`.
-    private static final byte DEFAULT_LEVEL = 0;
+    private static final byte DEFAULT_STATS_LEVEL = 0;
 
     /// Keyed by the name of the `TickerType`, whose numbers differ between versions.
     private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
 
-    private volatile long level = DEFAULT_LEVEL;
+    private volatile long statsLevel = DEFAULT_STATS_LEVEL;
 
     void add(String ticker, long amount) {
         counts.merge(ticker, amount, Long::sum);
     }
 
     static Object execute(NativeCall call) {
-        return call.method().startsWith("newStatistics")
+        return call.methodName().startsWith("newStatistics")
                 ? NativeHandles.add(new TickerCounts())
-                : call.selfObject(TickerCounts.class).run(call);
+                : call.selfObject(TickerCounts.class).executeOnInstance(call);
     }
 
-    private Object run(NativeCall call) {
-        return switch (call.method()) {
-            case "statsLevel" -> level;
-            case "setStatsLevel" -> level = call.longArgument(1);
-            case "getTickerCount" -> counts.getOrDefault(ticker(call), 0L);
+    private Object executeOnInstance(NativeCall call) {
+        return switch (call.methodName()) {
+            case "statsLevel" -> statsLevel;
+            case "setStatsLevel" -> statsLevel = call.longArgument(1);
+            case "getTickerCount" -> counts.getOrDefault(tickerName(call), 0L);
             case "getAndResetTickerCount" -> {
-                var count = counts.remove(ticker(call));
+                var count = counts.remove(tickerName(call));
                 yield count == null ? 0 : count;
             }
             case "getHistogramData" -> call.newInstance("HistogramData", 0, 0, 0, 0, 0, 0, 0, 0, 0);
@@ -50,7 +50,7 @@ final class TickerCounts {
         };
     }
 
-    private static String ticker(NativeCall call) {
+    private static String tickerName(NativeCall call) {
         var lookUp = NativeCall.findMethod(call.type("TickerType"), "getTickerType", 1);
         return ((Enum<?>) NativeCall.invoke(lookUp, null, call.arguments().get(1))).name();
     }

@@ -26,8 +26,8 @@ final class TreeCursor {
         this.database = database;
         this.family = family;
         this.tree = view.tree(family);
-        this.lowerBound = bound(options, "iterateLowerBound");
-        this.upperBound = bound(options, "iterateUpperBound");
+        this.lowerBound = readBoundOption(options, "iterateLowerBound");
+        this.upperBound = readBoundOption(options, "iterateUpperBound");
         this.prefixLength =
                 options.isEnabled("prefixSameAsStart")
                                 && family.options().get("prefixLength") instanceof Long length
@@ -35,27 +35,27 @@ final class TreeCursor {
                         : 0;
     }
 
-    private static byte[] bound(OptionSet options, String name) {
-        return Optional.ofNullable(options.pointer(name, SliceBytes.class))
+    private static byte[] readBoundOption(OptionSet options, String name) {
+        return Optional.ofNullable(options.referencedObject(name, SliceBytes.class))
                 .map(SliceBytes::bytes)
                 .orElse(null);
     }
 
     Object execute(NativeCall call) {
-        var method = call.method().replace("Direct", "").replace("ByteArray", "");
+        var method = call.methodName().replace("Direct", "").replace("ByteArray", "");
         return switch (method) {
             case "isValid0" -> current != null;
-            case "key0" -> result(call, requireCurrent().key());
-            case "value0" -> result(call, requireCurrent().value());
+            case "key0" -> copyToCaller(call, requireCurrent().key());
+            case "value0" -> copyToCaller(call, requireCurrent().value());
             case "status0" -> null;
             default -> {
-                current = nullIfOutOfRange(move(method, call));
+                current = nullIfOutOfRange(itemAfterMove(method, call));
                 yield null;
             }
         };
     }
 
-    private static Object result(NativeCall call, byte[] bytes) {
+    private static Object copyToCaller(NativeCall call, byte[] bytes) {
         return call.arguments().size() == 1 ? bytes.clone() : (Object) call.fillOutputBuffer(bytes);
     }
 
@@ -68,19 +68,19 @@ final class TreeCursor {
         return current;
     }
 
-    private Item move(String method, NativeCall call) {
+    private Item itemAfterMove(String method, NativeCall call) {
         return switch (method) {
             case "next0" -> tree.after(requireCurrent().key(), false);
             case "prev0" -> tree.lastBefore(requireCurrent().key(), false);
             case "seekToFirst0" -> adoptPrefixOf(tree.after(lowerBound, true));
             case "seekToLast0" -> adoptPrefixOf(tree.lastBefore(upperBound, false));
             case "seek0" -> {
-                var target = call.bytes(0);
+                var target = call.copyBufferArgument(0);
                 prefix = prefixOf(target);
                 yield tree.after(isBelowRange(target) ? lowerBound : target, true);
             }
             case "seekForPrev0" -> {
-                var target = call.bytes(0);
+                var target = call.copyBufferArgument(0);
                 prefix = prefixOf(target);
                 yield isAboveRange(target)
                         ? tree.lastBefore(upperBound, false)
@@ -115,10 +115,10 @@ final class TreeCursor {
     }
 
     private boolean isBelowRange(byte[] key) {
-        return lowerBound != null && tree.order().compare(key, lowerBound) < 0;
+        return lowerBound != null && tree.keyOrder().compare(key, lowerBound) < 0;
     }
 
     private boolean isAboveRange(byte[] key) {
-        return upperBound != null && tree.order().compare(key, upperBound) >= 0;
+        return upperBound != null && tree.keyOrder().compare(key, upperBound) >= 0;
     }
 }

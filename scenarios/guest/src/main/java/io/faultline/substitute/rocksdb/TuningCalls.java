@@ -26,7 +26,7 @@ final class TuningCalls {
                             .split("\\s+"));
 
     /// The initial values that are not zero or false, by class.
-    private static final Map<String, String> DEFAULTS =
+    private static final Map<String, String> DEFAULTS_BY_CLASS =
             Map.of(
                     "BackupEngineOptions",
                     "backupLogFiles=true shareFilesWithChecksum=true shareTableFiles=true sync=true"
@@ -62,32 +62,33 @@ final class TuningCalls {
                     "RateLimiter", "bytesPerSecond",
                     "SstFileManager", "_ _ deleteRateBytesPerSecond maxTrashDBRatio");
 
-    private static final long DEFAULT_ENV = NativeHandles.add(new Settings("Env", new HashMap<>()));
+    private static final long DEFAULT_ENV_HANDLE =
+            NativeHandles.add(new Settings("Env", new HashMap<>()));
 
     private record Settings(String owner, Map<String, Object> values) {}
 
     private TuningCalls() {}
 
-    static long defaultEnv() {
-        return DEFAULT_ENV;
+    static long defaultEnvHandle() {
+        return DEFAULT_ENV_HANDLE;
     }
 
     /// The simple name of the class that created the object behind an argument.
-    static String classOf(NativeCall call, int index) {
+    static String creatorClassName(NativeCall call, int index) {
         return call.handle(index, Settings.class).owner();
     }
 
     static Object execute(NativeCall call) {
-        var name = OptionSet.normalisedKey(call.method());
-        if (!STUBBED_CLASSES.contains(call.owner().getSimpleName())
+        var name = OptionSet.normalisedKey(call.methodName());
+        if (!STUBBED_CLASSES.contains(call.declaringClass().getSimpleName())
                 || name.equals("setmaxallowedspaceusage") && call.longArgument(1) != 0) {
             throw call.unsupported();
         }
         if (name.equals("getdefaultenvinternal")) {
-            return DEFAULT_ENV;
+            return DEFAULT_ENV_HANDLE;
         }
         if (name.startsWith("new") || name.startsWith("createnew")) {
-            return NativeHandles.add(create(call));
+            return NativeHandles.add(createSettings(call));
         }
         var values = call.selfObject(Settings.class).values();
         synchronized (values) {
@@ -100,11 +101,11 @@ final class TuningCalls {
         }
     }
 
-    private static Settings create(NativeCall call) {
-        var owner = call.owner().getSimpleName();
+    private static Settings createSettings(NativeCall call) {
+        var owner = call.declaringClass().getSimpleName();
         var values = new HashMap<String, Object>();
-        if (DEFAULTS.containsKey(owner)) {
-            values.putAll(OptionDefaults.parseSettings(DEFAULTS.get(owner)));
+        if (DEFAULTS_BY_CLASS.containsKey(owner)) {
+            values.putAll(OptionDefaults.parseSettings(DEFAULTS_BY_CLASS.get(owner)));
         }
         if (CONSTRUCTOR_ARGUMENT_GETTERS.containsKey(owner)) {
             var getters = CONSTRUCTOR_ARGUMENT_GETTERS.get(owner).split(" ");

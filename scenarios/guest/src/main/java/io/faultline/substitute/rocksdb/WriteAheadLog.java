@@ -10,23 +10,23 @@ import java.nio.file.Path;
 final class WriteAheadLog {
 
     /// RocksDB's `writable_file_max_buffer_size`.
-    private static final int MAX_BUFFER = 1 << 20;
+    private static final int MAX_BUFFER_BYTES = 1 << 20;
 
-    private final long number;
+    private final long fileNumber;
     private final Path file;
     private final FileOutputStream out;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private boolean isEmpty = true;
     private boolean isDirectorySynced;
 
-    WriteAheadLog(Path directory, long number) {
-        this.number = number;
-        this.file = directory.resolve(DatabaseFiles.numberedFileName(number, ".log"));
+    WriteAheadLog(Path directory, long fileNumber) {
+        this.fileNumber = fileNumber;
+        this.file = directory.resolve(DatabaseFiles.numberedFileName(fileNumber, ".log"));
         this.out = DatabaseFiles.create(file);
     }
 
-    long number() {
-        return number;
+    long fileNumber() {
+        return fileNumber;
     }
 
     boolean isEmpty() {
@@ -36,8 +36,8 @@ final class WriteAheadLog {
     /// Adds a record to the process's buffer.
     void add(BatchContents batch) {
         isEmpty = false;
-        buffer.writeBytes(RecordFile.frame(batch.encode()));
-        if (buffer.size() >= MAX_BUFFER) {
+        buffer.writeBytes(RecordFile.frameRecord(batch.encode()));
+        if (buffer.size() >= MAX_BUFFER_BYTES) {
             flush();
         }
     }

@@ -13,19 +13,19 @@ import java.util.Arrays;
 class RecordFileTest {
 
     private static final byte[] FIRST_RECORD = {1, 2, 3};
-    private static final int SECOND_RECORD_OFFSET = RecordFile.frame(FIRST_RECORD).length;
+    private static final int SECOND_RECORD_OFFSET = RecordFile.frameRecord(FIRST_RECORD).length;
 
-    private static byte[] file() {
+    private static byte[] twoRecordFile() {
         var payload = new byte[1500];
         Arrays.fill(payload, (byte) 1);
-        var second = RecordFile.frame(payload);
+        var second = RecordFile.frameRecord(payload);
         return ByteBuffer.allocate(SECOND_RECORD_OFFSET + second.length)
-                .put(RecordFile.frame(FIRST_RECORD))
+                .put(RecordFile.frameRecord(FIRST_RECORD))
                 .put(second)
                 .array();
     }
 
-    private static void assertOnlyFirst(byte[] bytes, Ending ending) {
+    private static void assertOnlyFirstRecordSurvives(byte[] bytes, Ending ending) {
         var parsed = RecordFile.parse(bytes);
         assertThat(parsed.records()).containsExactly(FIRST_RECORD);
         assertThat(parsed.ending()).isEqualTo(ending);
@@ -33,23 +33,23 @@ class RecordFileTest {
 
     @Test
     void aTruncatedOrZeroedRecordIsTorn() {
-        var whole = file();
+        var whole = twoRecordFile();
         assertThat(RecordFile.parse(whole).records()).hasSize(2);
         for (int length = SECOND_RECORD_OFFSET + 1; length < whole.length - 1; length++) {
             var cut = Arrays.copyOf(whole, length);
-            assertOnlyFirst(cut, Ending.TORN);
-            assertOnlyFirst(Arrays.copyOf(cut, whole.length), Ending.TORN);
+            assertOnlyFirstRecordSurvives(cut, Ending.TORN);
+            assertOnlyFirstRecordSurvives(Arrays.copyOf(cut, whole.length), Ending.TORN);
         }
         Arrays.fill(whole, 512, 1024, (byte) 0);
-        assertOnlyFirst(whole, Ending.TORN);
+        assertOnlyFirstRecordSurvives(whole, Ending.TORN);
     }
 
     @Test
     void aRecordWithAFlippedBitIsCorrupt() {
         for (int offset : new int[] {1, 4, 5, 8, 10, 700, 1510, 1513}) {
-            var bytes = file();
+            var bytes = twoRecordFile();
             bytes[SECOND_RECORD_OFFSET + offset] ^= 1;
-            assertOnlyFirst(bytes, Ending.CORRUPT);
+            assertOnlyFirstRecordSurvives(bytes, Ending.CORRUPT);
         }
     }
 }

@@ -29,25 +29,25 @@ public final class ConfigFile {
     private final Path path;
     private final String text;
     private final List<String> lines;
-    private final Consumer<String> notes;
+    private final Consumer<String> noteListener;
     private final int includeDepth;
     private final AtomicInteger includeCount;
 
-    /// @param notes receives notes for the user about how the file was read
-    public ConfigFile(Path path, String text, Consumer<String> notes) {
-        this(path, text, notes, 0, new AtomicInteger());
+    /// @param noteListener receives notes for the user about how the file was read
+    public ConfigFile(Path path, String text, Consumer<String> noteListener) {
+        this(path, text, noteListener, 0, new AtomicInteger());
     }
 
     private ConfigFile(
             Path path,
             String text,
-            Consumer<String> notes,
+            Consumer<String> noteListener,
             int includeDepth,
             AtomicInteger includeCount) {
         this.path = path;
         this.text = text.replace("\r\n", "\n").replace('\r', '\n');
         this.lines = this.text.lines().toList();
-        this.notes = notes;
+        this.noteListener = noteListener;
         this.includeDepth = includeDepth;
         this.includeCount = includeCount;
     }
@@ -87,7 +87,7 @@ public final class ConfigFile {
 
     /// Notes that something the file refers to was not read.
     void noteSkipped(Place place, String what) {
-        notes.accept(
+        noteListener.accept(
                 "did not read %s, named in %s"
                         .formatted(
                                 what,
@@ -97,7 +97,7 @@ public final class ConfigFile {
     }
 
     /// Refuses values that are nested too deeply to be configuration.
-    static void checkDepth(int depth, Place place) {
+    static void checkNestingDepth(int depth, Place place) {
         if (depth > MAX_NESTING_DEPTH) {
             throw new ConfigException(
                     place, "nested more than " + MAX_NESTING_DEPTH + " levels deep");
@@ -105,21 +105,21 @@ public final class ConfigFile {
     }
 
     boolean canInclude(String name, Place named) {
-        return Files.isRegularFile(resolve(name, named));
+        return Files.isRegularFile(resolveIncludePath(name, named));
     }
 
     /// Loads an included file. Relative names are resolved against this file's directory.
-    ConfigFile include(String name, Place named) {
-        return include(resolve(name, named), named);
+    ConfigFile loadIncluded(String name, Place named) {
+        return loadIncluded(resolveIncludePath(name, named), named);
     }
 
     /// The files that match a name with wildcards in its last part, in alphabetical order.
-    List<ConfigFile> includeAll(String pattern, Place named) {
+    List<ConfigFile> loadIncludedMatching(String pattern, Place named) {
         int slash = pattern.lastIndexOf('/') + 1;
         if (pattern.substring(slash).chars().noneMatch(c -> "*?[".indexOf(c) >= 0)) {
-            return List.of(include(pattern, named));
+            return List.of(loadIncluded(pattern, named));
         }
-        var directory = resolve(pattern.substring(0, slash), named);
+        var directory = resolveIncludePath(pattern.substring(0, slash), named);
         var found = new ArrayList<Path>();
         try (var matches = Files.newDirectoryStream(directory, pattern.substring(slash))) {
             matches.forEach(found::add);
@@ -129,10 +129,10 @@ public final class ConfigFile {
         if (found.isEmpty()) {
             noteSkipped(named, pattern + " (no file matches)");
         }
-        return found.stream().sorted().map(file -> include(file, named)).toList();
+        return found.stream().sorted().map(file -> loadIncluded(file, named)).toList();
     }
 
-    private Path resolve(String name, Place named) {
+    private Path resolveIncludePath(String name, Place named) {
         try {
             return path.resolveSibling(name);
         } catch (InvalidPathException e) {
@@ -140,7 +140,7 @@ public final class ConfigFile {
         }
     }
 
-    private ConfigFile include(Path file, Place named) {
+    private ConfigFile loadIncluded(Path file, Place named) {
         if (includeDepth >= MAX_INCLUDE_DEPTH || includeCount.incrementAndGet() > MAX_INCLUDES) {
             throw new ConfigException(
                     named,
@@ -149,14 +149,14 @@ public final class ConfigFile {
         }
         var problems = new Problems();
         var included =
-                new DataFiles(Optional.of(Path.of("")), problems, notes)
-                        .text(named, file.toString())
+                new DataFiles(Optional.of(Path.of("")), problems, noteListener)
+                        .readText(named, file.toString())
                         .orElseThrow(() ->
                                 new ConfigException(
                                         named,
                                         problems.sorted().getFirst().message()
                                                 + "; put the included file there, or change this"
                                                 + " line"));
-        return new ConfigFile(file, included, notes, includeDepth + 1, includeCount);
+        return new ConfigFile(file, included, noteListener, includeDepth + 1, includeCount);
     }
 }

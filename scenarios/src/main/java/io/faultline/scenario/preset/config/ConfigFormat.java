@@ -40,7 +40,7 @@ public enum ConfigFormat {
     /// The format of a file, by its extension or else by its first line.
     ///
     /// @param usual the format of the system's main configuration file
-    public static ConfigFormat of(ConfigFile file, ConfigFormat usual) {
+    public static ConfigFormat detect(ConfigFile file, ConfigFormat usual) {
         return byExtension(file.extension()).orElseGet(() -> byContent(file, usual));
     }
 
@@ -71,7 +71,7 @@ public enum ConfigFormat {
                         .orElse("");
         if (first.startsWith("<")) {
             return XML;
-        } else if (file.text().startsWith("#!") || isShell(first)) {
+        } else if (file.text().startsWith("#!") || looksLikeShellOrSystemd(first)) {
             return SHELL;
         } else if (usual == CUTTLEFISH && (first.startsWith("[") || first.startsWith("%"))) {
             return ERLANG;
@@ -83,7 +83,7 @@ public enum ConfigFormat {
 
     /// Whether a line is a variable, a command-line option, a command with one, or the beginning of
     /// a systemd unit.
-    private static boolean isShell(String line) {
+    private static boolean looksLikeShellOrSystemd(String line) {
         int equals = line.indexOf('=');
         boolean isVariable =
                 equals > 0

@@ -9,13 +9,13 @@ import java.util.function.IntPredicate;
 final class ConfigScanner {
 
     /// Returned by [#peek] at the end of the text.
-    static final int END = -1;
+    static final int END_OF_TEXT = -1;
 
     private final ConfigFile file;
     private final String text;
     private int position;
     private int line;
-    private int lineStart;
+    private int lineStartOffset;
 
     ConfigScanner(ConfigFile file) {
         this(file, file.text(), 1);
@@ -29,11 +29,11 @@ final class ConfigScanner {
     }
 
     int peek() {
-        return position < text.length() ? text.charAt(position) : END;
+        return position < text.length() ? text.charAt(position) : END_OF_TEXT;
     }
 
     boolean isAtEnd() {
-        return peek() == END;
+        return peek() == END_OF_TEXT;
     }
 
     boolean isAtLineEnd() {
@@ -55,12 +55,12 @@ final class ConfigScanner {
 
     char next() {
         if (isAtEnd()) {
-            throw error("unexpected end of file");
+            throw errorHere("unexpected end of file");
         }
         char c = text.charAt(position++);
         if (c == '\n') {
             line++;
-            lineStart = position;
+            lineStartOffset = position;
         }
         return c;
     }
@@ -86,7 +86,7 @@ final class ConfigScanner {
         takeWhile(c -> c != '\n' && Character.isWhitespace(c));
     }
 
-    String restOfLine() {
+    String takeRestOfLine() {
         return takeWhile(c -> c != '\n');
     }
 
@@ -108,15 +108,15 @@ final class ConfigScanner {
 
     void expect(String token) {
         if (!tryConsume(token)) {
-            throw expected("'" + token + "'");
+            throw expectedButFoundError("'" + token + "'");
         }
     }
 
     Place place() {
-        return file.place(line, position - lineStart + 1);
+        return file.place(line, position - lineStartOffset + 1);
     }
 
-    ConfigException expected(String what) {
+    ConfigException expectedButFoundError(String what) {
         var found =
                 isAtEnd()
                         ? "the end of the file"
@@ -125,10 +125,10 @@ final class ConfigScanner {
                                 : peek() > ' ' && peek() <= '~'
                                         ? "'" + (char) peek() + "'"
                                         : "U+%04X".formatted(peek());
-        return error("expected " + what + ", but found " + found);
+        return errorHere("expected " + what + ", but found " + found);
     }
 
-    private ConfigException error(String message) {
+    private ConfigException errorHere(String message) {
         return new ConfigException(place(), message);
     }
 }

@@ -20,7 +20,7 @@ final class CuttlefishConfig {
             var key = in.takeWhile(c -> c != '=' && !Character.isWhitespace(c));
             in.skipBlanks();
             if (key.equals("include") && !in.isAt("=")) {
-                file.includeAll(readValue(in), place)
+                file.loadIncludedMatching(readValue(in), place)
                         .forEach(included -> entries.addAll(read(included)));
             } else {
                 in.expect("=");

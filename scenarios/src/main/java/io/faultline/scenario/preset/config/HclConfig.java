@@ -9,21 +9,21 @@ import java.util.Set;
 /// objects that the MongoDB shell prints, and plain `name value` lines.
 final class HclConfig {
     private static final String DELIMITERS = "{}[](),;\"'#";
-    private static final Set<String> NUMBER_TYPES =
+    private static final Set<String> NUMBER_TYPE_NAMES =
             Set.of("Long", "NumberLong", "NumberInt", "Int32");
 
-    private final ConfigScanner in;
+    private final ConfigScanner scanner;
     private final List<ConfigEntry> entries = new ArrayList<>();
-    private int depth;
+    private int nestingDepth;
 
     private HclConfig(ConfigFile file) {
-        in = new ConfigScanner(file);
+        scanner = new ConfigScanner(file);
     }
 
     static List<ConfigEntry> read(ConfigFile file) {
         var reader = new HclConfig(file);
-        for (reader.skipSeparators(); !reader.in.isAtEnd(); reader.skipSeparators()) {
-            if (reader.in.isAt("{")) {
+        for (reader.skipSeparators(); !reader.scanner.isAtEnd(); reader.skipSeparators()) {
+            if (reader.scanner.isAt("{")) {
                 reader.readValue("");
             } else {
                 reader.readItem("");
@@ -33,24 +33,24 @@ final class HclConfig {
     }
 
     private void readItem(String parent) {
-        var place = in.place();
+        var place = scanner.place();
         var names = new ArrayList<String>();
-        if (in.isAtAny("*+/%")) {
+        if (scanner.isAtAny("*+/%")) {
             throw new ConfigException(place, "expressions are not evaluated; write the result");
         }
         do {
-            names.add(in.isAtAny("\"'") ? in.readQuoted() : readWord("=:", "a name"));
-            if (in.tryConsume("[")) { // an index, as in cfg.members[0].priority
-                in.takeWhile(c -> c != ']' && c != '\n');
-                in.expect("]");
+            names.add(scanner.isAtAny("\"'") ? scanner.readQuoted() : readWord("=:", "a name"));
+            if (scanner.tryConsume("[")) { // an index, as in cfg.members[0].priority
+                scanner.takeWhile(c -> c != ']' && c != '\n');
+                scanner.expect("]");
             }
-            skipSpace();
-        } while (!in.isAtLineEnd() && !in.isAtAny("=:{}(,;"));
+            skipBlanksAndComments();
+        } while (!scanner.isAtLineEnd() && !scanner.isAtAny("=:{}(,;"));
         var path = ConfigEntry.joinPath(parent, String.join(".", names));
-        if (in.tryConsume("=") || in.tryConsume(":") || in.isAt("{")) {
-            skipSpace();
+        if (scanner.tryConsume("=") || scanner.tryConsume(":") || scanner.isAt("{")) {
+            skipBlanksAndComments();
             readValue(path);
-        } else if (in.tryConsume("(")) {
+        } else if (scanner.tryConsume("(")) {
             readValues(path, ")");
         } else if (names.size() == 2) {
             entries.add(
@@ -64,86 +64,86 @@ final class HclConfig {
     }
 
     private void readValue(String path) {
-        var place = in.place();
-        ConfigFile.checkDepth(++depth, place);
-        if (in.tryConsume("{")) {
-            for (skipSeparators(); !closes("}"); skipSeparators()) {
+        var place = scanner.place();
+        ConfigFile.checkNestingDepth(++nestingDepth, place);
+        if (scanner.tryConsume("{")) {
+            for (skipSeparators(); !tryConsumeClosing("}"); skipSeparators()) {
                 readItem(path);
             }
-        } else if (in.tryConsume("[")) {
+        } else if (scanner.tryConsume("[")) {
             readValues(path, "]");
-        } else if (in.tryConsume("<<")) {
+        } else if (scanner.tryConsume("<<")) {
             entries.add(new ConfigEntry(path, readHeredoc(), place));
-        } else if (in.isAtAny("\"'")) {
-            entries.add(new ConfigEntry(path, in.readQuoted(), place));
+        } else if (scanner.isAtAny("\"'")) {
+            entries.add(new ConfigEntry(path, scanner.readQuoted(), place));
         } else {
             var word = readWord("", "a value");
-            boolean isCall = in.tryConsume("(");
+            boolean isCall = scanner.tryConsume("(");
             if (isCall) {
                 readValues(path, ")");
             }
-            if (!isCall || !NUMBER_TYPES.contains(word)) {
+            if (!isCall || !NUMBER_TYPE_NAMES.contains(word)) {
                 entries.add(new ConfigEntry(path, isCall ? word + "(...)" : word, place));
             }
         }
-        depth--;
+        nestingDepth--;
     }
 
     private void readValues(String path, String closing) {
-        for (skipSeparators(); !closes(closing); skipSeparators()) {
+        for (skipSeparators(); !tryConsumeClosing(closing); skipSeparators()) {
             readValue(path);
         }
     }
 
-    private boolean closes(String closing) {
-        if (in.isAtEnd()) {
-            throw in.expected("'" + closing + "'");
+    private boolean tryConsumeClosing(String closing) {
+        if (scanner.isAtEnd()) {
+            throw scanner.expectedButFoundError("'" + closing + "'");
         }
-        return in.tryConsume(closing);
+        return scanner.tryConsume(closing);
     }
 
     private String readHeredoc() {
-        in.tryConsume("-");
-        var marker = in.restOfLine().strip();
+        scanner.tryConsume("-");
+        var marker = scanner.takeRestOfLine().strip();
         var text = new StringBuilder();
-        while (in.tryConsume("\n")) {
-            var line = in.restOfLine();
+        while (scanner.tryConsume("\n")) {
+            var line = scanner.takeRestOfLine();
             if (line.strip().equals(marker)) {
                 return text.toString();
             }
             text.append(line).append('\n');
         }
-        throw in.expected("'" + marker + "'");
+        throw scanner.expectedButFoundError("'" + marker + "'");
     }
 
     private String readWord(String alsoEndsAt, String what) {
         var word =
-                in.takeWhile(c ->
+                scanner.takeWhile(c ->
                         !Character.isWhitespace(c)
-                                && !in.isAtAny(DELIMITERS)
-                                && !in.isAtAny(alsoEndsAt)
-                                && !in.isAt("//")
-                                && !in.isAt("/*"));
+                                && !scanner.isAtAny(DELIMITERS)
+                                && !scanner.isAtAny(alsoEndsAt)
+                                && !scanner.isAt("//")
+                                && !scanner.isAt("/*"));
         if (word.isEmpty()) {
-            throw in.expected(what);
+            throw scanner.expectedButFoundError(what);
         }
         return word;
     }
 
     private void skipSeparators() {
         do {
-            skipSpace();
-        } while (in.tryConsume("\n") || in.tryConsume(",") || in.tryConsume(";"));
+            skipBlanksAndComments();
+        } while (scanner.tryConsume("\n") || scanner.tryConsume(",") || scanner.tryConsume(";"));
     }
 
     /// Skips blanks and comments, up to the end of the line.
-    private void skipSpace() {
-        for (in.skipBlanks(); in.tryConsume("/*"); in.skipBlanks()) {
-            in.takeWhile(_ -> !in.isAt("*/"));
-            in.expect("*/");
+    private void skipBlanksAndComments() {
+        for (scanner.skipBlanks(); scanner.tryConsume("/*"); scanner.skipBlanks()) {
+            scanner.takeWhile(_ -> !scanner.isAt("*/"));
+            scanner.expect("*/");
         }
-        if (in.isAt("#") || in.isAt("//")) {
-            in.restOfLine();
+        if (scanner.isAt("#") || scanner.isAt("//")) {
+            scanner.takeRestOfLine();
         }
     }
 }

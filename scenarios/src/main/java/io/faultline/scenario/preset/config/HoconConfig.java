@@ -42,7 +42,7 @@ final class HoconConfig {
         var reader = new HoconConfig(file);
         try {
             var options = ConfigResolveOptions.noSystem().setAllowUnresolved(true);
-            reader.add("", reader.parse(file).toConfig().resolve(options).root());
+            reader.flattenValue("", reader.parse(file).toConfig().resolve(options).root());
         } catch (com.typesafe.config.ConfigException e) {
             var origin = e.origin();
             var reason =
@@ -73,12 +73,12 @@ final class HoconConfig {
     }
 
     /// Flattens a value into entries. An unresolved substitution is kept as written.
-    private void add(String path, ConfigValue value) {
+    private void flattenValue(String path, ConfigValue value) {
         String text;
         try {
             if (value instanceof ConfigObject object) {
                 for (var key : new TreeSet<>(object.keySet())) {
-                    add(ConfigEntry.joinPath(path, key), object.get(key));
+                    flattenValue(ConfigEntry.joinPath(path, key), object.get(key));
                 }
                 return;
             }
@@ -129,7 +129,7 @@ final class HoconConfig {
                 file.noteSkipped(place, name + " (no such file)");
             }
             return found.stream()
-                    .map(it -> parse(file.include(it, place)))
+                    .map(it -> parse(file.loadIncluded(it, place)))
                     .reduce(ConfigObject::withFallback)
                     .orElseGet(() -> ConfigFactory.empty().root());
         }

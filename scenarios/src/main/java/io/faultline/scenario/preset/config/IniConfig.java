@@ -27,9 +27,9 @@ final class IniConfig {
             }
             in.skipBlanks();
             if (!in.isAtLineEnd() && !in.isAtAny("#;")) {
-                throw in.expected("the end of the line");
+                throw in.expectedButFoundError("the end of the line");
             }
-            in.restOfLine();
+            in.takeRestOfLine();
             in.tryConsume("\n");
         }
         return entries;

@@ -39,7 +39,7 @@ final class JsonConfig {
             var reason = e.getOriginalMessage();
             int source = reason.indexOf(" (start marker");
             throw new ConfigException(
-                    place(file, e.getLocation()),
+                    placeAt(file, e.getLocation()),
                     "not valid JSON: " + (source < 0 ? reason : reason.substring(0, source)),
                     e);
         }
@@ -47,7 +47,7 @@ final class JsonConfig {
     }
 
     private static Yaml readTree(ConfigFile file, JsonParser parser) {
-        var place = place(file, parser.currentTokenLocation());
+        var place = placeAt(file, parser.currentTokenLocation());
         switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var entries = new ArrayList<Yaml.Entry>();
@@ -73,7 +73,7 @@ final class JsonConfig {
         }
     }
 
-    private static Place place(ConfigFile file, TokenStreamLocation location) {
+    private static Place placeAt(ConfigFile file, TokenStreamLocation location) {
         return location == null
                 ? file.place(0)
                 : file.place(location.getLineNr(), location.getColumnNr());

@@ -23,7 +23,8 @@ final class RedisConfig {
             var name = words.getFirst().toLowerCase(Locale.ROOT);
             var value = String.join(" ", words.subList(1, words.size()));
             if (name.equals("include")) {
-                file.includeAll(value, place).forEach(included -> entries.addAll(read(included)));
+                file.loadIncludedMatching(value, place)
+                        .forEach(included -> entries.addAll(read(included)));
             } else if (name.equals("sentinel") && words.size() > 1) {
                 var option = name + "." + words.get(1).toLowerCase(Locale.ROOT);
                 boolean isOfMaster = words.size() >= MIN_PER_MASTER_WORDS;

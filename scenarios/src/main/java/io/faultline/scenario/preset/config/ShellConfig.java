@@ -13,19 +13,19 @@ import java.util.List;
 /// name value`, also inside another value, as in `JVM_OPTS="-Xmx4g -Dname=value"`.
 final class ShellConfig {
     private static final int MAX_NESTING_DEPTH = 4;
-    private static final String SEPARATORS = ";&|()";
+    private static final String COMMAND_SEPARATORS = ";&|()";
 
     /// A word without its quotes.
     record Word(String text, Place place) {}
 
     private final ConfigFile file;
-    private final String parent;
+    private final String parentKey;
     private final String scope;
     private final List<ConfigEntry> entries = new ArrayList<>();
 
-    private ShellConfig(ConfigFile file, String parent, String scope) {
+    private ShellConfig(ConfigFile file, String parentKey, String scope) {
         this.file = file;
-        this.parent = parent;
+        this.parentKey = parentKey;
         this.scope = scope;
     }
 
@@ -35,7 +35,7 @@ final class ShellConfig {
             var word = words.get(i);
             boolean isFirst = i == 0 || words.get(i - 1).place().line() < word.place().line();
             if (isFirst && List.of("source", ".").contains(word.text())) {
-                file.noteSkipped(word.place(), text(words, i + 1));
+                file.noteSkipped(word.place(), wordTextAt(words, i + 1));
             } else if (word.text().startsWith("EnvironmentFile=")) {
                 file.noteSkipped(word.place(), word.text().substring(word.text().indexOf('=') + 1));
             }
@@ -53,56 +53,59 @@ final class ShellConfig {
     static List<ConfigEntry> extractFromArguments(
             ConfigFile file, String parent, String scope, List<Word> words) {
         var reader = new ShellConfig(file, parent, scope);
-        reader.scan(words, 0);
+        reader.extractSettings(words, 0);
         return reader.entries;
     }
 
-    private void scan(List<Word> words, int depth) {
+    private void extractSettings(List<Word> words, int depth) {
         for (int i = 0; i < words.size(); i++) {
             var word = words.get(i);
             var text = word.text();
-            var next = text(words, i + 1);
+            var next = wordTextAt(words, i + 1);
             int equals = text.indexOf('=');
-            if (equals > 0 && isName(text.substring(0, equals))) {
-                add(text.substring(0, equals), text.substring(equals + 1), word);
-                rescan(text.substring(equals + 1), word, depth);
-            } else if (!isName(text)) {
-                rescan(text, word, depth);
+            if (equals > 0 && isSettingName(text.substring(0, equals))) {
+                addEntry(text.substring(0, equals), text.substring(equals + 1), word);
+                extractNestedSettings(text.substring(equals + 1), word, depth);
+            } else if (!isSettingName(text)) {
+                extractNestedSettings(text, word, depth);
             } else if (next.equals("=")) {
-                add(text, text(words, i + 2), word);
-            } else if (text.equals("-kernel") || text.equals("ENV") && isName(next)) {
-                add(text.equals("ENV") ? next : "kernel." + next, text(words, i + 2), word);
+                addEntry(text, wordTextAt(words, i + 2), word);
+            } else if (text.equals("-kernel") || text.equals("ENV") && isSettingName(next)) {
+                addEntry(
+                        text.equals("ENV") ? next : "kernel." + next,
+                        wordTextAt(words, i + 2),
+                        word);
             } else if (text.startsWith("-")) {
-                add(text, next.startsWith("-") ? "" : next, word);
+                addEntry(text, next.startsWith("-") ? "" : next, word);
             }
         }
     }
 
-    private void rescan(String text, Word word, int depth) {
+    private void extractNestedSettings(String text, Word word, int depth) {
         if (depth < MAX_NESTING_DEPTH) {
             var words = readWords(new ConfigScanner(file, text, word.place().line()));
-            scan(words, depth + 1);
+            extractSettings(words, depth + 1);
         }
     }
 
-    private void add(String name, String value, Word word) {
+    private void addEntry(String name, String value, Word word) {
         int prefix =
                 name.startsWith("--") || name.startsWith("-D") || name.startsWith("-E")
                         ? 2
                         : name.startsWith("-") ? 1 : 0;
         entries.add(
                 new ConfigEntry(
-                        ConfigEntry.joinPath(parent, name.substring(prefix)),
+                        ConfigEntry.joinPath(parentKey, name.substring(prefix)),
                         value,
                         scope,
                         file.place(word.place().line())));
     }
 
-    private static String text(List<Word> words, int index) {
+    private static String wordTextAt(List<Word> words, int index) {
         return index < words.size() ? words.get(index).text() : "";
     }
 
-    private static boolean isName(String text) {
+    private static boolean isSettingName(String text) {
         return !text.isEmpty()
                 && text.chars()
                         .allMatch(c -> Character.isLetterOrDigit(c) || "_-.".indexOf(c) >= 0);
@@ -113,8 +116,8 @@ final class ShellConfig {
         boolean isLineStart = true;
         while (!in.isAtEnd()) {
             if (in.isAt("#") || isLineStart && in.isAt(";") && !in.isAt(";;")) {
-                in.restOfLine();
-            } else if (Character.isWhitespace(in.peek()) || in.isAtAny(SEPARATORS)) {
+                in.takeRestOfLine();
+            } else if (Character.isWhitespace(in.peek()) || in.isAtAny(COMMAND_SEPARATORS)) {
                 char skipped = in.next();
                 isLineStart = skipped == '\n' || isLineStart && Character.isWhitespace(skipped);
             } else if (!in.tryConsume("\\\n")) {
@@ -130,7 +133,9 @@ final class ShellConfig {
     /// files.
     private static String readWord(ConfigScanner in) {
         var word = new StringBuilder();
-        while (!in.isAtEnd() && !Character.isWhitespace(in.peek()) && !in.isAtAny(SEPARATORS)) {
+        while (!in.isAtEnd()
+                && !Character.isWhitespace(in.peek())
+                && !in.isAtAny(COMMAND_SEPARATORS)) {
             if (in.isAtAny("\"'") && in.occursLater(in.peek())) {
                 appendQuoted(in, word);
             } else if (!in.tryConsume("\\\n")) {

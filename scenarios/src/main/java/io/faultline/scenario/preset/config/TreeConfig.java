@@ -22,11 +22,11 @@ final class TreeConfig {
 
     static List<ConfigEntry> entries(ConfigFile file, Yaml document, String scope) {
         var tree = new TreeConfig(file);
-        tree.add("", scope, document);
+        tree.addNode("", scope, document);
         return tree.entries;
     }
 
-    private void add(String path, String scope, Yaml node) {
+    private void addNode(String path, String scope, Yaml node) {
         switch (node) {
             case Scalar(var place, var text, var type) -> {
                 entries.add(
@@ -36,7 +36,7 @@ final class TreeConfig {
             case Mapping(_, var children) ->
                     children.forEach(child ->
                             // MongoDB's extended JSON wraps a number in an object.
-                            add(
+                            addNode(
                                     child.name().startsWith("$number")
                                             ? path
                                             : ConfigEntry.joinPath(path, child.name()),
@@ -62,13 +62,13 @@ final class TreeConfig {
     /// An item with a `name` and a `value` is one setting. An item with a `key`, such as a
     /// Kubernetes toleration, gets that key appended to its path.
     private void addItem(String path, String scope, Yaml item) {
-        var name = text(item, "name");
+        var name = scalarText(item, "name");
         var value = item instanceof Mapping mapping ? mapping.get("value") : Optional.<Yaml>empty();
         if (name.isPresent() && value.isPresent()) {
-            add(ConfigEntry.joinPath(path, name.get()), scope, value.get());
+            addNode(ConfigEntry.joinPath(path, name.get()), scope, value.get());
         } else {
-            add(
-                    text(item, "key")
+            addNode(
+                    scalarText(item, "key")
                             .or(() -> name)
                             .map(key -> ConfigEntry.joinPath(path, key))
                             .orElse(path),
@@ -77,7 +77,7 @@ final class TreeConfig {
         }
     }
 
-    private static Optional<String> text(Yaml item, String key) {
+    private static Optional<String> scalarText(Yaml item, String key) {
         return item instanceof Mapping mapping
                         && mapping.get(key).orElse(null) instanceof Scalar scalar
                 ? Optional.of(scalar.text())

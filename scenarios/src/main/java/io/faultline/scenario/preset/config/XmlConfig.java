@@ -26,9 +26,9 @@ import javax.xml.parsers.SAXParserFactory;
 /// A SAX handler that reads the `property` elements of Hadoop and Hazelcast XML configuration
 /// files. Follows XInclude and Hazelcast's `import`; never loads external entities or DTDs.
 final class XmlConfig extends DefaultHandler {
-    private static final String PROPERTY = "property";
-    private static final String VALUE = "value";
-    private static final Set<String> FIELDS = Set.of("name", VALUE, "final");
+    private static final String PROPERTY_ELEMENT = "property";
+    private static final String VALUE_ELEMENT = "value";
+    private static final Set<String> PROPERTY_FIELD_NAMES = Set.of("name", VALUE_ELEMENT, "final");
 
     private final ConfigFile file;
     private final List<ConfigEntry> entries;
@@ -36,18 +36,18 @@ final class XmlConfig extends DefaultHandler {
     /// The names that Hadoop does not let later properties override.
     private final Set<String> finalProperties;
 
-    private final Map<String, String> fields = new HashMap<>();
-    private final StringBuilder text = new StringBuilder();
+    private final Map<String, String> propertyFields = new HashMap<>();
+    private final StringBuilder elementText = new StringBuilder();
     private Locator locator;
     private Place valuePlace;
     private int depth;
-    private boolean isWrapped;
+    private boolean hasSyntheticRoot;
 
     /// The depth of the element whose content is ignored; 0 if there is none.
     private int skippedElementDepth;
 
     /// A pending XInclude of a missing file; cleared if the element has a fallback.
-    private Runnable missingInclude;
+    private Runnable pendingMissingInclude;
 
     private XmlConfig(ConfigFile file, List<ConfigEntry> entries, Set<String> finalProperties) {
         this.file = file;
@@ -81,7 +81,7 @@ final class XmlConfig extends DefaultHandler {
                     "http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
             var parser = factory.newSAXParser();
             parser.setProperty("http://apache.org/xml/properties/locale", Locale.ROOT);
-            parser.parse(new InputSource(new StringReader(document())), this);
+            parser.parse(new InputSource(new StringReader(textAsSingleDocument())), this);
         } catch (SAXParseException e) {
             throw new ConfigException(
                     file.place(Math.min(e.getLineNumber(), file.lines().size())),
@@ -93,7 +93,7 @@ final class XmlConfig extends DefaultHandler {
     }
 
     /// The text as one document: an excerpt may have several `property` elements and no root.
-    private String document() {
+    private String textAsSingleDocument() {
         var whole = file.text();
         if (whole.contains("<!DOCTYPE")) {
             return whole;
@@ -104,7 +104,7 @@ final class XmlConfig extends DefaultHandler {
             var lineBreaks = "\n".repeat((int) whole.substring(start, end).lines().count() - 1);
             whole = whole.substring(0, start) + lineBreaks + whole.substring(end + 2);
         }
-        isWrapped = true;
+        hasSyntheticRoot = true;
         return "<file>" + whole + "</file>";
     }
 
@@ -116,83 +116,87 @@ final class XmlConfig extends DefaultHandler {
     @Override
     public void startElement(String uri, String local, String name, Attributes attributes) {
         depth++;
-        text.setLength(0);
+        elementText.setLength(0);
         if (skippedElementDepth > 0) {
             return;
         }
         var place = file.place(locator.getLineNumber());
-        switch (unprefixed(name)) {
-            case PROPERTY -> {
-                fields.clear();
-                FIELDS.stream()
+        switch (withoutNamespacePrefix(name)) {
+            case PROPERTY_ELEMENT -> {
+                propertyFields.clear();
+                PROPERTY_FIELD_NAMES.stream()
                         .filter(field -> attributes.getValue(field) != null)
-                        .forEach(field -> fields.put(field, attributes.getValue(field)));
+                        .forEach(field -> propertyFields.put(field, attributes.getValue(field)));
                 valuePlace = place;
             }
-            case VALUE -> valuePlace = place;
-            case "include" -> xinclude(attributes.getValue("href"), place);
-            case "fallback" -> missingInclude = null;
+            case VALUE_ELEMENT -> valuePlace = place;
+            case "include" -> followXInclude(attributes.getValue("href"), place);
+            case "fallback" -> pendingMissingInclude = null;
             case "import" -> {
                 if (attributes.getValue("resource") != null) {
-                    include(attributes.getValue("resource"), place);
+                    includeResource(attributes.getValue("resource"), place);
                 }
             }
             case "configuration", "file", "name", "final", "description" -> {}
-            default -> entries.add(new ConfigEntry(unprefixed(name), "", place));
+            default -> entries.add(new ConfigEntry(withoutNamespacePrefix(name), "", place));
         }
     }
 
-    private void xinclude(String href, Place place) {
+    private void followXInclude(String href, Place place) {
         if (href == null) {
             return;
         }
         if (file.canInclude(fileName(href), place)) {
-            include(href, place);
+            includeResource(href, place);
             skippedElementDepth = depth;
         } else {
-            missingInclude = () -> include(href, place);
+            pendingMissingInclude = () -> includeResource(href, place);
         }
     }
 
-    private void include(String resource, Place place) {
-        new XmlConfig(file.include(fileName(resource), place), entries, finalProperties).parse();
+    private void includeResource(String resource, Place place) {
+        new XmlConfig(file.loadIncluded(fileName(resource), place), entries, finalProperties)
+                .parse();
     }
 
     @Override
     public void characters(char[] characters, int start, int length) {
-        if (isWrapped && depth == 1 && !new String(characters, start, length).isBlank()) {
+        if (hasSyntheticRoot && depth == 1 && !new String(characters, start, length).isBlank()) {
             throw new ConfigException(
                     file.place(locator.getLineNumber()), "not valid XML: text outside any element");
         }
-        text.append(characters, start, length);
+        elementText.append(characters, start, length);
     }
 
     @Override
     public void endElement(String uri, String local, String name) {
-        var element = unprefixed(name);
+        var element = withoutNamespacePrefix(name);
         if (skippedElementDepth > 0) {
             skippedElementDepth = skippedElementDepth == depth ? 0 : skippedElementDepth;
-        } else if (FIELDS.contains(element)) {
-            fields.put(element, text.toString().strip());
-        } else if (element.equals(PROPERTY)) {
+        } else if (PROPERTY_FIELD_NAMES.contains(element)) {
+            propertyFields.put(element, elementText.toString().strip());
+        } else if (element.equals(PROPERTY_ELEMENT)) {
             addProperty();
-        } else if (element.equals("include") && missingInclude != null) {
-            missingInclude.run();
+        } else if (element.equals("include") && pendingMissingInclude != null) {
+            pendingMissingInclude.run();
         }
         depth--;
-        text.setLength(0);
+        elementText.setLength(0);
     }
 
     private void addProperty() {
-        var name = fields.get("name");
+        var name = propertyFields.get("name");
         if (name != null && !finalProperties.contains(name)) {
             entries.add(
-                    new ConfigEntry(name, fields.getOrDefault(VALUE, text.toString()), valuePlace));
-            if ("true".equals(fields.get("final"))) {
+                    new ConfigEntry(
+                            name,
+                            propertyFields.getOrDefault(VALUE_ELEMENT, elementText.toString()),
+                            valuePlace));
+            if ("true".equals(propertyFields.get("final"))) {
                 finalProperties.add(name);
             }
         }
-        fields.clear();
+        propertyFields.clear();
     }
 
     @Override
@@ -203,7 +207,7 @@ final class XmlConfig extends DefaultHandler {
                         .formatted(name));
     }
 
-    private static String unprefixed(String name) {
+    private static String withoutNamespacePrefix(String name) {
         return name.substring(name.indexOf(':') + 1);
     }
 }

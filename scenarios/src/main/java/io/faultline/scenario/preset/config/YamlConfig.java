@@ -37,7 +37,7 @@ final class YamlConfig {
         for (var entry : List.copyOf(entries)) {
             if (entry.key().equals("hazelcast.import")) {
                 entries.addAll(
-                        read(file.include(XmlConfig.fileName(entry.value()), entry.place())));
+                        read(file.loadIncluded(XmlConfig.fileName(entry.value()), entry.place())));
             }
         }
         return entries;
@@ -55,7 +55,7 @@ final class YamlConfig {
         int count = 0;
         try {
             for (var document : new Compose(settings).composeAllFromString(file.text())) {
-                var tree = tree(document, 0);
+                var tree = toYamlTree(document, 0);
                 if (tree instanceof Yaml.Scalar(var place, _, var type) && type != Yaml.Type.NULL) {
                     throw new ConfigException(
                             place, "expected YAML with 'key: value', but found only text");
@@ -65,7 +65,7 @@ final class YamlConfig {
             }
         } catch (MarkedYamlEngineException e) {
             throw new ConfigException(
-                    place(e.getProblemMark(), 0), "not valid YAML: " + e.getProblem(), e);
+                    placeAt(e.getProblemMark(), 0), "not valid YAML: " + e.getProblem(), e);
         } catch (YamlEngineException e) {
             throw new ConfigException(file.place(0), "not valid YAML: " + e.getMessage(), e);
         } catch (StackOverflowError e) {
@@ -74,9 +74,9 @@ final class YamlConfig {
         return entries;
     }
 
-    private Yaml tree(Node node, int depth) {
-        var place = place(node.getStartMark(), 0);
-        ConfigFile.checkDepth(depth, place);
+    private Yaml toYamlTree(Node node, int depth) {
+        var place = placeAt(node.getStartMark(), 0);
+        ConfigFile.checkNestingDepth(depth, place);
         if (++valueCount > MAX_VALUES) {
             throw new ConfigException(
                     file.place(0), "too large: over a million values with aliases expanded");
@@ -91,27 +91,31 @@ final class YamlConfig {
                                 "a key is a list or a mapping; if this is a template, render it"
                                         + " first");
                     }
-                    entries.add(new Yaml.Entry(scalar(key), tree(tuple.getValueNode(), depth + 1)));
+                    entries.add(
+                            new Yaml.Entry(
+                                    toScalar(key), toYamlTree(tuple.getValueNode(), depth + 1)));
                 }
                 yield new Yaml.Mapping(place, entries);
             }
             case SequenceNode list ->
                     new Yaml.Sequence(
                             place,
-                            list.getValue().stream().map(item -> tree(item, depth + 1)).toList());
-            default -> scalar((ScalarNode) node);
+                            list.getValue().stream()
+                                    .map(item -> toYamlTree(item, depth + 1))
+                                    .toList());
+            default -> toScalar((ScalarNode) node);
         };
     }
 
     /// The text of a block scalar begins on the line after its indicator.
-    private Yaml.Scalar scalar(ScalarNode node) {
+    private Yaml.Scalar toScalar(ScalarNode node) {
         return new Yaml.Scalar(
-                place(node.getStartMark(), node.getScalarStyle() == ScalarStyle.LITERAL ? 1 : 0),
+                placeAt(node.getStartMark(), node.getScalarStyle() == ScalarStyle.LITERAL ? 1 : 0),
                 node.getValue(),
                 node.getTag().equals(Tag.NULL) ? Yaml.Type.NULL : Yaml.Type.TEXT);
     }
 
-    private Place place(Optional<Mark> mark, int linesBelow) {
+    private Place placeAt(Optional<Mark> mark, int linesBelow) {
         return mark.map(it -> file.place(it.getLine() + 1 + linesBelow, it.getColumn() + 1))
                 .orElseGet(() -> file.place(0));
     }

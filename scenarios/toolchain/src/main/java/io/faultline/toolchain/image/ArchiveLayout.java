@@ -22,10 +22,10 @@ final class ArchiveLayout extends ImageLayout {
     private record Extent(long start, long size) {}
 
     private final FileChannel archive;
-    private final Map<String, Extent> files = new HashMap<>();
+    private final Map<String, Extent> extentsByName = new HashMap<>();
 
     /// Docker and Podman store a repeated layer as a link.
-    private final Map<String, String> links = new HashMap<>();
+    private final Map<String, String> linkTargetsByName = new HashMap<>();
 
     /// @param archive uncompressed; the caller closes it
     ArchiveLayout(FileChannel archive, ImageLimits limits) throws IOException {
@@ -36,17 +36,17 @@ final class ArchiveLayout extends ImageLayout {
                         DISPLAY_NAME,
                         limits,
                         0);
-        for (var next = tar.next(); next.isPresent(); next = tar.next()) {
+        for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
             var entry = next.get();
-            var name = normalised(entry.getName());
+            var name = normaliseName(entry.getName());
             if (entry.isSymbolicLink()) {
-                links.put(name, name + "/../" + entry.getLinkName());
+                linkTargetsByName.put(name, name + "/../" + entry.getLinkName());
             } else if (entry.isLink()) {
-                links.put(name, entry.getLinkName());
+                linkTargetsByName.put(name, entry.getLinkName());
             } else if (entry.isFile()) {
-                files.put(name, new Extent(tar.position(), entry.getSize()));
+                extentsByName.put(name, new Extent(tar.position(), entry.getSize()));
             }
-            if (files.size() + links.size() > MAX_FILES) {
+            if (extentsByName.size() + linkTargetsByName.size() > MAX_FILES) {
                 throw ImageException.of(
                         "it has more than %s files, so it is not an image; create it with 'docker"
                                 + " save', not 'docker export'",
@@ -75,28 +75,31 @@ final class ArchiveLayout extends ImageLayout {
                         }
                     };
             var tar = new TarReader(copied, DISPLAY_NAME, limits, 0);
-            while (tar.next().isPresent()) {
-                tar.copyTo(OutputStream.nullOutputStream());
+            while (tar.nextEntry().isPresent()) {
+                tar.copyEntryTo(OutputStream.nullOutputStream());
             }
         }
     }
 
-    private static String normalised(String name) {
+    private static String normaliseName(String name) {
         return String.join("/", TarReader.pathComponents(name, DISPLAY_NAME));
     }
 
-    private Extent extent(String name) {
-        return files.get(links.containsKey(name) ? normalised(links.get(name)) : name);
+    private Extent extentOf(String name) {
+        return extentsByName.get(
+                linkTargetsByName.containsKey(name)
+                        ? normaliseName(linkTargetsByName.get(name))
+                        : name);
     }
 
     @Override
-    boolean has(String name) {
-        return extent(name) != null;
+    boolean hasFile(String name) {
+        return extentOf(name) != null;
     }
 
     @Override
-    InputStream read(String name) {
-        var extent = extent(name);
+    InputStream openFile(String name) {
+        var extent = extentOf(name);
         return new BoundedSeekableByteChannelInputStream(extent.start(), extent.size(), archive);
     }
 }

@@ -23,7 +23,7 @@ enum Compression {
     private static final int ZSTD_SKIPPABLE_MASK = 0xf0ffffff;
 
     /// Leaves the stream's position unchanged.
-    static Compression of(BufferedInputStream in) throws IOException {
+    static Compression detect(BufferedInputStream in) throws IOException {
         in.mark(Integer.BYTES);
         int magic =
                 ByteBuffer.wrap(Arrays.copyOf(in.readNBytes(Integer.BYTES), Integer.BYTES))
@@ -45,7 +45,7 @@ enum Compression {
         var in = new BufferedInputStream(packed, BUFFER_SIZE);
         try {
             return new DamageReporter(
-                    switch (of(in)) {
+                    switch (detect(in)) {
                         case NONE -> in;
                         case GZIP ->
                                 new BufferedInputStream(
@@ -56,7 +56,7 @@ enum Compression {
                     },
                     name);
         } catch (IOException e) {
-            throw damaged(name, e);
+            throw damagedDataError(name, e);
         } catch (LinkageError _) {
             throw ImageException.of(
                     "%s needs the zstd library, which cannot be loaded from %s; set java.io.tmpdir"
@@ -65,9 +65,9 @@ enum Compression {
         }
     }
 
-    private static ImageException damaged(String name, IOException cause) {
+    private static ImageException damagedDataError(String name, IOException cause) {
         return ImageException.damaged(
-                "%s is truncated or damaged (%s)", name, ImageException.reason(cause));
+                "%s is truncated or damaged (%s)", name, ImageException.describeCause(cause));
     }
 
     private static final class DamageReporter extends FilterInputStream {
@@ -83,7 +83,7 @@ enum Compression {
             try {
                 return in.read(buffer, offset, length);
             } catch (IOException e) {
-                throw damaged(name, e);
+                throw damagedDataError(name, e);
             }
         }
     }

@@ -22,7 +22,7 @@ record Descriptor(Digest digest, long size, Platform platform, String tag) {
     }
 
     /// Returns the content, if it is the one described.
-    byte[] verified(byte[] content) {
+    byte[] verifyContent(byte[] content) {
         if (content.length != size || !digest.matches(content)) {
             throw mismatchError();
         }

@@ -24,7 +24,7 @@ record Digest(String text) {
 
     static Digest of(byte[] content) {
         return new Digest(
-                SHA_256 + ":" + HexFormat.of().formatHex(hasher(SHA_256).digest(content)));
+                SHA_256 + ":" + HexFormat.of().formatHex(newHasher(SHA_256).digest(content)));
     }
 
     String algorithm() {
@@ -35,8 +35,8 @@ record Digest(String text) {
         return text.substring(text.indexOf(':') + 1);
     }
 
-    MessageDigest hasher() {
-        return hasher(algorithm());
+    MessageDigest newHasher() {
+        return newHasher(algorithm());
     }
 
     /// Completes the hash, and compares it.
@@ -45,12 +45,12 @@ record Digest(String text) {
     }
 
     boolean matches(byte[] content) {
-        var hasher = hasher();
+        var hasher = newHasher();
         hasher.update(content);
         return matches(hasher);
     }
 
-    private static MessageDigest hasher(String algorithm) {
+    private static MessageDigest newHasher(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm.equals(SHA_256) ? "SHA-256" : "SHA-512");
         } catch (NoSuchAlgorithmException e) {

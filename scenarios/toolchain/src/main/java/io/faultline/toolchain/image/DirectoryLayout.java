@@ -15,12 +15,12 @@ final class DirectoryLayout extends ImageLayout {
     }
 
     @Override
-    boolean has(String name) {
+    boolean hasFile(String name) {
         return Files.isRegularFile(directory.resolve(name));
     }
 
     @Override
-    InputStream read(String name) throws IOException {
+    InputStream openFile(String name) throws IOException {
         return Files.newInputStream(directory.resolve(name));
     }
 }

@@ -19,14 +19,16 @@ record EngineImages(
         ImageLimits limits,
         Consumer<String> progress) {
 
-    private static final List<String> ENGINES = List.of("docker", "podman");
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final List<String> ENGINE_COMMANDS = List.of("docker", "podman");
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
     /// Empty if no running engine has the image.
     Optional<Image> find(String name) throws IOException {
         for (var engine :
-                ENGINES.stream().flatMap(it -> environment.findCommand(it).stream()).toList()) {
-            var id = inspect(engine, name);
+                ENGINE_COMMANDS.stream()
+                        .flatMap(it -> environment.findCommand(it).stream())
+                        .toList()) {
+            var id = findImageId(engine, name);
             if (id.isPresent()) {
                 // With containerd's image store, the ID is the digest of an index.
                 var key = "engine " + id.get();
@@ -34,44 +36,46 @@ record EngineImages(
                 return Optional.of(
                         known.isPresent()
                                 ? known.get()
-                                : cache.remember(key, save(engine, name, id.get())));
+                                : cache.rememberUnderKey(
+                                        key, saveIntoCache(engine, name, id.get())));
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Digest> inspect(Path engine, String name) {
+    private Optional<Digest> findImageId(Path engine, String name) {
         try (var tool =
                 ToolProcess.start(
                         environment, engine, "", "image", "inspect", "--format", "{{.Id}}", name)) {
-            var result = tool.finish(TIMEOUT);
+            var result = tool.awaitResult(COMMAND_TIMEOUT);
             var id = new String(result.output(), StandardCharsets.UTF_8).strip();
             // Podman omits the algorithm.
             return Optional.of(id.contains(":") ? id : "sha256:" + id)
                     .filter(it -> result.succeeded() && Digest.isValid(it))
                     .map(Digest::new);
         } catch (IOException e) {
-            progress.accept("note: %s is skipped: %s".formatted(engine, ImageException.reason(e)));
+            progress.accept(
+                    "note: %s is skipped: %s".formatted(engine, ImageException.describeCause(e)));
             return Optional.empty();
         }
     }
 
     /// Saves by ID, because a build can move the name in the meantime.
-    private Image save(Path engine, String name, Digest id) throws IOException {
+    private Image saveIntoCache(Path engine, String name, Digest id) throws IOException {
         progress.accept("copying the image %s from %s".formatted(name, engine.getFileName()));
-        try (var copy = cache.temporaryFile();
+        try (var copy = cache.openTemporaryFile();
                 var tool = ToolProcess.start(environment, engine, "", "image", "save", id.text())) {
-            copy.transferFrom(Channels.newChannel(tool.output()), 0, limits.maxBytes() + 1);
-            limits.checkBytes(copy.size(), "the size of the saved image");
-            var result = tool.finish(TIMEOUT);
+            copy.transferFrom(Channels.newChannel(tool.outputStream()), 0, limits.maxBytes() + 1);
+            limits.checkByteLimit(copy.size(), "the size of the saved image");
+            var result = tool.awaitResult(COMMAND_TIMEOUT);
             if (!result.succeeded()) {
                 throw ImageException.of(
                         "'%s image save' has failed (%s); check that this command works for the"
                                 + " image",
                         engine.getFileName(), result.firstErrorLine());
             }
-            return cache.add(
-                    new ArchiveLayout(copy, limits).image(limits), limits, false, progress);
+            return cache.unpackIfAbsent(
+                    new ArchiveLayout(copy, limits).readImage(limits), limits, false, progress);
         }
     }
 }

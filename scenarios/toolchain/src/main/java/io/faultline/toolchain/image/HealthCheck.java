@@ -20,8 +20,8 @@ public record HealthCheck(
     }
 
     /// Empty if the image has no health check, or disables that of its base image.
-    static Optional<HealthCheck> of(JsonValue json) {
-        var test = json.get("Test").texts();
+    static Optional<HealthCheck> parse(JsonValue json) {
+        var test = json.get("Test").stringList();
         if (test.isEmpty() || test.getFirst().equals("NONE")) {
             return Optional.empty();
         }

@@ -18,7 +18,7 @@ import java.util.function.Function;
 /// JDK's newer client has no timeout for a body that stalls.
 ///
 /// No message shows more of a URL than its host, because a redirect's query is a credential.
-record HttpRequests(Function<URI, Proxies.Route> routes) {
+record HttpRequests(Function<URI, Proxies.Route> proxyRoutes) {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 15_000;
     private static final int READ_TIMEOUT_MILLIS = 60_000;
@@ -34,7 +34,7 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
             return Optional.ofNullable(connection.getHeaderField(name));
         }
 
-        List<Challenge> challenges() {
+        List<Challenge> authenticationChallenges() {
             return connection.getHeaderFields().entrySet().stream()
                     .filter(it -> "WWW-Authenticate".equalsIgnoreCase(it.getKey()))
                     .flatMap(it -> it.getValue().stream())
@@ -58,12 +58,12 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
             throws IOException {
         var current = uri;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-            var connection = open(current);
+            var connection = openConnection(current);
             headers.forEach(connection::setRequestProperty);
             if (hasSameOrigin(uri, current)) {
                 authorization.ifPresent(it -> connection.setRequestProperty("Authorization", it));
             }
-            var response = response(current, connection);
+            var response = readResponse(current, connection);
             if (!REDIRECT_STATUSES.contains(response.status())) {
                 return response;
             }
@@ -78,16 +78,16 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
 
     /// Follows no redirect, because the form holds a credential.
     Response post(URI uri, String form) throws IOException {
-        var connection = open(uri);
+        var connection = openConnection(uri);
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
         try (var out = connection.getOutputStream()) {
             out.write(form.getBytes(StandardCharsets.UTF_8));
         }
-        return response(uri, connection);
+        return readResponse(uri, connection);
     }
 
-    private static Response response(URI uri, HttpURLConnection connection) throws IOException {
+    private static Response readResponse(URI uri, HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         if (status < 0) {
             connection.disconnect();
@@ -121,17 +121,17 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
     static boolean hasSameOrigin(URI one, URI other) {
         return one.getScheme().equalsIgnoreCase(other.getScheme())
                 && one.getHost().equalsIgnoreCase(other.getHost())
-                && port(one) == port(other);
+                && portOrDefault(one) == portOrDefault(other);
     }
 
-    private static int port(URI uri) {
+    private static int portOrDefault(URI uri) {
         return uri.getPort() >= 0
                 ? uri.getPort()
                 : "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
     }
 
-    private HttpURLConnection open(URI uri) throws IOException {
-        var route = routes.apply(uri);
+    private HttpURLConnection openConnection(URI uri) throws IOException {
+        var route = proxyRoutes.apply(uri);
         if (route.login().isPresent() && System.getProperty(DISABLED_SCHEMES_PROPERTY) == null) {
             // By default the JDK sends no password to the proxy of an HTTPS connection.
             System.setProperty(DISABLED_SCHEMES_PROPERTY, "");

@@ -37,13 +37,13 @@ record ImageCache(Path directory) {
     private static final Map<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
     static ImageCache ofUser() {
-        return new ImageCache(UserCache.folder().resolve(DIRECTORY_NAME));
+        return new ImageCache(UserCache.cacheDirectory().resolve(DIRECTORY_NAME));
     }
 
     /// Does not check the content files.
     Image open(Digest id) {
         return ImageIndex.read(imageDirectory(id).resolve(INDEX_FILE))
-                .map(index -> image(id, index))
+                .map(index -> imageFromIndex(id, index))
                 .orElseThrow(() ->
                         ImageException.of(
                                 "the image %s is no longer in %s; repeat the command to fetch it"
@@ -54,8 +54,9 @@ record ImageCache(Path directory) {
     /// Empty unless the image's index is intact, and its content files have their sizes.
     Optional<Image> find(Digest id) {
         return ImageIndex.read(imageDirectory(id).resolve(INDEX_FILE))
-                .filter(index -> index.matches(imageDirectory(id).resolve(CONTENT_DIRECTORY)))
-                .map(index -> image(id, index));
+                .filter(index ->
+                        index.hasAllContentFiles(imageDirectory(id).resolve(CONTENT_DIRECTORY)))
+                .map(index -> imageFromIndex(id, index));
     }
 
     /// Finds the image that was remembered under a key.
@@ -71,7 +72,7 @@ record ImageCache(Path directory) {
     }
 
     /// @param key identifies immutable content, such as a manifest
-    Image remember(String key, Image image) throws IOException {
+    Image rememberUnderKey(String key, Image image) throws IOException {
         Files.createDirectories(keyFile(key).getParent());
         AtomicFile.write(keyFile(key), image.id());
         return image;
@@ -81,9 +82,10 @@ record ImageCache(Path directory) {
     ///
     /// @param verifies reads the layers in any case, so that a damaged source fails whatever the
     ///   cache holds
-    Image add(PackedImage image, ImageLimits limits, boolean verifies, Consumer<String> progress)
+    Image unpackIfAbsent(
+            PackedImage image, ImageLimits limits, boolean verifies, Consumer<String> progress)
             throws IOException {
-        create();
+        createPrivateDirectory();
         var id = image.id();
         var lockFile = directory.toRealPath().resolve(id.hex() + ".lock");
         var threadLock = LOCKS.computeIfAbsent(lockFile, _ -> new ReentrantLock());
@@ -109,7 +111,7 @@ record ImageCache(Path directory) {
 
     private void unpack(PackedImage image, ImageLimits limits, boolean keeps) throws IOException {
         var partial = directory.resolve(image.id().hex() + ".partial");
-        CacheEntry.delete(partial);
+        CacheEntry.deleteRecursively(partial);
         try {
             LayerUnpacker.unpack(
                             image,
@@ -118,17 +120,17 @@ record ImageCache(Path directory) {
                     .write(partial.resolve(INDEX_FILE));
             if (keeps) {
                 Files.deleteIfExists(imageDirectory(image.id()).resolve(INDEX_FILE));
-                CacheEntry.delete(imageDirectory(image.id()));
+                CacheEntry.deleteRecursively(imageDirectory(image.id()));
                 Files.move(partial, imageDirectory(image.id()), StandardCopyOption.ATOMIC_MOVE);
             }
         } finally {
-            CacheEntry.delete(partial);
+            CacheEntry.deleteRecursively(partial);
         }
     }
 
     /// A temporary file. On Linux it has no name, so even a killed process leaves nothing behind.
-    FileChannel temporaryFile() throws IOException {
-        create();
+    FileChannel openTemporaryFile() throws IOException {
+        createPrivateDirectory();
         return FileChannel.open(
                 directory.resolve(UUID.randomUUID() + ".tmp"),
                 StandardOpenOption.CREATE_NEW,
@@ -138,7 +140,7 @@ record ImageCache(Path directory) {
     }
 
     /// Private images must not become readable to other users.
-    private void create() throws IOException {
+    private void createPrivateDirectory() throws IOException {
         if (!Files.isDirectory(directory)) {
             setPermissions(Files.createDirectories(directory), "rwx------");
         }
@@ -150,7 +152,7 @@ record ImageCache(Path directory) {
         }
     }
 
-    private Image image(Digest id, ImageIndex index) {
+    private Image imageFromIndex(Digest id, ImageIndex index) {
         return new Image(
                 id.text(),
                 Optional.empty(),

@@ -42,7 +42,7 @@ public record ImageConfig(
     /// @param json the member `config` of an image's configuration
     static ImageConfig of(JsonValue json) {
         var environment = new LinkedHashMap<String, String>();
-        for (var variable : json.get("Env").texts()) {
+        for (var variable : json.get("Env").stringList()) {
             int equals = variable.indexOf('=');
             // Like Docker, this takes a name without a value for an unset variable.
             if (equals > 0) {
@@ -50,22 +50,22 @@ public record ImageConfig(
             }
         }
         return new ImageConfig(
-                json.get("Entrypoint").texts(),
-                json.get("Cmd").texts(),
+                json.get("Entrypoint").stringList(),
+                json.get("Cmd").stringList(),
                 environment,
                 json.get("User").text(),
                 json.get("WorkingDir").text(),
                 Optional.of(json.get("StopSignal").text()).filter(it -> !it.isEmpty()),
                 json.get("ExposedPorts").memberNames().stream()
-                        .flatMap(ImageConfig::tcpPorts)
+                        .flatMap(ImageConfig::parseTcpPorts)
                         .distinct()
                         .sorted()
                         .toList(),
                 json.get("Volumes").memberNames().stream().sorted().toList(),
-                HealthCheck.of(json.get("Healthcheck")));
+                HealthCheck.parse(json.get("Healthcheck")));
     }
 
-    private static Stream<Integer> tcpPorts(String exposed) {
+    private static Stream<Integer> parseTcpPorts(String exposed) {
         var match = PORT_RANGE.matcher(exposed);
         if (!match.matches()) {
             throw ImageException.damaged(

@@ -21,7 +21,7 @@ public final class ImageException extends IllegalArgumentException {
     ///   control characters
     static ImageException of(String format, Object... values) {
         return new ImageException(
-                format.formatted(Stream.of(values).map(ImageException::printable).toArray()));
+                format.formatted(Stream.of(values).map(ImageException::sanitise).toArray()));
     }
 
     /// The image violates its format, or differs from its digests.
@@ -36,10 +36,10 @@ public final class ImageException extends IllegalArgumentException {
     /// The same failure with the name of its image.
     ImageException withReference(String reference) {
         return new ImageException(
-                "cannot use the image '%s': %s".formatted(printable(reference), getMessage()));
+                "cannot use the image '%s': %s".formatted(sanitise(reference), getMessage()));
     }
 
-    static String reason(Exception failure) {
+    static String describeCause(Exception failure) {
         return switch (failure) {
             case AccessDeniedException denied -> "permission denied for " + denied.getFile();
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
@@ -51,7 +51,7 @@ public final class ImageException extends IllegalArgumentException {
         };
     }
 
-    private static String printable(Object value) {
+    private static String sanitise(Object value) {
         var text = String.valueOf(value);
         var shown =
                 text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : text;

@@ -81,7 +81,7 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] contentSi
     }
 
     /// Whether every content file exists and has its size.
-    boolean matches(Path contents) {
+    boolean hasAllContentFiles(Path contents) {
         var directory = contents.toFile();
         for (int number = 0; number < contentSizes.length; number++) {
             var file = new File(directory, Integer.toString(number));

@@ -18,29 +18,32 @@ abstract class ImageLayout implements Manifest.Source {
             Pattern.compile("(?:.*[/:])?([0-9a-f]{64})(?:\\.json)?");
 
     /// @param name normalised and relative
-    abstract boolean has(String name);
+    abstract boolean hasFile(String name);
 
-    /// @param name of a file that the layout [#has]
-    abstract InputStream read(String name) throws IOException;
+    /// @param name of a file that the layout [has][#hasFile]
+    abstract InputStream openFile(String name) throws IOException;
 
     /// Prefers `manifest.json`, because the index of `docker save` can list absent platforms.
-    PackedImage image(ImageLimits limits) throws IOException {
-        if (has(DOCKER_MANIFEST)) {
-            return dockerImage();
+    PackedImage readImage(ImageLimits limits) throws IOException {
+        if (hasFile(DOCKER_MANIFEST)) {
+            return readDockerImage();
         }
-        if (!has(OCI_INDEX)) {
+        if (!hasFile(OCI_INDEX)) {
             throw ImageException.of(
                     "it has neither manifest.json nor index.json, so it is incomplete or not an"
                             + " image; create it with 'docker save', not 'docker export'");
         }
         var chosen =
-                onlyImage(Manifest.candidates(JsonValue.parse(readDocument(OCI_INDEX), OCI_INDEX)));
-        return Manifest.select(chosen.verified(manifest(chosen)), this).open(this, limits);
+                selectSingleImage(
+                        Manifest.entriesForPlatform(
+                                JsonValue.parse(readDocument(OCI_INDEX), OCI_INDEX)));
+        return Manifest.resolveForPlatform(chosen.verifyContent(manifest(chosen)), this)
+                .readImage(this, limits);
     }
 
     /// Untagged entries beside a tagged one are its former versions, and entries that differ only
     /// in their platform are one image.
-    private static Descriptor onlyImage(List<Descriptor> candidates) {
+    private static Descriptor selectSingleImage(List<Descriptor> candidates) {
         var tagged = candidates.stream().filter(it -> !it.tag().isEmpty()).toList();
         var images = tagged.isEmpty() ? candidates : tagged;
         var first = images.getFirst();
@@ -57,10 +60,10 @@ abstract class ImageLayout implements Manifest.Source {
         return first;
     }
 
-    private PackedImage dockerImage() throws IOException {
+    private PackedImage readDockerImage() throws IOException {
         var images = new LinkedHashMap<String, JsonValue>();
         JsonValue.parse(readDocument(DOCKER_MANIFEST), DOCKER_MANIFEST)
-                .items()
+                .arrayItems()
                 .forEach(it -> images.putIfAbsent(it.get("Config").text(), it));
         if (images.isEmpty()) {
             throw ImageException.damaged("manifest.json lists no image");
@@ -69,7 +72,7 @@ abstract class ImageLayout implements Manifest.Source {
             throw ambiguousImageError(
                     images.values().stream()
                             .map(it ->
-                                    it.get("RepoTags").texts().stream()
+                                    it.get("RepoTags").stringList().stream()
                                             .findFirst()
                                             .orElse("untagged"))
                             .toList());
@@ -81,9 +84,9 @@ abstract class ImageLayout implements Manifest.Source {
             throw ImageException.damaged("the configuration %s does not match its digest", name);
         }
         var layers = new ArrayList<PackedImage.Layer>();
-        for (var layer : images.get(name).get("Layers").texts()) {
+        for (var layer : images.get(name).get("Layers").stringList()) {
             var file = requireFile(layer);
-            layers.add(() -> read(file));
+            layers.add(() -> openFile(file));
         }
         return new PackedImage(configuration, layers);
     }
@@ -97,14 +100,14 @@ abstract class ImageLayout implements Manifest.Source {
 
     @Override
     public byte[] manifest(Descriptor descriptor) throws IOException {
-        return readDocument(path(descriptor));
+        return readDocument(blobPath(descriptor));
     }
 
     @Override
-    public InputStream blob(Descriptor descriptor, String name) throws IOException {
-        var file = requireFile(path(descriptor));
-        var hasher = descriptor.digest().hasher();
-        try (var in = new DigestInputStream(read(file), hasher)) {
+    public InputStream openBlob(Descriptor descriptor, String name) throws IOException {
+        var file = requireFile(blobPath(descriptor));
+        var hasher = descriptor.digest().newHasher();
+        try (var in = new DigestInputStream(openFile(file), hasher)) {
             var buffer = new byte[1 << 16];
             long size = 0;
             for (int count = 0; count >= 0 && size <= descriptor.size(); count = in.read(buffer)) {
@@ -114,22 +117,22 @@ abstract class ImageLayout implements Manifest.Source {
                 throw descriptor.mismatchError();
             }
         }
-        return read(file);
+        return openFile(file);
     }
 
-    private static String path(Descriptor descriptor) {
+    private static String blobPath(Descriptor descriptor) {
         return "blobs/" + descriptor.digest().algorithm() + "/" + descriptor.digest().hex();
     }
 
     private byte[] readDocument(String name) throws IOException {
-        try (var in = read(requireFile(name))) {
+        try (var in = openFile(requireFile(name))) {
             return ImageLimits.readDocument(in, name);
         }
     }
 
     private String requireFile(String name) {
         var normalised = String.join("/", TarReader.pathComponents(name, "the manifest"));
-        if (!has(normalised)) {
+        if (!hasFile(normalised)) {
             throw ImageException.damaged("its file '%s' is missing", name);
         }
         return normalised;

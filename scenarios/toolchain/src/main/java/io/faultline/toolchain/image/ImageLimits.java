@@ -26,7 +26,7 @@ record ImageLimits(long maxBytes, int maxEntries) {
     /// All paths and link targets together.
     static final int MAX_TOTAL_NAME_CHARACTERS = 128 << 20;
 
-    void checkBytes(long count, String subject) {
+    void checkByteLimit(long count, String subject) {
         if (count > maxBytes || count < 0) {
             throw exceededError(subject, formatSize(maxBytes));
         }

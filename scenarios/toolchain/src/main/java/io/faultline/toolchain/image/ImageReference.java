@@ -20,7 +20,8 @@ record ImageReference(String registry, String repository, String tag, Optional<D
             Pattern.compile("(?:[a-zA-Z0-9][a-zA-Z0-9.-]*|\\[[0-9a-fA-F:]+])(?::(\\d{1,5}))?");
 
     /// These two are the grammars of the OCI distribution specification.
-    private static final Pattern COMPONENT = Pattern.compile("[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*");
+    private static final Pattern REPOSITORY_COMPONENT =
+            Pattern.compile("[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*");
 
     private static final Pattern TAG = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}");
 
@@ -43,7 +44,7 @@ record ImageReference(String registry, String repository, String tag, Optional<D
         if (name.length() > MAX_LENGTH
                 || !host.matches()
                 || host.group(1) != null && Integer.parseInt(host.group(1)) > MAX_PORT
-                || !parts.stream().allMatch(COMPONENT.asMatchPredicate())
+                || !parts.stream().allMatch(REPOSITORY_COMPONENT.asMatchPredicate())
                 || !TAG.matcher(tag).matches()
                 || !digest.stream().allMatch(Digest::isValid)) {
             throw ImageException.of(
@@ -68,7 +69,7 @@ record ImageReference(String registry, String repository, String tag, Optional<D
     }
 
     /// A reference for messages, without the password of a mistaken `user:password@host/name`.
-    static String withoutLogin(String text) {
+    static String withoutCredentials(String text) {
         int at = text.replaceFirst("@sha\\d+:\\w*$", "").lastIndexOf('@');
         return at < 0 ? text : "…" + text.substring(at);
     }

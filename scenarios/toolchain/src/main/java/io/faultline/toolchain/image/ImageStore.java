@@ -21,7 +21,7 @@ public final class ImageStore {
     private final ImageCache cache;
     private final ImageLimits limits;
     private final Retries retries;
-    private final EngineImages engines;
+    private final EngineImages engineImages;
 
     @FunctionalInterface
     private interface Lookup<T> {
@@ -59,7 +59,7 @@ public final class ImageStore {
         this.cache = cache;
         this.limits = limits;
         retries = new Retries(pause, progress);
-        engines = new EngineImages(environment, cache, limits, progress);
+        engineImages = new EngineImages(environment, cache, limits, progress);
     }
 
     /// Whether a reference names an archive or an OCI directory. It looks only at the text.
@@ -90,7 +90,7 @@ public final class ImageStore {
                         return Optional.of(loadSaved(reference));
                     }
                     ImageReference.parse(reference);
-                    return engines.find(reference);
+                    return engineImages.find(reference);
                 });
     }
 
@@ -100,30 +100,30 @@ public final class ImageStore {
 
     private Image resolveName(String reference) throws IOException {
         var name = ImageReference.parse(reference);
-        var pin = name.digest().or(() -> new LockFile(lockFile).find(name));
+        var pin = name.digest().or(() -> new LockFile(lockFile).findPin(name));
         if (pin.isPresent()) {
             return resolvePinned(name, pin.get());
         }
         // An engine does not tell a pulled image from one that is being developed, so it pins none.
-        var local = engines.find(reference);
+        var local = engineImages.find(reference);
         if (local.isPresent()) {
             return local.get();
         }
         var image = pull(name);
-        var pulled = new Digest(image.digest().orElseThrow());
-        var agreed = pin(name, pulled);
+        var pulled = new Digest(image.registryDigest().orElseThrow());
+        var agreed = pinInLockFile(name, pulled);
         return agreed.equals(pulled) ? image : resolvePinned(name, agreed);
     }
 
     private Image resolvePinned(ImageReference name, Digest pin) throws IOException {
         var known = cache.findByKey(cacheKey(pin));
         if (known.isPresent()) {
-            return known.get().withDigest(pin);
+            return known.get().withRegistryDigest(pin);
         }
         try {
-            var local = engines.find(name.pinnedTo(pin).toString());
+            var local = engineImages.find(name.pinnedTo(pin).toString());
             if (local.isPresent()) {
-                return local.get().withDigest(pin);
+                return local.get().withRegistryDigest(pin);
             }
         } catch (ImageException e) {
             // The engine may have another platform of the same index.
@@ -139,21 +139,21 @@ public final class ImageStore {
         var session =
                 new RegistrySession(
                         name,
-                        new HttpRequests(new Proxies(environment)::route),
+                        new HttpRequests(new Proxies(environment)::routeTo),
                         new StoredLogins(environment, progress));
         var registry = new RegistryClient(name, session, retries, cache, progress);
         var document = registry.manifest();
         var digest = name.digest().orElseGet(() -> Digest.of(document));
         var image =
-                cache.add(
-                        Manifest.select(document, registry).open(registry, limits),
+                cache.unpackIfAbsent(
+                        Manifest.resolveForPlatform(document, registry).readImage(registry, limits),
                         limits,
                         false,
                         progress);
-        return cache.remember(cacheKey(digest), image).withDigest(digest);
+        return cache.rememberUnderKey(cacheKey(digest), image).withRegistryDigest(digest);
     }
 
-    private Digest pin(ImageReference name, Digest digest) {
+    private Digest pinInLockFile(ImageReference name, Digest digest) {
         try {
             var agreed =
                     new LockFile(lockFile)
@@ -185,19 +185,21 @@ public final class ImageStore {
                             "a path is not valid here (%s); rename the file, or use a UTF-8 locale",
                             e.getReason());
         } catch (UncheckedIOException e) {
-            failure = fileFailure(e.getCause());
+            failure = fileAccessError(e.getCause());
         } catch (IOException e) {
-            failure = fileFailure(e);
+            failure = fileAccessError(e);
         }
         // An interrupt closes the open files, which would look like damage.
         throw (Thread.currentThread().isInterrupted() ? ImageException.interrupted() : failure)
                 .withReference(
-                        isPath(reference) ? reference : ImageReference.withoutLogin(reference));
+                        isPath(reference)
+                                ? reference
+                                : ImageReference.withoutCredentials(reference));
     }
 
-    private ImageException fileFailure(IOException cause) {
+    private ImageException fileAccessError(IOException cause) {
         return ImageException.of(
                 "%s; check the permissions, and the free space in %s",
-                ImageException.reason(cause), cache.directory());
+                ImageException.describeCause(cause), cache.directory());
     }
 }

@@ -31,7 +31,7 @@ final class JsonValue {
     static JsonValue parse(byte[] text, String document) {
         try (var parser = Json.parser(text)) {
             if (parser.nextToken() != null) {
-                var value = read(parser);
+                var value = readValue(parser);
                 if (parser.nextToken() == null) {
                     return new JsonValue(value, document, "the content");
                 }
@@ -42,21 +42,21 @@ final class JsonValue {
         throw ImageException.damaged("%s is not valid JSON", document);
     }
 
-    private static Object read(JsonParser parser) {
+    private static Object readValue(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var members = new LinkedHashMap<String, Object>();
                 while (parser.nextToken() != JsonToken.END_OBJECT) {
                     var key = parser.currentName();
                     parser.nextToken();
-                    members.put(key, read(parser));
+                    members.put(key, readValue(parser));
                 }
                 yield members;
             }
             case START_ARRAY -> {
                 var items = new ArrayList<>();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    items.add(read(parser));
+                    items.add(readValue(parser));
                 }
                 yield items;
             }
@@ -79,7 +79,7 @@ final class JsonValue {
         return members().keySet().stream().map(String::valueOf).toList();
     }
 
-    List<JsonValue> items() {
+    List<JsonValue> arrayItems() {
         return switch (value) {
             case null -> List.of();
             case List<?> items ->
@@ -99,10 +99,10 @@ final class JsonValue {
     }
 
     /// Docker accepts a single string for a list of strings.
-    List<String> texts() {
+    List<String> stringList() {
         return value instanceof String text
                 ? List.of(text)
-                : items().stream().map(JsonValue::text).toList();
+                : arrayItems().stream().map(JsonValue::text).toList();
     }
 
     Optional<Long> number() {

@@ -38,28 +38,30 @@ final class LayerUnpacker {
             throws IOException {
         var unpacker = new LayerUnpacker(contents, limits);
         for (int i = 0; i < image.layers().size(); i++) {
-            unpacker.apply(image.layers().get(i), image.diffIds().get(i), "layer " + (i + 1));
+            unpacker.applyLayer(image.layers().get(i), image.diffIds().get(i), "layer " + (i + 1));
         }
-        return unpacker.finish(image);
+        return unpacker.pruneAndCreateIndex(image);
     }
 
-    private void apply(PackedImage.Layer layer, Digest diffId, String name) throws IOException {
-        var hasher = diffId.hasher();
+    private void applyLayer(PackedImage.Layer layer, Digest diffId, String name)
+            throws IOException {
+        var hasher = diffId.newHasher();
         tree.startLayer();
         try (var packed = layer.open();
                 var in = Compression.decompress(packed, name)) {
             var tar = new TarReader(new DigestInputStream(in, hasher), name, limits, usedBytes);
-            for (var entry = tar.next(); entry.isPresent(); entry = tar.next()) {
-                add(entry.get(), tar, name);
+            for (var entry = tar.nextEntry(); entry.isPresent(); entry = tar.nextEntry()) {
+                addTarEntry(entry.get(), tar, name);
             }
-            usedBytes = tar.usedBytes();
+            usedBytes = tar.bytesTowardsLimit();
         }
         if (!diffId.matches(hasher)) {
             throw ImageException.damaged("%s does not match its digest %s", name, diffId);
         }
     }
 
-    private void add(TarArchiveEntry header, TarReader tar, String layer) throws IOException {
+    private void addTarEntry(TarArchiveEntry header, TarReader tar, String layer)
+            throws IOException {
         var path = TarReader.pathComponents(header.getName(), layer);
         if (tree.applyWhiteout(path)) {
             return;
@@ -67,23 +69,27 @@ final class LayerUnpacker {
         if (header.isLink()) {
             tree.addHardLink(path, TarReader.pathComponents(header.getLinkName(), layer));
         } else if (header.isSymbolicLink()) {
-            tree.add(path, entry(header, ImageEntry.Type.SYMLINK, header.getLinkName()), false);
+            tree.add(
+                    path,
+                    toImageEntry(header, ImageEntry.Type.SYMLINK, header.getLinkName()),
+                    false);
         } else if (header.isDirectory()) {
-            tree.add(path, entry(header, ImageEntry.Type.DIRECTORY, ""), false);
+            tree.add(path, toImageEntry(header, ImageEntry.Type.DIRECTORY, ""), false);
         } else if (header.isCharacterDevice() || header.isBlockDevice() || header.isFIFO()) {
-            tree.add(path, entry(header, ImageEntry.Type.FILE, ""), true);
+            tree.add(path, toImageEntry(header, ImageEntry.Type.FILE, ""), true);
         } else {
             var number = Integer.toString(contentSizes.size());
-            tree.add(path, entry(header, ImageEntry.Type.FILE, number), false);
+            tree.add(path, toImageEntry(header, ImageEntry.Type.FILE, number), false);
             var file = contentDirectory.resolve(number);
             try (var out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
-                contentSizes.add(tar.copyTo(out));
+                contentSizes.add(tar.copyEntryTo(out));
             }
             ImageCache.setPermissions(file, "r-xr-xr-x");
         }
     }
 
-    private static ImageEntry entry(TarArchiveEntry header, ImageEntry.Type type, String target) {
+    private static ImageEntry toImageEntry(
+            TarArchiveEntry header, ImageEntry.Type type, String target) {
         return new ImageEntry(
                 "",
                 type,
@@ -95,7 +101,7 @@ final class LayerUnpacker {
     }
 
     /// Deletes the content of the files that later layers have removed or replaced.
-    private ImageIndex finish(PackedImage image) throws IOException {
+    private ImageIndex pruneAndCreateIndex(PackedImage image) throws IOException {
         var entries = tree.entries();
         var used =
                 entries.stream()

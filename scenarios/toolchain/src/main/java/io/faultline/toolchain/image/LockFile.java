@@ -26,8 +26,8 @@ import java.util.TreeMap;
 /// The file that pins each tag of a registry to a digest.
 final class LockFile {
 
-    private static final String SECTION = "images";
-    private static final String HEADER =
+    private static final String IMAGES_KEY = "images";
+    private static final String HEADER_COMMENT =
             """
             # Faultline pins container images here. Commit this file.
             # To update an image, delete its line and run the scenario.
@@ -42,8 +42,8 @@ final class LockFile {
         this.file = file;
     }
 
-    Optional<Digest> find(ImageReference name) {
-        return Optional.ofNullable(read().get(name.toString()));
+    Optional<Digest> findPin(ImageReference name) {
+        return Optional.ofNullable(readPins().get(name.toString()));
     }
 
     /// Adds a pin, unless another process has pinned the name in the meantime.
@@ -55,17 +55,17 @@ final class LockFile {
             try (var lock =
                     FileChannel.open(mutex, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock.lock();
-                var pins = read();
+                var pins = readPins();
                 if (pins.putIfAbsent(name.toString(), digest) == null) {
-                    write(pins);
+                    writePins(pins);
                 }
                 return pins.get(name.toString());
             }
         }
     }
 
-    private void write(SortedMap<String, Digest> pins) throws IOException {
-        var text = new StringBuilder(HEADER).append(SECTION).append(":\n");
+    private void writePins(SortedMap<String, Digest> pins) throws IOException {
+        var text = new StringBuilder(HEADER_COMMENT).append(IMAGES_KEY).append(":\n");
         // An IPv6 address would start a YAML list.
         pins.forEach((name, digest) ->
                 text.append(
@@ -78,19 +78,19 @@ final class LockFile {
         AtomicFile.write(Files.exists(file) ? file.toRealPath() : file, text.toString());
     }
 
-    private SortedMap<String, Digest> read() {
+    private SortedMap<String, Digest> readPins() {
         var pins = new TreeMap<String, Digest>();
         try (var in = Files.newInputStream(file)) {
             for (var section :
                     new Compose(LoadSettings.builder().build())
                             .composeInputStream(in)
-                            .map(this::members)
+                            .map(this::mappingEntries)
                             .orElse(List.of())) {
-                if (!text(section.getKeyNode()).equals(SECTION)) {
+                if (!scalarText(section.getKeyNode()).equals(IMAGES_KEY)) {
                     throw formatError(
                             section.getKeyNode().getStartMark(), "the only key must be 'images'");
                 }
-                members(section.getValueNode()).forEach(pin -> add(pin, pins));
+                mappingEntries(section.getValueNode()).forEach(pin -> parsePinInto(pin, pins));
             }
         } catch (NoSuchFileException _) {
             // Nothing is pinned yet.
@@ -98,20 +98,21 @@ final class LockFile {
             throw formatError(e.getProblemMark(), "this is not valid YAML");
         } catch (IOException | YamlEngineException e) {
             throw formatError(
-                    Optional.empty(), "it cannot be read (" + ImageException.reason(e) + ")");
+                    Optional.empty(),
+                    "it cannot be read (" + ImageException.describeCause(e) + ")");
         }
         return pins;
     }
 
-    private void add(NodeTuple pin, Map<String, Digest> pins) {
+    private void parsePinInto(NodeTuple pin, Map<String, Digest> pins) {
         var position = pin.getKeyNode().getStartMark();
         ImageReference name;
         try {
-            name = ImageReference.parse(text(pin.getKeyNode()));
+            name = ImageReference.parse(scalarText(pin.getKeyNode()));
         } catch (ImageException _) {
             throw formatError(position, "this is not the name of an image");
         }
-        var digest = text(pin.getValueNode());
+        var digest = scalarText(pin.getValueNode());
         if (!Digest.isValid(digest)) {
             throw formatError(
                     pin.getValueNode().getStartMark(), "'" + digest + "' is not a digest");
@@ -121,7 +122,7 @@ final class LockFile {
         }
     }
 
-    private List<NodeTuple> members(Node node) {
+    private List<NodeTuple> mappingEntries(Node node) {
         return switch (node) {
             case MappingNode mapping -> mapping.getValue();
             case ScalarNode scalar when scalar.getValue().isEmpty() -> List.of();
@@ -129,7 +130,7 @@ final class LockFile {
         };
     }
 
-    private static String text(Node node) {
+    private static String scalarText(Node node) {
         return node instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 

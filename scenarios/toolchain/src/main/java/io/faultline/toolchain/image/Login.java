@@ -5,14 +5,14 @@ import java.util.Base64;
 
 /// A user's credentials for a registry.
 ///
-/// @param secret a password, or an OAuth refresh token if [#isToken]
+/// @param secret a password, or an OAuth refresh token if [#isRefreshToken]
 record Login(String user, String secret) {
 
     /// The user name with which Docker marks a refresh token.
-    static final String TOKEN_USER = "<token>";
+    static final String REFRESH_TOKEN_USER = "<token>";
 
-    boolean isToken() {
-        return user.equals(TOKEN_USER);
+    boolean isRefreshToken() {
+        return user.equals(REFRESH_TOKEN_USER);
     }
 
     /// The value of an `Authorization` header.

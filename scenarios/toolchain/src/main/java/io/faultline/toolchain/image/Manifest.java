@@ -17,7 +17,7 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
         byte[] manifest(Descriptor descriptor) throws IOException;
 
         /// Opens a blob after verifying its size and digest.
-        InputStream blob(Descriptor descriptor, String name) throws IOException;
+        InputStream openBlob(Descriptor descriptor, String name) throws IOException;
     }
 
     static final List<String> MEDIA_TYPES =
@@ -27,7 +27,7 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
                     "application/vnd.docker.distribution.manifest.list.v2+json",
                     "application/vnd.docker.distribution.manifest.v2+json");
 
-    private static final Set<String> IMAGE_ARTIFACTS =
+    private static final Set<String> IMAGE_ARTIFACT_TYPES =
             Set.of(
                     "",
                     "application/vnd.oci.image.config.v1+json",
@@ -36,15 +36,15 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
     /// Follows indexes to the first manifest for the supported platform.
     ///
     /// @param document a manifest or an index
-    static Manifest select(byte[] document, Source source) throws IOException {
+    static Manifest resolveForPlatform(byte[] document, Source source) throws IOException {
         var json = JsonValue.parse(document, "the manifest");
         for (int depth = 0; json.get("manifests").isPresent(); depth++) {
             if (depth == ImageLimits.MAX_MANIFESTS) {
                 throw ImageLimits.exceededError(
                         "the nesting of indexes", "" + ImageLimits.MAX_MANIFESTS);
             }
-            var chosen = candidates(json).getFirst();
-            json = JsonValue.parse(chosen.verified(source.manifest(chosen)), "the manifest");
+            var chosen = entriesForPlatform(json).getFirst();
+            json = JsonValue.parse(chosen.verifyContent(source.manifest(chosen)), "the manifest");
         }
         if (!json.get("schemaVersion").number().equals(Optional.of(2L))
                 || !json.get("config").isPresent()) {
@@ -54,13 +54,13 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
         }
         return new Manifest(
                 Descriptor.of(json.get("config")),
-                json.get("layers").items().stream().map(Descriptor::of).toList());
+                json.get("layers").arrayItems().stream().map(Descriptor::of).toList());
     }
 
     /// The entries of an index for the supported platform, best first; at least one.
-    static List<Descriptor> candidates(JsonValue index) {
+    static List<Descriptor> entriesForPlatform(JsonValue index) {
         var all =
-                index.get("manifests").items().stream()
+                index.get("manifests").arrayItems().stream()
                         .filter(Manifest::isImage)
                         .map(Descriptor::of)
                         .toList();
@@ -70,7 +70,7 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
                         .sorted(
                                 Comparator.comparing((Descriptor it) ->
                                                 it.platform().architecture().isEmpty())
-                                        .thenComparing(it -> !it.platform().isBaseline()))
+                                        .thenComparing(it -> !it.platform().isBaselineVariant()))
                         .toList();
         if (supported.isEmpty()) {
             throw Platform.unsupportedError(all.stream().map(Descriptor::platform).toList());
@@ -82,11 +82,11 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
     private static boolean isImage(JsonValue descriptor) {
         var type = descriptor.get("mediaType").text();
         return (type.isEmpty() || MEDIA_TYPES.contains(type))
-                && IMAGE_ARTIFACTS.contains(descriptor.get("artifactType").text());
+                && IMAGE_ARTIFACT_TYPES.contains(descriptor.get("artifactType").text());
     }
 
     /// Reads the configuration, unless the declared sizes already exceed a limit.
-    PackedImage open(Source source, ImageLimits limits) throws IOException {
+    PackedImage readImage(Source source, ImageLimits limits) throws IOException {
         if (configuration.size() > ImageLimits.MAX_DOCUMENT_BYTES) {
             throw ImageLimits.exceededError(
                     "the configuration", ImageLimits.formatSize(ImageLimits.MAX_DOCUMENT_BYTES));
@@ -95,11 +95,11 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
         long total = 0;
         for (var layer : layers) {
             total += layer.size();
-            limits.checkBytes(total, "the size of the layers");
+            limits.checkByteLimit(total, "the size of the layers");
             var name = "layer %s of %s".formatted(packed.size() + 1, layers.size());
-            packed.add(() -> source.blob(layer, name));
+            packed.add(() -> source.openBlob(layer, name));
         }
-        try (var in = source.blob(configuration, "the configuration")) {
+        try (var in = source.openBlob(configuration, "the configuration")) {
             return new PackedImage(in.readAllBytes(), packed);
         }
     }

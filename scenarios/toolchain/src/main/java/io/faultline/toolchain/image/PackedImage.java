@@ -34,7 +34,8 @@ final class PackedImage {
         }
         id = Digest.of(configuration);
         this.layers = List.copyOf(layers);
-        diffIds = json.get("rootfs").get("diff_ids").texts().stream().map(Digest::new).toList();
+        diffIds =
+                json.get("rootfs").get("diff_ids").stringList().stream().map(Digest::new).toList();
         if (diffIds.size() != layers.size()) {
             throw ImageException.damaged(
                     "the manifest and the configuration list different numbers of layers, %s and"

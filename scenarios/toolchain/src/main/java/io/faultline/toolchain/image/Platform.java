@@ -28,7 +28,7 @@ record Platform(String os, String architecture, String variant) {
     }
 
     /// Whether it runs on every processor of its architecture.
-    boolean isBaseline() {
+    boolean isBaselineVariant() {
         return variant.isEmpty() || variant.equals(HOST_ARCHITECTURE.ociVariant());
     }
 

@@ -30,25 +30,26 @@ record Proxies(BuildEnvironment environment) {
                 || parseIpLiteral(uri.getHost()).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    Route route(URI target) {
+    Route routeTo(URI target) {
         if (isLoopback(target)) {
             return Route.DIRECT;
         }
-        var setting = variable("HTTPS_PROXY");
+        var setting = upperOrLowerCaseVariable("HTTPS_PROXY");
         if (setting.isEmpty()) {
             return new Route(Optional.empty(), Optional.empty());
         }
         boolean isExempt =
-                Stream.of(variable("NO_PROXY").orElse("").split(","))
-                        .anyMatch(it -> exempts(it.strip().toLowerCase(Locale.ROOT), target));
-        return isExempt ? Route.DIRECT : parse(setting.get());
+                Stream.of(upperOrLowerCaseVariable("NO_PROXY").orElse("").split(","))
+                        .anyMatch(it ->
+                                matchesNoProxyRule(it.strip().toLowerCase(Locale.ROOT), target));
+        return isExempt ? Route.DIRECT : parseRoute(setting.get());
     }
 
-    private Optional<String> variable(String name) {
+    private Optional<String> upperOrLowerCaseVariable(String name) {
         return environment.get(name).or(() -> environment.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    private static Route parse(String setting) {
+    private static Route parseRoute(String setting) {
         try {
             var uri = new URI(setting.contains("://") ? setting : "http://" + setting);
             if ("http".equalsIgnoreCase(uri.getScheme()) && uri.getHost() != null) {
@@ -70,7 +71,7 @@ record Proxies(BuildEnvironment environment) {
     }
 
     /// @param rule `*`, a domain with or without a port, an address, or a network in CIDR notation
-    private static boolean exempts(String rule, URI target) {
+    private static boolean matchesNoProxyRule(String rule, URI target) {
         var host = target.getHost().toLowerCase(Locale.ROOT);
         var network = rule.split("/", 2);
         if (network.length == 2) {

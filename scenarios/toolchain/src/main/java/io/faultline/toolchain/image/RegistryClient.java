@@ -89,8 +89,8 @@ record RegistryClient(
 
     /// Downloads the whole blob first, so that nothing unverified is unpacked.
     @Override
-    public InputStream blob(Descriptor descriptor, String name) throws IOException {
-        var download = new Download(descriptor, name, cache.temporaryFile());
+    public InputStream openBlob(Descriptor descriptor, String name) throws IOException {
+        var download = new Download(descriptor, name, cache.openTemporaryFile());
         try {
             download.reportProgress();
             return retries.run(image.registry(), () -> download.receivedBytes, download::resume);
@@ -106,27 +106,27 @@ record RegistryClient(
     }
 
     private final class Download {
-        private final Descriptor blob;
+        private final Descriptor blobDescriptor;
         private final String name;
         private final FileChannel file;
         private final MessageDigest hasher;
         private long receivedBytes;
         private long lastReportNanos;
 
-        Download(Descriptor blob, String name, FileChannel file) {
-            this.blob = blob;
+        Download(Descriptor blobDescriptor, String name, FileChannel file) {
+            this.blobDescriptor = blobDescriptor;
             this.name = name;
             this.file = file;
-            hasher = blob.digest().hasher();
+            hasher = blobDescriptor.digest().newHasher();
         }
 
         InputStream resume() throws IOException {
-            boolean hasPart = receivedBytes > 0 && receivedBytes < blob.size();
+            boolean hasPart = receivedBytes > 0 && receivedBytes < blobDescriptor.size();
             try (var response =
                     session.get(
-                            "blobs/" + blob.digest(),
+                            "blobs/" + blobDescriptor.digest(),
                             hasPart ? Map.of("Range", "bytes=" + receivedBytes + "-") : Map.of(),
-                            missingPartMessage(blob))) {
+                            missingPartMessage(blobDescriptor))) {
                 if (!hasPart || response.status() != HttpURLConnection.HTTP_PARTIAL) {
                     receivedBytes = 0;
                     hasher.reset();
@@ -137,18 +137,18 @@ record RegistryClient(
                     append(buffer, count);
                 }
             }
-            if (receivedBytes < blob.size()) {
+            if (receivedBytes < blobDescriptor.size()) {
                 throw new EOFException();
             }
-            if (!blob.digest().matches(hasher)) {
-                throw blob.mismatchError();
+            if (!blobDescriptor.digest().matches(hasher)) {
+                throw blobDescriptor.mismatchError();
             }
             return Channels.newInputStream(file);
         }
 
         private void append(byte[] bytes, int count) {
-            if (receivedBytes + count > blob.size()) {
-                throw blob.mismatchError();
+            if (receivedBytes + count > blobDescriptor.size()) {
+                throw blobDescriptor.mismatchError();
             }
             hasher.update(bytes, 0, count);
             try {
@@ -175,7 +175,7 @@ record RegistryClient(
                                     receivedBytes == 0
                                             ? ""
                                             : ImageLimits.formatSize(receivedBytes) + " of ",
-                                    ImageLimits.formatSize(blob.size())));
+                                    ImageLimits.formatSize(blobDescriptor.size())));
         }
     }
 }

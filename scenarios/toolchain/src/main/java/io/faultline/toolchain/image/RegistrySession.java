@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Sends requests for one repository, and logs in when the registry asks for it.
 final class RegistrySession {
 
-    private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
+    private static final Pattern VALID_TOKEN = Pattern.compile("\\p{Graph}+");
 
     private final ImageReference image;
     private final HttpRequests http;
@@ -23,7 +23,7 @@ final class RegistrySession {
     private URI apiUri;
     private boolean hasSearchedLogins;
     private Optional<Login> login = Optional.empty();
-    private Optional<String> authorization = Optional.empty();
+    private Optional<String> authorizationHeader = Optional.empty();
 
     RegistrySession(ImageReference image, HttpRequests http, StoredLogins logins) {
         this.image = image;
@@ -39,14 +39,14 @@ final class RegistrySession {
     HttpRequests.Response get(String path, Map<String, String> headers, String missing)
             throws IOException {
         var uri = apiUri().resolve(image.repository() + "/" + path);
-        var response = http.get(uri, headers, authorization);
+        var response = http.get(uri, headers, authorizationHeader);
         // A token can expire during a pull. The target of a redirect must not ask for the login.
         if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                 && HttpRequests.hasSameOrigin(uri, response.uri())) {
-            var challenges = response.challenges();
+            var challenges = response.authenticationChallenges();
             response.close();
-            authorization = Optional.of(answerChallenges(challenges));
-            response = http.get(uri, headers, authorization);
+            authorizationHeader = Optional.of(answerChallenges(challenges));
+            response = http.get(uri, headers, authorizationHeader);
         }
         if (response.status() == HttpURLConnection.HTTP_OK
                 || response.status() == HttpURLConnection.HTTP_PARTIAL) {
@@ -55,7 +55,7 @@ final class RegistrySession {
         try (var failed = response) {
             throw failed.status() == HttpURLConnection.HTTP_NOT_FOUND
                     ? ImageException.of("%s", missing)
-                    : failure(failed);
+                    : errorForResponse(failed);
         }
     }
 
@@ -96,7 +96,7 @@ final class RegistrySession {
         }
         var bearer = challenges.stream().filter(it -> it.scheme().equals("bearer")).findFirst();
         if (bearer.isPresent()) {
-            return "Bearer " + token(bearer.get());
+            return "Bearer " + obtainToken(bearer.get());
         }
         if (challenges.stream().noneMatch(it -> it.scheme().equals("basic"))) {
             throw ImageException.of(
@@ -107,7 +107,7 @@ final class RegistrySession {
         return login.orElseThrow(this::accessDeniedError).basicAuthorization();
     }
 
-    private String token(Challenge challenge) throws IOException {
+    private String obtainToken(Challenge challenge) throws IOException {
         var realm =
                 HttpRequests.resolveLocation(
                         apiUri, challenge.parameters().getOrDefault("realm", ""));
@@ -118,7 +118,7 @@ final class RegistrySession {
                                 .map(it -> "&service=" + urlEncode(it))
                                 .orElse("");
         try (var response =
-                login.filter(Login::isToken).isPresent()
+                login.filter(Login::isRefreshToken).isPresent()
                         ? http.post(
                                 realm,
                                 query
@@ -130,9 +130,9 @@ final class RegistrySession {
                                 Map.of(),
                                 login.map(Login::basicAuthorization))) {
             if (response.status() != HttpURLConnection.HTTP_OK) {
-                throw failure(response);
+                throw errorForResponse(response);
             }
-            return token(response.body().readNBytes(ImageLimits.MAX_DOCUMENT_BYTES))
+            return obtainToken(response.body().readNBytes(ImageLimits.MAX_DOCUMENT_BYTES))
                     .orElseThrow(() ->
                             ImageException.of(
                                     "%s has answered without a valid token; pull the image with"
@@ -141,12 +141,12 @@ final class RegistrySession {
         }
     }
 
-    private static Optional<String> token(byte[] answer) {
+    private static Optional<String> obtainToken(byte[] answer) {
         try {
             var json = JsonValue.parse(answer, "the answer");
             return Stream.of("token", "access_token")
                     .map(it -> json.get(it).text())
-                    .filter(TOKEN.asMatchPredicate())
+                    .filter(VALID_TOKEN.asMatchPredicate())
                     .findFirst();
         } catch (ImageException _) {
             return Optional.empty();
@@ -154,7 +154,7 @@ final class RegistrySession {
     }
 
     /// The body is not shown, because a server may repeat a credential in it.
-    private ImageException failure(HttpRequests.Response response) throws IOException {
+    private ImageException errorForResponse(HttpRequests.Response response) throws IOException {
         Retries.checkStatus(response);
         return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                         || response.status() == HttpURLConnection.HTTP_FORBIDDEN

@@ -75,29 +75,32 @@ record Retries(Consumer<Duration> sleeper, Consumer<String> progress) {
                 if (failures == MAX_ATTEMPTS
                         || wait.compareTo(MAX_PAUSE) > 0
                         || e instanceof UnknownHostException
-                        || isUntrusted(e)
+                        || isCertificateError(e)
                         || Thread.currentThread().isInterrupted()) {
-                    throw failure(registry, e);
+                    throw giveUpError(registry, e);
                 }
                 progress.accept(
                         "%s has failed (%s); trying again in %s s"
-                                .formatted(registry, ImageException.reason(e), wait.toSeconds()));
+                                .formatted(
+                                        registry,
+                                        ImageException.describeCause(e),
+                                        wait.toSeconds()));
                 sleeper.accept(wait);
             }
         }
     }
 
-    private static boolean isUntrusted(IOException failure) {
+    private static boolean isCertificateError(IOException failure) {
         return failure.getCause() instanceof CertificateException;
     }
 
-    private static ImageException failure(String registry, IOException cause) {
+    private static ImageException giveUpError(String registry, IOException cause) {
         if (cause instanceof Busy busy && busy.status == TOO_MANY_REQUESTS) {
             return ImageException.of(
                     "%s limits the rate of pulls; run 'docker login %1$s', or try again later",
                     registry);
         }
-        if (isUntrusted(cause)) {
+        if (isCertificateError(cause)) {
             return ImageException.of(
                     "Java does not trust the certificate of %s; add its authority to the JDK's"
                             + " trust store with keytool, or pull the image with Docker or Podman",
@@ -106,6 +109,6 @@ record Retries(Consumer<Duration> sleeper, Consumer<String> progress) {
         return ImageException.of(
                 "the request to %s has failed (%s); check the network and HTTPS_PROXY, or try again"
                         + " later",
-                registry, ImageException.reason(cause));
+                registry, ImageException.describeCause(cause));
     }
 }

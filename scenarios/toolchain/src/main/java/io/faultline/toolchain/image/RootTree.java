@@ -15,7 +15,7 @@ final class RootTree {
 
     private static final String WHITEOUT_PREFIX = ".wh.";
     private static final String OPAQUE_WHITEOUT = ".wh..wh..opq";
-    private static final int MAX_LINKS = 40;
+    private static final int MAX_SYMLINK_HOPS = 40;
     private static final ImageEntry IMPLICIT_DIRECTORY =
             new ImageEntry("", ImageEntry.Type.DIRECTORY, Integer.parseInt("755", 8), 0, 0, 0, "");
 
@@ -34,14 +34,14 @@ final class RootTree {
         private boolean isOmitted;
 
         /// The last layer that wrote this node or a descendant.
-        private int layer;
+        private int lastWrittenLayer;
 
         Node(Node parent, ImageEntry entry) {
             this.parent = parent;
             this.entry = entry;
         }
 
-        boolean is(ImageEntry.Type type) {
+        boolean hasType(ImageEntry.Type type) {
             return entry.type() == type;
         }
     }
@@ -61,7 +61,7 @@ final class RootTree {
         }
         countEntry(0);
         var name = path.getLast();
-        parent(path, name.equals(OPAQUE_WHITEOUT))
+        resolveParentDirectory(path, name.equals(OPAQUE_WHITEOUT))
                 .ifPresent(directory -> {
                     var hidden =
                             name.equals(OPAQUE_WHITEOUT)
@@ -76,7 +76,7 @@ final class RootTree {
 
     /// Removes the descendants that come from lower layers, and tells whether the node does itself.
     private boolean removeLowerLayerEntries(Node node) {
-        if (node.layer < currentLayer) {
+        if (node.lastWrittenLayer < currentLayer) {
             return true;
         }
         for (var children = node.children.values().iterator(); children.hasNext(); ) {
@@ -97,16 +97,18 @@ final class RootTree {
             countEntry(0);
             return;
         }
-        put(parent(path, true).orElseThrow(), path.getLast(), entry).isOmitted = isOmitted;
+        putChild(resolveParentDirectory(path, true).orElseThrow(), path.getLast(), entry)
+                        .isOmitted =
+                isOmitted;
     }
 
     void addHardLink(List<String> path, List<String> target) {
         var linked =
                 Optional.of(target)
                         .filter(it -> !it.isEmpty())
-                        .flatMap(it -> parent(it, false))
+                        .flatMap(it -> resolveParentDirectory(it, false))
                         .map(it -> it.children.get(target.getLast()))
-                        .filter(it -> !it.is(ImageEntry.Type.DIRECTORY))
+                        .filter(it -> !it.hasType(ImageEntry.Type.DIRECTORY))
                         .orElseThrow(() ->
                                 ImageException.damaged(
                                         "layer %s links '%s' to '%s', which is not a file of the"
@@ -115,7 +117,7 @@ final class RootTree {
         add(path, linked.entry, linked.isOmitted);
     }
 
-    private Node put(Node directory, String name, ImageEntry entry) {
+    private Node putChild(Node directory, String name, ImageEntry entry) {
         var placed = entry.withPath(directory.entry.path() + "/" + name);
         if (Math.max(placed.path().length(), placed.target().length())
                 > ImageLimits.MAX_PATH_LENGTH) {
@@ -125,7 +127,7 @@ final class RootTree {
         countEntry(placed.path().length() + placed.target().length());
         var node = directory.children.get(name);
         if (node != null
-                && node.is(ImageEntry.Type.DIRECTORY)
+                && node.hasType(ImageEntry.Type.DIRECTORY)
                 && entry.type() == ImageEntry.Type.DIRECTORY) {
             node.entry = placed;
         } else {
@@ -133,15 +135,15 @@ final class RootTree {
             directory.children.put(name, node);
         }
         for (var written = node;
-                written != null && written.layer < currentLayer;
+                written != null && written.lastWrittenLayer < currentLayer;
                 written = written.parent) {
-            written.layer = currentLayer;
+            written.lastWrittenLayer = currentLayer;
         }
         return node;
     }
 
     /// Finds the directory of a path as a process would whose root is the image's.
-    private Optional<Node> parent(List<String> path, boolean creates) {
+    private Optional<Node> resolveParentDirectory(List<String> path, boolean creates) {
         var remaining = new ArrayDeque<>(path.subList(0, path.size() - 1));
         var directory = root;
         int links = 0;
@@ -153,10 +155,10 @@ final class RootTree {
                         case ".." -> Objects.requireNonNullElse(directory.parent, root);
                         default -> directory.children.get(name);
                     };
-            if (child != null && child.is(ImageEntry.Type.DIRECTORY)) {
+            if (child != null && child.hasType(ImageEntry.Type.DIRECTORY)) {
                 directory = child;
-            } else if (child != null && child.is(ImageEntry.Type.SYMLINK)) {
-                if (++links > MAX_LINKS) {
+            } else if (child != null && child.hasType(ImageEntry.Type.SYMLINK)) {
+                if (++links > MAX_SYMLINK_HOPS) {
                     throw ImageException.damaged(
                             "layer %s has '%s' behind a loop of symbolic links",
                             currentLayer, formatPath(path));
@@ -165,8 +167,8 @@ final class RootTree {
                 directory = child.entry.target().startsWith("/") ? root : directory;
             } else if (!creates) {
                 return Optional.empty();
-            } else if (child == null || child.layer < currentLayer) {
-                directory = put(directory, name, IMPLICIT_DIRECTORY);
+            } else if (child == null || child.lastWrittenLayer < currentLayer) {
+                directory = putChild(directory, name, IMPLICIT_DIRECTORY);
             } else {
                 throw ImageException.damaged(
                         "layer %s has '%s' below the file '%s'",

@@ -27,33 +27,41 @@ record SavedImages(ImageCache cache, ImageLimits limits, Consumer<String> progre
         }
         var stamp = FileStamp.of(path);
         var key =
-                Files.isDirectory(path) ? directoryKey(path.toRealPath()) : "archive " + hash(path);
+                Files.isDirectory(path)
+                        ? directoryCacheKey(path.toRealPath())
+                        : "archive " + checkSizeAndHash(path);
         var known = cache.findByKey(key);
         if (known.isPresent()) {
             return known.get();
         }
         progress.accept("unpacking the image " + path.getFileName());
-        var image = Files.isDirectory(path) ? add(new DirectoryLayout(path)) : loadArchive(path);
+        var image =
+                Files.isDirectory(path) ? addToCache(new DirectoryLayout(path)) : loadArchive(path);
         // If it was replaced in the meantime, the key is that of another image.
-        return stamp.equals(FileStamp.of(path)) ? cache.remember(key, image) : image;
+        return stamp.equals(FileStamp.of(path)) ? cache.rememberUnderKey(key, image) : image;
     }
 
-    private String hash(Path file) throws IOException {
-        limits.checkBytes(Files.size(file), "the size of " + file.getFileName());
+    private String checkSizeAndHash(Path file) throws IOException {
+        limits.checkByteLimit(Files.size(file), "the size of " + file.getFileName());
         return FileHashes.sha256(file);
     }
 
     /// The hashes make a damaged blob fail, even if its image is cached.
-    private String directoryKey(Path directory) throws IOException {
+    private String directoryCacheKey(Path directory) throws IOException {
         var key =
                 new StringBuilder(
-                        "directory " + new DirectoryLayout(directory).image(limits).id() + "\n");
+                        "directory "
+                                + new DirectoryLayout(directory).readImage(limits).id()
+                                + "\n");
         for (var file :
-                Directories.files(directory).stream()
+                Directories.listFilesRecursively(directory).stream()
                         .filter(Files::isRegularFile)
                         .sorted()
                         .toList()) {
-            key.append(directory.relativize(file)).append(' ').append(hash(file)).append('\n');
+            key.append(directory.relativize(file))
+                    .append(' ')
+                    .append(checkSizeAndHash(file))
+                    .append('\n');
         }
         return key.toString();
     }
@@ -61,17 +69,17 @@ record SavedImages(ImageCache cache, ImageLimits limits, Consumer<String> progre
     private Image loadArchive(Path file) throws IOException {
         try (var archive = FileChannel.open(file)) {
             var in = new BufferedInputStream(Channels.newInputStream(archive));
-            if (Compression.of(in) == Compression.NONE) {
-                return add(new ArchiveLayout(archive, limits));
+            if (Compression.detect(in) == Compression.NONE) {
+                return addToCache(new ArchiveLayout(archive, limits));
             }
-            try (var copy = cache.temporaryFile()) {
+            try (var copy = cache.openTemporaryFile()) {
                 ArchiveLayout.decompress(in, copy, limits);
-                return add(new ArchiveLayout(copy, limits));
+                return addToCache(new ArchiveLayout(copy, limits));
             }
         }
     }
 
-    private Image add(ImageLayout layout) throws IOException {
-        return cache.add(layout.image(limits), limits, true, progress);
+    private Image addToCache(ImageLayout layout) throws IOException {
+        return cache.unpackIfAbsent(layout.readImage(limits), limits, true, progress);
     }
 }

@@ -20,7 +20,7 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
     private static final String DOCKER_HUB_KEY = "https://index.docker.io/v1/";
 
     /// A helper may ask the user to unlock a key ring.
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration CREDENTIAL_HELPER_TIMEOUT = Duration.ofMinutes(2);
 
     Optional<Login> find(ImageReference image) {
         return credentialFiles()
@@ -32,18 +32,19 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
     private Stream<Path> credentialFiles() {
         var home = environment.homeDirectories().findFirst();
         return Stream.of(
-                        path("REGISTRY_AUTH_FILE"),
-                        path("DOCKER_CONFIG")
+                        pathFromVariable("REGISTRY_AUTH_FILE"),
+                        pathFromVariable("DOCKER_CONFIG")
                                 .or(() -> home.map(it -> it.resolve(".docker")))
                                 .map(it -> it.resolve("config.json")),
-                        path("XDG_RUNTIME_DIR").map(it -> it.resolve("containers/auth.json")),
-                        path("XDG_CONFIG_HOME")
+                        pathFromVariable("XDG_RUNTIME_DIR")
+                                .map(it -> it.resolve("containers/auth.json")),
+                        pathFromVariable("XDG_CONFIG_HOME")
                                 .or(() -> home.map(it -> it.resolve(".config")))
                                 .map(it -> it.resolve("containers/auth.json")))
                 .flatMap(Optional::stream);
     }
 
-    private Optional<Path> path(String variable) {
+    private Optional<Path> pathFromVariable(String variable) {
         return environment.get(variable).map(Path::of);
     }
 
@@ -51,11 +52,15 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
         try {
             var json = JsonValue.parse(Files.readAllBytes(file), "the file");
             var helper =
-                    entry(json.get("credHelpers"), image).orElse(json.get("credsStore")).text();
+                    mostSpecificEntry(json.get("credHelpers"), image)
+                            .orElse(json.get("credsStore"))
+                            .text();
             return Optional.of(helper)
                     .filter(it -> !it.isEmpty())
                     .flatMap(it -> queryHelper("docker-credential-" + it, image))
-                    .or(() -> entry(json.get("auths"), image).flatMap(StoredLogins::login));
+                    .or(() ->
+                            mostSpecificEntry(json.get("auths"), image)
+                                    .flatMap(StoredLogins::parseLogin));
         } catch (IOException | IllegalArgumentException _) {
             progress.accept(
                     "note: the logins in %s are ignored, because it is unreadable or damaged"
@@ -65,16 +70,16 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
     }
 
     /// The most specific entry: Podman's keys can name a part of a registry.
-    private static Optional<JsonValue> entry(JsonValue entries, ImageReference image) {
+    private static Optional<JsonValue> mostSpecificEntry(JsonValue entries, ImageReference image) {
         var name = image.registry() + "/" + image.repository() + "/";
         return entries.memberNames().stream()
-                .filter(key -> name.startsWith(scope(key) + "/"))
-                .max(Comparator.comparingInt(key -> scope(key).length()))
+                .filter(key -> name.startsWith(registryScopeOfKey(key) + "/"))
+                .max(Comparator.comparingInt(key -> registryScopeOfKey(key).length()))
                 .map(entries::get);
     }
 
     /// The path of a key that is a URL, such as `/v1/`, has no meaning.
-    private static String scope(String key) {
+    private static String registryScopeOfKey(String key) {
         int scheme = key.indexOf("://");
         var parts = key.substring(scheme < 0 ? 0 : scheme + "://".length()).split("/", 2);
         var registry = ImageReference.canonicalRegistry(parts[0]);
@@ -83,9 +88,10 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
                 : registry + "/" + parts[1];
     }
 
-    private static Optional<Login> login(JsonValue entry) {
+    private static Optional<Login> parseLogin(JsonValue entry) {
         if (!entry.get("identitytoken").text().isEmpty()) {
-            return Optional.of(new Login(Login.TOKEN_USER, entry.get("identitytoken").text()));
+            return Optional.of(
+                    new Login(Login.REFRESH_TOKEN_USER, entry.get("identitytoken").text()));
         }
         var pair =
                 new String(
@@ -112,7 +118,7 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
                         ? DOCKER_HUB_KEY
                         : image.registry();
         try (var tool = ToolProcess.start(environment, program.get(), server, "get")) {
-            var result = tool.finish(TIMEOUT);
+            var result = tool.awaitResult(CREDENTIAL_HELPER_TIMEOUT);
             if (result.succeeded()) {
                 var json = JsonValue.parse(result.output(), "the answer");
                 return Optional.of(

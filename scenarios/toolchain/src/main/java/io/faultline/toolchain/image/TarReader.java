@@ -25,41 +25,41 @@ final class TarReader {
 
     /// The bytes that count towards the limit besides those of the stream: earlier layers, and the
     /// holes of sparse files.
-    private long otherBytes;
+    private long bytesOutsideStream;
 
     /// @param name what messages call the stream
     /// @param usedBytes how much of the limit earlier layers have used
     TarReader(InputStream in, String name, ImageLimits limits, long usedBytes) {
         this.name = name;
         this.limits = limits;
-        otherBytes = usedBytes;
+        bytesOutsideStream = usedBytes;
         meter = new Meter(in);
         tar = new TarArchiveInputStream(meter, RECORD_SIZE, StandardCharsets.UTF_8.name());
     }
 
     /// Skips the rest of the current entry. After the last one, it reads the stream to its end.
-    Optional<TarArchiveEntry> next() throws IOException {
+    Optional<TarArchiveEntry> nextEntry() throws IOException {
         if (tar.getCurrentEntry() != null) {
-            copyTo(OutputStream.nullOutputStream());
+            copyEntryTo(OutputStream.nullOutputStream());
         }
-        var entry = header();
+        var entry = readHeader();
         if (entry.isEmpty()) {
             if (meter.hasHeaderData && meter.position % RECORD_SIZE != 0) {
                 throw damagedError();
             }
             meter.transferTo(OutputStream.nullOutputStream());
         } else if (entry.get().isCheckSumOK()) {
-            otherBytes += Math.max(0, entry.get().getRealSize() - entry.get().getSize());
-            checkSize(entry.get().getRealSize());
-            checkSize(usedBytes() + entry.get().getSize());
+            bytesOutsideStream += Math.max(0, entry.get().getRealSize() - entry.get().getSize());
+            checkUnpackedSize(entry.get().getRealSize());
+            checkUnpackedSize(bytesTowardsLimit() + entry.get().getSize());
         } else {
             throw damagedError();
         }
         return entry;
     }
 
-    private Optional<TarArchiveEntry> header() {
-        meter.headerEnd = meter.position + ImageLimits.MAX_HEADER_BYTES;
+    private Optional<TarArchiveEntry> readHeader() {
+        meter.headerPositionLimit = meter.position + ImageLimits.MAX_HEADER_BYTES;
         meter.hasHeaderData = false;
         try {
             return Optional.ofNullable(tar.getNextEntry());
@@ -68,21 +68,21 @@ final class TarReader {
         } catch (IOException | RuntimeException _) {
             throw damagedError();
         } finally {
-            meter.headerEnd = Long.MAX_VALUE;
+            meter.headerPositionLimit = Long.MAX_VALUE;
         }
     }
 
     /// Copies the content of the current entry, and returns its size.
-    long copyTo(OutputStream out) throws IOException {
+    long copyEntryTo(OutputStream out) throws IOException {
         long size = 0;
-        for (int count = read(); count > 0; count = read()) {
+        for (int count = readIntoBuffer(); count > 0; count = readIntoBuffer()) {
             out.write(buffer, 0, count);
             size += count;
         }
         return size;
     }
 
-    private int read() {
+    private int readIntoBuffer() {
         try {
             return tar.read(buffer);
         } catch (IOException _) {
@@ -91,13 +91,13 @@ final class TarReader {
         }
     }
 
-    /// After [#next], this is the offset of the entry's content.
+    /// After [#nextEntry], this is the offset of the entry's content.
     long position() {
         return meter.position;
     }
 
-    long usedBytes() {
-        return otherBytes + meter.position;
+    long bytesTowardsLimit() {
+        return bytesOutsideStream + meter.position;
     }
 
     /// Splits a name from an archive into its normalised parts.
@@ -124,8 +124,8 @@ final class TarReader {
         return parts;
     }
 
-    private void checkSize(long bytes) {
-        limits.checkBytes(bytes, "the unpacked size");
+    private void checkUnpackedSize(long bytes) {
+        limits.checkByteLimit(bytes, "the unpacked size");
     }
 
     private ImageException damagedError() {
@@ -136,7 +136,7 @@ final class TarReader {
     private final class Meter extends InputStream {
         private final InputStream in;
         private long position;
-        private long headerEnd = Long.MAX_VALUE;
+        private long headerPositionLimit = Long.MAX_VALUE;
 
         /// The library takes an incomplete header for the end of the archive.
         private boolean hasHeaderData;
@@ -158,12 +158,12 @@ final class TarReader {
             for (int i = 0; i < count && !hasHeaderData; i++) {
                 hasHeaderData = target[offset + i] != 0;
             }
-            if (position > headerEnd) {
+            if (position > headerPositionLimit) {
                 throw ImageLimits.exceededError(
                         "a tar header in " + name,
                         ImageLimits.formatSize(ImageLimits.MAX_HEADER_BYTES));
             }
-            checkSize(usedBytes());
+            checkUnpackedSize(bytesTowardsLimit());
             return count;
         }
     }

@@ -28,7 +28,7 @@ final class ToolProcess implements AutoCloseable {
 
     private ToolProcess(Process process) {
         this.process = process;
-        stderr = collect(process.getErrorStream());
+        stderr = readInBackground(process.getErrorStream());
     }
 
     static ToolProcess start(
@@ -50,16 +50,17 @@ final class ToolProcess implements AutoCloseable {
     }
 
     /// For output that is too long for a [Result].
-    InputStream output() {
+    InputStream outputStream() {
         return process.getInputStream();
     }
 
     /// Reads the remaining output, and waits for the end.
     ///
     /// @throws IOException after the timeout
-    Result finish(Duration timeout) throws IOException {
+    Result awaitResult(Duration timeout) throws IOException {
         try {
-            var output = collect(output()).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            var output =
+                    readInBackground(outputStream()).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             int code = process.onExit().get(timeout.toMillis(), TimeUnit.MILLISECONDS).exitValue();
             var text =
                     new String(
@@ -77,7 +78,7 @@ final class ToolProcess implements AutoCloseable {
         }
     }
 
-    private static FutureTask<byte[]> collect(InputStream in) {
+    private static FutureTask<byte[]> readInBackground(InputStream in) {
         var task =
                 new FutureTask<>(() -> {
                     var start = in.readNBytes(MAX_OUTPUT_BYTES);

@@ -23,14 +23,14 @@ import java.util.stream.Stream;
 @Tag("packages")
 class DistributionRegistryTest {
 
-    private static final String LISTENING = "listening on ";
+    private static final String LISTENING_LOG_PREFIX = "listening on ";
 
     /// The password is `secret`.
     private static final String HTPASSWD =
             "ann:$2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW\n";
 
     private StoreFixture fixture;
-    private Image expected;
+    private Image expectedImage;
 
     @BeforeEach
     void writeImage(@TempDir Path directory) throws IOException {
@@ -44,42 +44,42 @@ class DistributionRegistryTest {
         var base =
                 new TestLayer()
                         .file("etc/motd", "hello")
-                        .owner(70, 70)
+                        .withLastEntryOwner(70, 70)
                         .file("old", "")
                         .symlink("link", "etc");
         new TestImage()
-                .layer(base)
-                .layer(base)
-                .layer(new TestLayer().whiteout("old").file("link/new", "2"))
+                .addLayer(base)
+                .addLayer(base)
+                .addLayer(new TestLayer().whiteout("old").file("link/new", "2"))
                 .command("serve")
-                .writeDirectory(fixture.project.resolve("oci"));
-        expected = fixture.resolve("./oci");
-        CacheEntry.delete(fixture.cache.directory());
+                .writeOciDirectory(fixture.projectDirectory.resolve("oci"));
+        expectedImage = fixture.resolve("./oci");
+        CacheEntry.deleteRecursively(fixture.cache.directory());
     }
 
-    private void skopeo(String arguments) throws Exception {
+    private void runSkopeo(String arguments) throws Exception {
         var process =
                 new ProcessBuilder(("skopeo --insecure-policy " + arguments).split(" "))
-                        .directory(fixture.project.toFile())
+                        .directory(fixture.projectDirectory.toFile())
                         .redirectErrorStream(true)
                         .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
     }
 
-    private void assertIsExpected(Image image) throws IOException {
-        assertThat(image.entries()).isEqualTo(expected.entries());
-        assertThat(image.config()).isEqualTo(expected.config());
-        assertThat(StoreFixture.listing(image))
+    private void assertIsExpectedImage(Image image) throws IOException {
+        assertThat(image.entries()).isEqualTo(expectedImage.entries());
+        assertThat(image.config()).isEqualTo(expectedImage.config());
+        assertThat(StoreFixture.describeEntries(image))
                 .containsExactly("/etc/", "/etc/motd=hello", "/etc/new=2", "/link -> etc");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docker-archive", "oci-archive"})
     void anArchiveOfSkopeoIsRead(String format) throws Exception {
-        skopeo("copy oci:oci " + format + ":app.tar");
+        runSkopeo("copy oci:oci " + format + ":app.tar");
 
-        assertIsExpected(fixture.resolve("app.tar"));
+        assertIsExpectedImage(fixture.resolve("app.tar"));
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ class DistributionRegistryTest {
                         auth: { htpasswd: { realm: test, path: '%s' } }
                         """
                                 .formatted(
-                                        fixture.root.resolve("storage"),
+                                        fixture.rootDirectory.resolve("storage"),
                                         fixture.write("users", HTPASSWD)));
         var registry =
                 new ProcessBuilder("docker-registry", "serve", settings.toString())
@@ -106,25 +106,28 @@ class DistributionRegistryTest {
             var line =
                     registry.inputReader()
                             .lines()
-                            .filter(it -> it.contains(LISTENING))
+                            .filter(it -> it.contains(LISTENING_LOG_PREFIX))
                             .findFirst()
                             .orElseThrow();
             var address =
-                    line.substring(line.indexOf(LISTENING) + LISTENING.length()).split("\"")[0];
-            var logins = fixture.root.resolve("auth.json");
+                    line.substring(
+                                    line.indexOf(LISTENING_LOG_PREFIX)
+                                            + LISTENING_LOG_PREFIX.length())
+                            .split("\"")[0];
+            var logins = fixture.rootDirectory.resolve("auth.json");
             fixture.environment.put("REGISTRY_AUTH_FILE", logins.toString());
-            skopeo(
+            runSkopeo(
                     "login --tls-verify=false --authfile %s -u ann -p secret %s"
                             .formatted(logins, address));
-            skopeo(
+            runSkopeo(
                     "copy %s --dest-tls-verify=false --authfile %s --digestfile digest oci:oci docker://%s/team/app:1"
                             .formatted(option, logins, address));
 
             var pulled = fixture.resolve(address + "/team/app:1");
 
-            assertIsExpected(pulled);
-            assertThat(pulled.digest())
-                    .contains(Files.readString(fixture.project.resolve("digest")));
+            assertIsExpectedImage(pulled);
+            assertThat(pulled.registryDigest())
+                    .contains(Files.readString(fixture.projectDirectory.resolve("digest")));
         } finally {
             registry.destroyForcibly().waitFor();
         }

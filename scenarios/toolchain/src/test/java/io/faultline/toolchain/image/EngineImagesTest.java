@@ -17,23 +17,24 @@ import java.nio.file.Path;
 /// Images from an engine, which a script stands in for.
 class EngineImagesTest {
 
-    private final TestImage builtImage = new TestImage().layer(new TestLayer().file("a", "built"));
+    private final TestImage builtImage =
+            new TestImage().addLayer(new TestLayer().file("a", "built"));
     private final TestImage pushedImage =
-            new TestImage().layer(new TestLayer().file("a", "pushed"));
+            new TestImage().addLayer(new TestLayer().file("a", "pushed"));
     @AutoClose private TestRegistry registry;
     private StoreFixture fixture;
-    private String name;
+    private String imageName;
 
     @BeforeEach
     void pushImage(@TempDir Path directory) throws IOException {
         fixture = new StoreFixture(directory);
         registry = new TestRegistry();
-        name = registry.push("app", "1", pushedImage);
+        imageName = registry.push("app", "1", pushedImage);
     }
 
-    private void install(String engine, String reference, String id, TestImage image)
+    private void installFakeEngine(String engine, String reference, String id, TestImage image)
             throws IOException {
-        fixture.install(
+        fixture.installScript(
                 engine,
                 """
                 echo "$2" >>'%s'
@@ -44,96 +45,102 @@ class EngineImagesTest {
                 esac\
                 """
                         .formatted(
-                                fixture.root.resolve("calls"),
+                                fixture.rootDirectory.resolve("calls"),
                                 reference,
                                 id,
-                                image.writeArchive(fixture.root.resolve(engine + ".tar"))));
+                                image.writeDockerArchive(
+                                        fixture.rootDirectory.resolve(engine + ".tar"))));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anEnginesImageIsSavedOnceAndNotPinned(boolean idIsOfConfiguration) throws IOException {
-        install(
+        installFakeEngine(
                 "docker",
-                name,
+                imageName,
                 idIsOfConfiguration ? builtImage.id() : Digest.of(builtImage.manifest()).text(),
                 builtImage);
 
-        var first = fixture.resolve(name);
+        var first = fixture.resolve(imageName);
 
-        assertThat(StoreFixture.listing(first)).containsExactly("/a=built");
-        assertThat(first.digest()).isEmpty();
-        assertThat(fixture.resolve(name)).isEqualTo(first);
-        assertThat(fixture.root.resolve("calls")).hasContent("inspect\nsave\ninspect");
+        assertThat(StoreFixture.describeEntries(first)).containsExactly("/a=built");
+        assertThat(first.registryDigest()).isEmpty();
+        assertThat(fixture.resolve(imageName)).isEqualTo(first);
+        assertThat(fixture.rootDirectory.resolve("calls")).hasContent("inspect\nsave\ninspect");
         assertThat(registry.requests()).isEmpty();
         assertThat(fixture.lockFile()).doesNotExist();
     }
 
     @Test
     void aNewBuildIsNoticed() throws IOException {
-        install("docker", name, builtImage.id(), builtImage);
-        fixture.resolve(name);
-        install("docker", name, builtImage.command("new").id(), builtImage);
+        installFakeEngine("docker", imageName, builtImage.id(), builtImage);
+        fixture.resolve(imageName);
+        installFakeEngine("docker", imageName, builtImage.command("new").id(), builtImage);
 
-        assertThat(fixture.resolve(name).config().command()).containsExactly("new");
+        assertThat(fixture.resolve(imageName).config().command()).containsExactly("new");
     }
 
     @Test
-    void aClientWithoutAnEngineIsSkipped() throws IOException {
-        fixture.install("docker", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
-        assertThat(fixture.store().findLocal(name)).isEmpty();
+    void aDockerCommandWithoutARunningDaemonIsSkipped() throws IOException {
+        fixture.installScript("docker", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
+        assertThat(fixture.newStore().findLocal(imageName)).isEmpty();
         assertThat(registry.requests()).isEmpty();
 
-        install("podman", name, new Digest(builtImage.id()).hex(), builtImage);
+        installFakeEngine("podman", imageName, new Digest(builtImage.id()).hex(), builtImage);
 
-        assertThat(fixture.store().findLocal(name)).map(Image::id).contains(builtImage.id());
+        assertThat(fixture.newStore().findLocal(imageName))
+                .map(Image::id)
+                .contains(builtImage.id());
     }
 
     @Test
-    void aPinComesBeforeTheEngineExceptForABuiltImage() throws IOException {
-        fixture.resolve(name);
-        install("docker", name, builtImage.id(), builtImage);
+    void aPinIsPreferredToTheEnginesImageExceptForALocallyBuiltImage() throws IOException {
+        fixture.resolve(imageName);
+        installFakeEngine("docker", imageName, builtImage.id(), builtImage);
 
-        assertThat(fixture.resolve(name).id()).isEqualTo(pushedImage.id());
-        assertThat(fixture.store().findLocal(name)).map(Image::id).contains(builtImage.id());
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(pushedImage.id());
+        assertThat(fixture.newStore().findLocal(imageName))
+                .map(Image::id)
+                .contains(builtImage.id());
     }
 
     @Test
     void aPinnedImageComesFromTheEngineIfItHasThatDigest() throws IOException {
-        var digest = registry.digest("app", "1");
-        Files.writeString(fixture.lockFile(), "images:\n  " + name + ": " + digest);
-        install("docker", registry.address() + "/app@" + digest, pushedImage.id(), pushedImage);
+        var digest = registry.manifestDigest("app", "1");
+        Files.writeString(fixture.lockFile(), "images:\n  " + imageName + ": " + digest);
+        installFakeEngine(
+                "docker", registry.address() + "/app@" + digest, pushedImage.id(), pushedImage);
 
-        assertThat(fixture.resolve(name).digest()).contains(digest);
+        assertThat(fixture.resolve(imageName).registryDigest()).contains(digest);
         assertThat(registry.requests()).isEmpty();
     }
 
     @Test
     void aPinnedImageIsPulledIfTheEngineHasAnotherPlatform() throws IOException {
-        var reference = registry.address() + "/app@" + registry.digest("app", "1");
-        install("docker", reference, builtImage.platform("riscv64", "").id(), builtImage);
+        var reference = registry.address() + "/app@" + registry.manifestDigest("app", "1");
+        installFakeEngine("docker", reference, builtImage.platform("riscv64", "").id(), builtImage);
 
         assertThat(fixture.resolve(reference).id()).isEqualTo(pushedImage.id());
     }
 
     @Test
     void aFailedSaveIsAnErrorWithTheEnginesMessage() throws IOException {
-        fixture.install(
+        fixture.installScript(
                 "docker",
                 "[ $2 = inspect ] && echo %s && exit; printf half; echo 'no space left' >&2; exit 1"
                         .formatted(builtImage.id()));
 
-        assertThatThrownBy(() -> fixture.resolve(name))
+        assertThatThrownBy(() -> fixture.resolve(imageName))
                 .hasMessageContaining("'docker image save' has failed (no space left)");
         assertThat(fixture.cachedFiles()).isEmpty();
     }
 
     @Test
     void anOversizedSaveIsStopped() throws IOException {
-        install("docker", name, builtImage.id(), builtImage);
+        installFakeEngine("docker", imageName, builtImage.id(), builtImage);
         fixture.limits = new ImageLimits(1024, 10);
 
-        assertThatThrownBy(() -> fixture.resolve(name))
+        assertThatThrownBy(() -> fixture.resolve(imageName))
                 .hasMessageContaining("the size of the saved image exceeds the limit of 1 KiB");
     }
 }

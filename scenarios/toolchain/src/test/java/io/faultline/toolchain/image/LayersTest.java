@@ -25,7 +25,7 @@ class LayersTest {
     }
 
     private List<String> flattenedListing(TestLayer... layers) throws IOException {
-        return StoreFixture.listing(fixture.load(layers));
+        return StoreFixture.describeEntries(fixture.load(layers));
     }
 
     @Test
@@ -46,10 +46,10 @@ class LayersTest {
                 fixture.load(
                         new TestLayer()
                                 .file("bin/su", "")
-                                .mode("104755")
+                                .withLastEntryMode("104755")
                                 .directory("tmp")
-                                .mode("1777")
-                                .owner(70, 3_000_000));
+                                .withLastEntryMode("1777")
+                                .withLastEntryOwner(70, 3_000_000));
 
         assertThat(image.entries())
                 .containsExactly(
@@ -85,7 +85,7 @@ class LayersTest {
     void anImplicitParentKeepsTheOwnerOfALowerLayer() throws IOException {
         var image =
                 fixture.load(
-                        new TestLayer().directory("data").owner(70, 70),
+                        new TestLayer().directory("data").withLastEntryOwner(70, 70),
                         new TestLayer().file("data/a", ""));
 
         assertThat(image.entries().getFirst().uid()).isEqualTo(70);
@@ -131,14 +131,17 @@ class LayersTest {
     }
 
     @Test
-    void anOpaqueWhiteoutAppliesBeforeItsSiblingsWhereverItIs() throws IOException {
+    void anOpaqueWhiteoutAppliesBeforeItsSiblingsRegardlessOfEntryOrder() throws IOException {
         assertThat(
                         flattenedListing(
                                 new TestLayer()
                                         .file("a/old", "")
                                         .file("a/b/old", "")
                                         .file("kept", ""),
-                                new TestLayer().file("a/b/new", "").opaque("a").file("a/last", "")))
+                                new TestLayer()
+                                        .file("a/b/new", "")
+                                        .opaqueWhiteout("a")
+                                        .file("a/last", "")))
                 .containsExactly("/a/", "/a/b/", "/a/b/new=", "/a/last=", "/kept=");
     }
 
@@ -152,8 +155,9 @@ class LayersTest {
                                 .file("gone", "unused"),
                         new TestLayer().hardLink("c", "b").file("a", "new").whiteout("gone"));
 
-        assertThat(StoreFixture.listing(image)).containsExactly("/a=new", "/b=old", "/c=old");
-        assertThat(Directories.entries(image.contentDirectory())).hasSize(2);
+        assertThat(StoreFixture.describeEntries(image))
+                .containsExactly("/a=new", "/b=old", "/c=old");
+        assertThat(Directories.listEntries(image.contentDirectory())).hasSize(2);
     }
 
     @Test
@@ -185,7 +189,7 @@ class LayersTest {
 
     @Test
     void aSymbolicLinkToARealDirectoryWritesNothingThere() throws IOException {
-        var outside = Files.createDirectory(fixture.root.resolve("outside"));
+        var outside = Files.createDirectory(fixture.rootDirectory.resolve("outside"));
 
         assertThat(
                         flattenedListing(
@@ -194,7 +198,8 @@ class LayersTest {
                                         .file("link/file", "x")))
                 .contains(outside + "/file=x");
         assertThat(outside).isEmptyDirectory();
-        assertThat(Directories.files(fixture.root)).noneMatch(Files::isSymbolicLink);
+        assertThat(Directories.listFilesRecursively(fixture.rootDirectory))
+                .noneMatch(Files::isSymbolicLink);
     }
 
     @Test

@@ -51,7 +51,7 @@ class LockFileTest {
     void aFileFromWindowsIsRead(Charset charset) throws IOException {
         Files.writeString(file(), "\uFEFFimages:\r\n  redis:8: " + DIGEST + "\r\n", charset);
 
-        assertThat(new LockFile(file()).find(REDIS)).contains(DIGEST);
+        assertThat(new LockFile(file()).findPin(REDIS)).contains(DIGEST);
     }
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ class LockFileTest {
     void anEmptyFilePinsNothing(String text) throws IOException {
         Files.writeString(file(), text);
 
-        assertThat(new LockFile(file()).find(REDIS)).isEmpty();
+        assertThat(new LockFile(file()).findPin(REDIS)).isEmpty();
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ class LockFileTest {
     void aMistakeIsReportedWithItsPosition(String text, String message) throws IOException {
         Files.writeString(file(), text.replace('~', '\n').replace("DIGEST", DIGEST.text()));
 
-        assertThatThrownBy(() -> new LockFile(file()).find(REDIS))
+        assertThatThrownBy(() -> new LockFile(file()).findPin(REDIS))
                 .isInstanceOf(ImageException.class)
                 .hasMessageStartingWith(file() + message);
     }

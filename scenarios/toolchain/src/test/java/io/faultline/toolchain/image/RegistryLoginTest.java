@@ -30,54 +30,57 @@ import java.util.stream.Stream;
 class RegistryLoginTest {
 
     private static final String PASSWORD = "pass:word-of-the-test";
-    private static final String BASIC = TestRegistry.basic("ann", PASSWORD);
-    private static final String AUTH = BASIC.substring("Basic ".length());
-    private static final String CONFIG = "home/.docker/config.json";
+    private static final String BASIC_AUTHORIZATION =
+            TestRegistry.basicAuthorization("ann", PASSWORD);
+    private static final String BASE64_CREDENTIALS =
+            BASIC_AUTHORIZATION.substring("Basic ".length());
+    private static final String DOCKER_CONFIG_PATH = "home/.docker/config.json";
 
-    private final TestImage image = new TestImage().layer(new TestLayer().file("a", "1"));
+    private final TestImage image = new TestImage().addLayer(new TestLayer().file("a", "1"));
     @AutoClose private TestRegistry registry;
     private StoreFixture fixture;
-    private String name;
+    private String imageName;
 
     @BeforeEach
     void pushImage(@TempDir Path directory) throws IOException {
         fixture = new StoreFixture(directory);
         registry = new TestRegistry();
-        name = registry.push("team/app", "1", image);
+        imageName = registry.push("team/app", "1", image);
     }
 
     @AfterEach
     void noCredentialIsShownOrStored() throws IOException {
-        var written = new ArrayList<>(fixture.progress);
+        var written = new ArrayList<>(fixture.progressMessages);
         for (var file :
                 Stream.concat(
                                 fixture.cachedFiles().stream(),
-                                Directories.files(fixture.project).stream())
+                                Directories.listFilesRecursively(fixture.projectDirectory).stream())
                         .toList()) {
             written.add(Files.readString(file, StandardCharsets.ISO_8859_1));
         }
-        assertThat(String.join("\n", written)).doesNotContain(PASSWORD, AUTH, TestRegistry.TOKEN);
+        assertThat(String.join("\n", written))
+                .doesNotContain(PASSWORD, BASE64_CREDENTIALS, TestRegistry.TOKEN);
     }
 
     /// Single quotes stand for double quotes.
-    private void write(String file, String json) throws IOException {
+    private void writeJson(String file, String json) throws IOException {
         fixture.write(
                 file,
                 json.replace('\'', '"')
                         .replace("HOST", registry.address())
-                        .replace("AUTH", AUTH)
+                        .replace("AUTH", BASE64_CREDENTIALS)
                         .replace("PASSWORD", PASSWORD));
     }
 
-    private void assertPulls() {
-        assertThat(fixture.resolve(name).id()).isEqualTo(image.id());
+    private void assertPullSucceeds() {
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(image.id());
     }
 
-    private void assertRefused(String message) {
-        assertThatThrownBy(() -> fixture.resolve(name))
+    private void assertPullRefused(String message) {
+        assertThatThrownBy(() -> fixture.resolve(imageName))
                 .isInstanceOf(ImageException.class)
                 .hasMessageContaining(message)
-                .hasMessageNotContainingAny(PASSWORD, AUTH, TestRegistry.TOKEN)
+                .hasMessageNotContainingAny(PASSWORD, BASE64_CREDENTIALS, TestRegistry.TOKEN)
                 .hasNoCause();
     }
 
@@ -85,7 +88,7 @@ class RegistryLoginTest {
     void aPublicImageNeedsOneAnonymousToken() {
         registry.requireToken("");
 
-        assertPulls();
+        assertPullSucceeds();
         assertThat(registry.requests())
                 .extracting(TestRegistry.Request::path)
                 .containsOnlyOnce(
@@ -103,23 +106,23 @@ class RegistryLoginTest {
                     home/.config/containers/auth.json | {'auths': {'HOST': {'auth': 'YTpi'}, 'HOST/team': {'auth': 'AUTH'}, 'HOST/team/ap': {'auth': 'YTpi'}}}
                     run/containers/auth.json          | {'auths': {'HOST': {'auth': 'AUTH'}}}
                     """)
-    void aStoredLoginGetsTheToken(String file, String json) throws IOException {
-        fixture.environment.put("XDG_RUNTIME_DIR", fixture.root.resolve("run").toString());
-        write(file, json);
-        registry.requireToken(BASIC);
+    void aStoredLoginIsUsedToObtainTheToken(String file, String json) throws IOException {
+        fixture.environment.put("XDG_RUNTIME_DIR", fixture.rootDirectory.resolve("run").toString());
+        writeJson(file, json);
+        registry.requireToken(BASIC_AUTHORIZATION);
 
-        assertPulls();
+        assertPullSucceeds();
     }
 
     @ParameterizedTest
     @CsvSource({"DOCKER_CONFIG, other", "REGISTRY_AUTH_FILE, other/config.json"})
     void anEnvironmentVariableSelectsTheCredentialsFile(String variable, String path)
             throws IOException {
-        fixture.environment.put(variable, fixture.root.resolve(path).toString());
-        write("other/config.json", "\uFEFF{'auths':\r\n{'HOST': {'auth': 'AUTH'}}}");
+        fixture.environment.put(variable, fixture.rootDirectory.resolve(path).toString());
+        writeJson("other/config.json", "\uFEFF{'auths':\r\n{'HOST': {'auth': 'AUTH'}}}");
         registry.requireBasicLogin("ann", PASSWORD);
 
-        assertPulls();
+        assertPullSucceeds();
     }
 
     @ParameterizedTest
@@ -129,21 +132,23 @@ class RegistryLoginTest {
                 "{'credsStore': 'other', 'credHelpers': {'HOST': 'test'}}"
             })
     void aCredentialHelperIsAskedForTheRegistry(String json) throws IOException {
-        write(CONFIG, json);
-        fixture.install(
+        writeJson(DOCKER_CONFIG_PATH, json);
+        fixture.installScript(
                 "docker-credential-test",
                 "read -r host; [ \"$1 $host\" = 'get %s' ] && echo '{\"Username\": \"ann\", \"Secret\": \"%s\"}'"
                         .formatted(registry.address(), PASSWORD));
         registry.requireBasicLogin("ann", PASSWORD);
 
-        assertPulls();
+        assertPullSucceeds();
     }
 
     @Test
     void theLoginForDockerHubIsUnderItsOldUrl() throws IOException {
-        write(CONFIG, "{'auths': {'https://index.docker.io/v1/': {'auth': 'AUTH'}}}");
+        writeJson(
+                DOCKER_CONFIG_PATH, "{'auths': {'https://index.docker.io/v1/': {'auth': 'AUTH'}}}");
         var logins =
-                new StoredLogins(new BuildEnvironment(fixture.environment), fixture.progress::add);
+                new StoredLogins(
+                        new BuildEnvironment(fixture.environment), fixture.progressMessages::add);
 
         assertThat(logins.find(ImageReference.parse("postgres")))
                 .contains(new Login("ann", PASSWORD));
@@ -152,15 +157,15 @@ class RegistryLoginTest {
 
     @Test
     void anIdentityTokenIsExchangedForAnAccessToken() throws IOException {
-        write(CONFIG, "{'auths': {'HOST': {'identitytoken': 'PASSWORD'}}}");
-        registry.intercept(it ->
+        writeJson(DOCKER_CONFIG_PATH, "{'auths': {'HOST': {'identitytoken': 'PASSWORD'}}}");
+        registry.addInterceptor(it ->
                 URLDecoder.decode(
                                         new String(
                                                 it.getRequestBody().readAllBytes(),
                                                 StandardCharsets.UTF_8),
                                         StandardCharsets.UTF_8)
                                 .endsWith("grant_type=refresh_token&refresh_token=" + PASSWORD)
-                        && TestRegistry.send(
+                        && TestRegistry.sendResponse(
                                 it,
                                 200,
                                 TestImage.bytes(
@@ -168,20 +173,20 @@ class RegistryLoginTest {
                                                 .with("access_token", TestRegistry.TOKEN))));
         registry.requireToken("none is accepted");
 
-        assertPulls();
+        assertPullSucceeds();
     }
 
     @Test
     void anExpiredTokenIsRenewed() {
         var hasExpired = new AtomicBoolean();
-        registry.intercept(it ->
+        registry.addInterceptor(it ->
                 it.getRequestURI().getPath().contains("blobs")
                         && !hasExpired.getAndSet(true)
-                        && TestRegistry.challenge(
+                        && TestRegistry.sendChallenge(
                                 it, "Bearer realm=\"/token\",error=invalid_token"));
         registry.requireToken("");
 
-        assertPulls();
+        assertPullSucceeds();
         assertThat(registry.requests()).filteredOn(it -> it.path().startsWith("/token")).hasSize(2);
     }
 
@@ -197,22 +202,23 @@ class RegistryLoginTest {
                     """)
     void aBrokenLoginIsANoteAndDoesNotStopAPublicImage(String json, String note)
             throws IOException {
-        write(CONFIG, json);
-        fixture.install(
+        writeJson(DOCKER_CONFIG_PATH, json);
+        fixture.installScript(
                 "docker-credential-failing", "echo %s; echo %1$s >&2; exit 1".formatted(PASSWORD));
         registry.requireToken("");
 
-        assertPulls();
-        assertThat(fixture.progress).anyMatch(it -> it.startsWith("note: ") && it.contains(note));
+        assertPullSucceeds();
+        assertThat(fixture.progressMessages)
+                .anyMatch(it -> it.startsWith("note: ") && it.contains(note));
     }
 
     @Test
     void aMissingOrWrongLoginSaysHowToLogIn() throws IOException {
         registry.requireBasicLogin("ann", "another");
 
-        assertRefused("denies access without a login");
-        write(CONFIG, "{'auths': {'HOST': {'auth': 'AUTH'}}}");
-        assertRefused(
+        assertPullRefused("denies access without a login");
+        writeJson(DOCKER_CONFIG_PATH, "{'auths': {'HOST': {'auth': 'AUTH'}}}");
+        assertPullRefused(
                 "with your stored login, or has no such image; check the name, build the image, or"
                         + " run 'docker login "
                         + registry.address()
@@ -220,10 +226,10 @@ class RegistryLoginTest {
     }
 
     @Test
-    void aTokenThatIsNoValidHeaderIsNotShown() {
-        registry.intercept(it ->
+    void aTokenThatIsNotAValidHeaderValueIsKeptOutOfTheError() {
+        registry.addInterceptor(it ->
                 it.getRequestURI().getPath().equals("/token")
-                        && TestRegistry.send(
+                        && TestRegistry.sendResponse(
                                 it,
                                 200,
                                 TestImage.bytes(
@@ -231,17 +237,17 @@ class RegistryLoginTest {
                                                 .with("token", TestRegistry.TOKEN + "\nx"))));
         registry.requireToken("");
 
-        assertRefused("without a valid token");
+        assertPullRefused("without a valid token");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theTargetOfARedirectGetsNoCredentialEvenIfItAsks(boolean asks) throws IOException {
-        write(CONFIG, "{'auths': {'HOST': {'auth': 'AUTH'}}}");
+    void credentialsAreNeverSentToTheTargetOfARedirect(boolean asks) throws IOException {
+        writeJson(DOCKER_CONFIG_PATH, "{'auths': {'HOST': {'auth': 'AUTH'}}}");
         registry.requireBasicLogin("ann", PASSWORD);
         try (var storage = new TestRegistry()) {
             storage.push("team/app", "1", image);
-            registry.intercept(it -> {
+            registry.addInterceptor(it -> {
                 it.getResponseHeaders()
                         .set(
                                 "Location",
@@ -251,13 +257,13 @@ class RegistryLoginTest {
                                         + "?signature="
                                         + TestRegistry.TOKEN);
                 return it.getRequestURI().getPath().contains("blobs")
-                        && TestRegistry.send(it, 307, new byte[0]);
+                        && TestRegistry.sendResponse(it, 307, new byte[0]);
             });
             if (asks) {
-                storage.requireToken(BASIC);
-                assertRefused("denies access");
+                storage.requireToken(BASIC_AUTHORIZATION);
+                assertPullRefused("denies access");
             } else {
-                assertPulls();
+                assertPullSucceeds();
             }
 
             assertThat(storage.requests())
@@ -268,9 +274,9 @@ class RegistryLoginTest {
 
     @Test
     void aPasswordInTheImageNameIsRedactedFromTheError() {
-        name = "ann:" + PASSWORD + "@" + name;
+        imageName = "ann:" + PASSWORD + "@" + imageName;
 
-        assertRefused("'…@" + registry.address() + "/team/app:1': it is not a valid name");
+        assertPullRefused("'…@" + registry.address() + "/team/app:1': it is not a valid name");
     }
 
     @Test

@@ -29,22 +29,22 @@ import java.util.stream.IntStream;
 /// Pulls from a registry on loopback.
 class RegistryTest {
 
-    private final TestImage image = new TestImage().layer(new TestLayer().file("a", "1"));
+    private final TestImage image = new TestImage().addLayer(new TestLayer().file("a", "1"));
     private final byte[] layer = image.blobs().getLast();
     private final String layerPath = "/v2/team/app/blobs/" + Digest.of(layer);
     @AutoClose private TestRegistry registry;
     private StoreFixture fixture;
-    private String name;
+    private String imageName;
 
     @BeforeEach
     void pushImage(@TempDir Path directory) throws IOException {
         fixture = new StoreFixture(directory);
         registry = new TestRegistry();
-        name = registry.push("team/app", "1", image);
+        imageName = registry.push("team/app", "1", image);
     }
 
-    private void onLayer(TestRegistry.Interceptor interceptor) {
-        registry.intercept(
+    private void interceptLayerRequests(TestRegistry.Interceptor interceptor) {
+        registry.addInterceptor(
                 it -> it.getRequestURI().getPath().equals(layerPath) && interceptor.tryHandle(it));
     }
 
@@ -53,64 +53,71 @@ class RegistryTest {
                 .isInstanceOf(ImageException.class)
                 .hasMessageContainingAll(message);
         assertThat(fixture.cachedFiles()).isEmpty();
-        assertThat(fixture.project).isEmptyDirectory();
+        assertThat(fixture.projectDirectory).isEmptyDirectory();
     }
 
     @Test
     void aPullShowsProgressAndPinsTheTag() throws IOException {
-        var pulled = fixture.resolve(name);
+        var pulled = fixture.resolve(imageName);
 
-        assertThat(StoreFixture.listing(pulled)).containsExactly("/a=1");
+        assertThat(StoreFixture.describeEntries(pulled)).containsExactly("/a=1");
         assertThat(pulled.id()).isEqualTo(image.id());
-        assertThat(pulled.digest()).contains(registry.digest("team/app", "1"));
+        assertThat(pulled.registryDigest()).contains(registry.manifestDigest("team/app", "1"));
         assertThat(fixture.lockFile())
                 .content()
-                .endsWith("images:\n  " + name + ": " + pulled.digest().get() + "\n");
-        assertThat(fixture.progress)
+                .endsWith("images:\n  " + imageName + ": " + pulled.registryDigest().get() + "\n");
+        assertThat(fixture.progressMessages)
                 .contains("pulling " + registry.address() + "/team/app: layer 1 of 1, 0.1 KiB")
                 .last()
                 .asString()
-                .startsWith("pinned " + name);
+                .startsWith("pinned " + imageName);
     }
 
     @Test
     void aPinnedAndCachedImageNeedsNoRegistry() {
-        var pulled = fixture.resolve(name);
+        var pulled = fixture.resolve(imageName);
         int requests = registry.requests().size();
 
-        assertThat(fixture.resolve(name)).isEqualTo(pulled);
+        assertThat(fixture.resolve(imageName)).isEqualTo(pulled);
         assertThat(registry.requests()).hasSize(requests);
     }
 
     @Test
     void aPinOutlivesItsTagUntilItsLineIsDeleted() throws IOException {
-        var first = fixture.resolve(name);
+        var first = fixture.resolve(imageName);
         var second = new TestImage().command("second");
         registry.push("team/app", "1", second);
-        CacheEntry.delete(fixture.cache.directory());
+        CacheEntry.deleteRecursively(fixture.cache.directory());
 
-        assertThat(fixture.resolve(name)).isEqualTo(first);
+        assertThat(fixture.resolve(imageName)).isEqualTo(first);
         Files.write(
                 fixture.lockFile(),
                 Files.readAllLines(fixture.lockFile()).stream()
-                        .filter(it -> !it.contains(name))
+                        .filter(it -> !it.contains(imageName))
                         .toList());
-        assertThat(fixture.resolve(name).id()).isEqualTo(second.id());
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(second.id());
     }
 
     @Test
     void aNameWithADigestNeedsNoLockFile() {
-        assertThat(fixture.resolve(name + "-ignored@" + registry.digest("team/app", "1")).id())
+        assertThat(
+                        fixture.resolve(
+                                        imageName
+                                                + "-ignored@"
+                                                + registry.manifestDigest("team/app", "1"))
+                                .id())
                 .isEqualTo(image.id());
-        assertThat(fixture.project).isEmptyDirectory();
+        assertThat(fixture.projectDirectory).isEmptyDirectory();
     }
 
     @Test
     void aLockFileThatCannotBeWrittenIsANote() throws IOException {
-        Files.delete(fixture.project);
+        Files.delete(fixture.projectDirectory);
 
-        assertThat(fixture.resolve(name).id()).isEqualTo(image.id());
-        assertThat(fixture.progress.getLast()).startsWith("note: ").contains("is not pinned");
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(image.id());
+        assertThat(fixture.progressMessages.getLast())
+                .startsWith("note: ")
+                .contains("is not pinned");
     }
 
     @Test
@@ -123,17 +130,19 @@ class RegistryTest {
                 image,
                 new TestImage());
 
-        var pulled = fixture.resolve(name);
+        var pulled = fixture.resolve(imageName);
 
         assertThat(pulled.id()).isEqualTo(image.id());
-        assertThat(pulled.digest()).contains(registry.digest("team/app", "1"));
+        assertThat(pulled.registryDigest()).contains(registry.manifestDigest("team/app", "1"));
     }
 
     @Test
     void nestedIndexesAreFollowedAndOtherArtifactsIgnored() {
         var inner =
                 TestImage.index(
-                        List.of(TestImage.descriptor(TestImage.MANIFEST, image.manifest())));
+                        List.of(
+                                TestImage.descriptor(
+                                        TestImage.MANIFEST_MEDIA_TYPE, image.manifest())));
         registry.pushManifest("team/app", "inner", inner);
         registry.pushManifest(
                 "team/app",
@@ -141,17 +150,18 @@ class RegistryTest {
                 TestImage.index(
                         List.of(
                                 TestImage.descriptor("application/xml", new byte[1]),
-                                TestImage.descriptor(TestImage.MANIFEST, new byte[1])
+                                TestImage.descriptor(TestImage.MANIFEST_MEDIA_TYPE, new byte[1])
                                         .with("artifactType", "application/signature"),
-                                TestImage.descriptor(TestImage.INDEX, inner))));
+                                TestImage.descriptor(TestImage.INDEX_MEDIA_TYPE, inner))));
 
-        assertThat(fixture.resolve(name).id()).isEqualTo(image.id());
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(image.id());
     }
 
     @Test
     void aMissingTagDigestPlatformOrSupportedManifestIsReported() {
-        assertRefused(name + "0", "has no team/app:10; check the name");
-        assertRefused(name + "@" + Digest.of(new byte[0]), "does not have the digest", "lock file");
+        assertRefused(imageName + "0", "has no team/app:10; check the name");
+        assertRefused(
+                imageName + "@" + Digest.of(new byte[0]), "does not have the digest", "lock file");
         assertRefused(
                 registry.push(
                         "arm",
@@ -169,52 +179,54 @@ class RegistryTest {
     void aLayerThatDiffersFromItsDescriptorIsRefused() {
         for (var served : List.of(new byte[layer.length], Arrays.copyOf(layer, layer.length + 1))) {
             registry.put("team/app/blobs/" + Digest.of(layer), served);
-            assertRefused(name, Digest.of(layer) + " does not match its digest and size");
+            assertRefused(imageName, Digest.of(layer) + " does not match its digest and size");
         }
     }
 
     @Test
     void aManifestThatDiffersFromItsDigestIsRefused() {
-        var digest = registry.digest("team/app", "1");
+        var digest = registry.manifestDigest("team/app", "1");
         registry.put("team/app/manifests/" + digest, new TestImage().manifest());
 
-        assertRefused(name + "@" + digest, "the manifest does not match its digest");
+        assertRefused(imageName + "@" + digest, "the manifest does not match its digest");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "Content-Type, " + TestImage.INDEX + "; charset=utf-8, but is served as",
+        "Content-Type, " + TestImage.INDEX_MEDIA_TYPE + "; charset=utf-8, but is served as",
         "Docker-Content-Digest,"
             + " sha256:0000000000000000000000000000000000000000000000000000000000000000, does not"
             + " match its digest"
     })
     void aManifestThatContradictsItsHeadersIsRefused(String header, String value, String message) {
-        registry.intercept(it -> {
+        registry.addInterceptor(it -> {
             it.getResponseHeaders().set(header, value);
             return false;
         });
 
-        assertRefused(name, message);
+        assertRefused(imageName, message);
     }
 
     @Test
     void oversizedLayersAreRefusedBeforeAnyDownload() {
         fixture.limits = new ImageLimits(layer.length - 1, 10);
 
-        assertRefused(name, "the size of the layers exceeds the limit");
+        assertRefused(imageName, "the size of the layers exceeds the limit");
         assertThat(registry.requests()).noneMatch(it -> it.path().contains("blobs"));
     }
 
     @Test
     void aBusyRegistryIsRetriedAfterItsRetryAfterDelay() {
         var failures = new AtomicInteger(2);
-        onLayer(it -> {
+        interceptLayerRequests(it -> {
             it.getResponseHeaders().set("Retry-After", failures.get() == 2 ? "0" : "7");
-            return failures.getAndDecrement() > 0 && TestRegistry.send(it, 503, new byte[0]);
+            return failures.getAndDecrement() > 0
+                    && TestRegistry.sendResponse(it, 503, new byte[0]);
         });
 
-        assertThat(fixture.resolve(name).id()).isEqualTo(image.id());
-        assertThat(fixture.pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(7));
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(image.id());
+        assertThat(fixture.retryDelays)
+                .containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(7));
     }
 
     @ParameterizedTest
@@ -224,18 +236,18 @@ class RegistryTest {
         "418, 0, HTTP status 418",
         "404, 0, lacks its part"
     })
-    void aLastingFailureEndsThePull(int status, int pauses, String message) {
-        onLayer(it -> TestRegistry.send(it, status, new byte[0]));
+    void aPersistentHttpErrorFailsThePull(int status, int pauses, String message) {
+        interceptLayerRequests(it -> TestRegistry.sendResponse(it, status, new byte[0]));
 
-        assertRefused(name, message);
-        assertThat(fixture.pauses).hasSize(pauses);
+        assertRefused(imageName, message);
+        assertThat(fixture.retryDelays).hasSize(pauses);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aBrokenDownloadIsResumedOrRepeated(boolean supportsRanges) throws IOException {
         var ranges = new CopyOnWriteArrayList<String>();
-        onLayer(it -> {
+        interceptLayerRequests(it -> {
             var range = it.getRequestHeaders().getFirst("Range");
             if (range == null) {
                 it.sendResponseHeaders(200, layer.length);
@@ -245,22 +257,25 @@ class RegistryTest {
             }
             ranges.add(range);
             return supportsRanges
-                    && TestRegistry.send(it, 206, Arrays.copyOfRange(layer, 40, layer.length));
+                    && TestRegistry.sendResponse(
+                            it, 206, Arrays.copyOfRange(layer, 40, layer.length));
         });
 
-        assertThat(StoreFixture.listing(fixture.resolve(name))).containsExactly("/a=1");
+        assertThat(StoreFixture.describeEntries(fixture.resolve(imageName)))
+                .containsExactly("/a=1");
         assertThat(ranges).containsExactly("bytes=40-");
     }
 
     @Test
-    void anInterruptedPullLeavesNothing() {
+    void anInterruptedPullLeavesNoFilesBehind() {
         var puller = Thread.currentThread();
-        onLayer(_ -> {
+        interceptLayerRequests(_ -> {
             puller.interrupt();
             return false;
         });
 
-        assertThatThrownBy(() -> fixture.resolve(name)).hasMessageContaining("was interrupted");
+        assertThatThrownBy(() -> fixture.resolve(imageName))
+                .hasMessageContaining("was interrupted");
         assertThat(Thread.interrupted()).isTrue();
         assertThat(fixture.cachedFiles()).isEmpty();
     }
@@ -278,7 +293,7 @@ class RegistryTest {
                             names.stream()
                                     .<Callable<Image>>map(it -> () -> fixture.resolve(it))
                                     .toList())) {
-                assertThat(StoreFixture.listing(pull.get())).containsExactly("/a=1");
+                assertThat(StoreFixture.describeEntries(pull.get())).containsExactly("/a=1");
             }
         }
 
@@ -290,23 +305,26 @@ class RegistryTest {
     void aPinThatAppearsDuringAPullWins() {
         var other = new TestImage().command("other");
         registry.push("team/app", "other", other);
-        onLayer(_ -> {
+        interceptLayerRequests(_ -> {
             Files.writeString(
                     fixture.lockFile(),
-                    "images:\n  " + name + ": " + registry.digest("team/app", "other"));
+                    "images:\n  "
+                            + imageName
+                            + ": "
+                            + registry.manifestDigest("team/app", "other"));
             return false;
         });
 
-        assertThat(fixture.resolve(name).id()).isEqualTo(other.id());
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(other.id());
     }
 
     @Test
-    void endlessRedirectsEnd() {
-        onLayer(it -> {
+    void aRedirectLoopFailsThePull() {
+        interceptLayerRequests(it -> {
             it.getResponseHeaders().set("Location", layerPath);
-            return TestRegistry.send(it, 302, new byte[0]);
+            return TestRegistry.sendResponse(it, 302, new byte[0]);
         });
 
-        assertRefused(name, "redirects more than 10 times");
+        assertRefused(imageName, "redirects more than 10 times");
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 class RoutesTest {
 
     private static Proxies.Route route(String url, Map<String, String> variables) {
-        return new Proxies(new BuildEnvironment(variables)).route(URI.create(url));
+        return new Proxies(new BuildEnvironment(variables)).routeTo(URI.create(url));
     }
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class RoutesTest {
         "http://127.0.0.1, file:///secret",
         "https://a.example, https://b.example/a secret"
     })
-    void anyOtherAddressIsRefusedWithoutBeingShown(URI server, String location) {
+    void anInsecureOrInvalidRedirectIsRefusedWithoutRevealingItsUrl(URI server, String location) {
         assertThatThrownBy(() -> HttpRequests.resolveLocation(server, location))
                 .hasMessageContaining("not a valid HTTPS URL")
                 .hasMessageNotContaining("secret");
@@ -60,7 +60,7 @@ class RoutesTest {
         "192.0.2.17, 192.0.2.0/28, false",
         "localhost:5000, '', true"
     })
-    void noProxyExemptsHosts(String host, String exempt, boolean isDirect) {
+    void hostsInTheNoProxyVariableBypassTheProxy(String host, String exempt, boolean isDirect) {
         var proxied =
                 new Proxies.Route(
                         Optional.of(
@@ -81,7 +81,7 @@ class RoutesTest {
     }
 
     @Test
-    void anInvalidProxyIsNotShown() {
+    void anInvalidProxyUrlIsKeptOutOfTheError() {
         assertThatThrownBy(() ->
                         route(
                                 "https://a.example",
@@ -94,11 +94,11 @@ class RoutesTest {
     void aProxyGetsItsLoginWhenItAsks() throws IOException {
         try (var proxy = new TestRegistry();
                 var target = new TestRegistry()) {
-            proxy.intercept(it -> {
+            proxy.addInterceptor(it -> {
                 it.getResponseHeaders().set("Proxy-Authenticate", "Basic realm=\"proxy\"");
-                return TestRegistry.send(
+                return TestRegistry.sendResponse(
                         it,
-                        TestRegistry.basic("ann", "secret")
+                        TestRegistry.basicAuthorization("ann", "secret")
                                         .equals(
                                                 it.getRequestHeaders()
                                                         .getFirst("Proxy-Authorization"))

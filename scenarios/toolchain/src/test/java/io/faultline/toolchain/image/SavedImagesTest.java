@@ -32,12 +32,13 @@ import java.util.stream.Stream;
 /// Archives and OCI directories, intact and damaged.
 class SavedImagesTest {
 
-    private static final List<String> LISTING = List.of("/etc/", "/etc/motd=hello", "/new=2");
+    private static final List<String> EXPECTED_LISTING =
+            List.of("/etc/", "/etc/motd=hello", "/new=2");
 
     private final TestImage image =
             new TestImage()
-                    .layer(new TestLayer().file("etc/motd", "hello").file("old", "1"))
-                    .layer(new TestLayer().whiteout("old").file("new", "2"));
+                    .addLayer(new TestLayer().file("etc/motd", "hello").file("old", "1"))
+                    .addLayer(new TestLayer().whiteout("old").file("new", "2"));
     private StoreFixture fixture;
 
     @BeforeEach
@@ -51,16 +52,16 @@ class SavedImagesTest {
                 .hasMessageStartingWith("cannot use the image 'app.tar': ")
                 .hasMessageContainingAll(message);
         assertThat(fixture.cachedFiles()).isEmpty();
-        assertThat(Directories.files(fixture.root))
+        assertThat(Directories.listFilesRecursively(fixture.rootDirectory))
                 .filteredOn(it -> !it.startsWith(fixture.cache.directory()))
-                .containsExactly(fixture.project.resolve("app.tar"));
+                .containsExactly(fixture.projectDirectory.resolve("app.tar"));
     }
 
-    private static byte[] archive(byte[] layer) {
-        return TestImage.tar(new TestImage().layer(layer).dockerFiles());
+    private static byte[] archiveWithLayer(byte[] layer) {
+        return TestImage.tar(new TestImage().addLayer(layer).dockerFiles());
     }
 
-    private static byte[] header(String name, byte type, long size) {
+    private static byte[] tarHeader(String name, byte type, long size) {
         var entry = new TarArchiveEntry(name, type);
         entry.setSize(size);
         var header = new byte[512];
@@ -79,14 +80,14 @@ class SavedImagesTest {
         "postgres:17, false",
         "team/app, false"
     })
-    void aPathIsRecognisedByItsText(String reference, boolean isPath) {
+    void aReferenceIsRecognisedAsAPathByItsTextAlone(String reference, boolean isPath) {
         assertThat(ImageStore.isPath(reference)).isEqualTo(isPath);
     }
 
     @ParameterizedTest
     @EnumSource
     void everyFormatGivesTheSameImage(Compression compression) throws IOException {
-        image.compression(compression).writeDirectory(fixture.project.resolve("oci"));
+        image.compression(compression).writeOciDirectory(fixture.projectDirectory.resolve("oci"));
 
         for (var loaded :
                 List.of(
@@ -96,8 +97,8 @@ class SavedImagesTest {
                                 TestImage.compress(
                                         TestImage.tar(image.dockerFiles()), compression)))) {
             assertThat(loaded.id()).isEqualTo(image.id());
-            assertThat(loaded.digest()).isEmpty();
-            assertThat(StoreFixture.listing(loaded)).isEqualTo(LISTING);
+            assertThat(loaded.registryDigest()).isEmpty();
+            assertThat(StoreFixture.describeEntries(loaded)).isEqualTo(EXPECTED_LISTING);
         }
     }
 
@@ -106,29 +107,34 @@ class SavedImagesTest {
         var files = image.ociFiles();
         files.put(
                 "index.json",
-                TestImage.index(List.of(TestImage.descriptor(TestImage.INDEX, new byte[1]))));
+                TestImage.index(
+                        List.of(TestImage.descriptor(TestImage.INDEX_MEDIA_TYPE, new byte[1]))));
         var paths = image.blobs().stream().map(TestImage::blobPath).toList();
         files.put(
                 "manifest.json",
                 TestImage.dockerManifest(paths.getFirst(), paths.subList(1, paths.size())));
 
-        assertThat(StoreFixture.listing(fixture.load(TestImage.tar(files)))).isEqualTo(LISTING);
+        assertThat(StoreFixture.describeEntries(fixture.load(TestImage.tar(files))))
+                .isEqualTo(EXPECTED_LISTING);
     }
 
     @Test
     void aLayerMayBeALinkToAnotherFileOfTheArchive() throws IOException {
-        var layer = new TestLayer().file("a", "1").tar();
+        var layer = new TestLayer().file("a", "1").toTar();
         var archive =
                 new TestLayer()
                         .file("1.tar", layer)
                         .symlink("2/layer.tar", "../1.tar")
-                        .file("config", new TestImage().layer(layer).layer(layer).configuration())
+                        .file(
+                                "config",
+                                new TestImage().addLayer(layer).addLayer(layer).configurationBlob())
                         .file(
                                 "manifest.json",
                                 TestImage.dockerManifest(
                                         "config", List.of("1.tar", "2/layer.tar")));
 
-        assertThat(StoreFixture.listing(fixture.load(archive.tar()))).containsExactly("/a=1");
+        assertThat(StoreFixture.describeEntries(fixture.load(archive.toTar())))
+                .containsExactly("/a=1");
     }
 
     @Test
@@ -176,7 +182,7 @@ class SavedImagesTest {
     }
 
     @Test
-    void aDisabledHealthCheckIsNone() throws IOException {
+    void aDisabledHealthCheckIsReadAsAbsent() throws IOException {
         image.healthCheck(Duration.ZERO, "NONE");
 
         assertThat(fixture.load(TestImage.tar(image.dockerFiles())).config().healthCheck())
@@ -186,14 +192,15 @@ class SavedImagesTest {
     @Test
     void onlyAChangedArchiveOrDirectoryIsUnpackedAgain() throws IOException {
         for (int version = 0; version < 2; version++) {
-            image.command("version " + version).writeArchive(fixture.project.resolve("app.tar"));
-            image.writeDirectory(fixture.project.resolve("oci"));
+            image.command("version " + version)
+                    .writeDockerArchive(fixture.projectDirectory.resolve("app.tar"));
+            image.writeOciDirectory(fixture.projectDirectory.resolve("oci"));
             assertThat(Stream.of("app.tar", "app.tar", "./oci", "./oci").map(fixture::resolve))
                     .extracting(Image::id)
                     .containsOnly(image.id());
         }
 
-        assertThat(fixture.progress)
+        assertThat(fixture.progressMessages)
                 .containsExactly(
                         "unpacking the image app.tar",
                         "unpacking the image oci",
@@ -203,11 +210,11 @@ class SavedImagesTest {
 
     @Test
     void aChangeIsNoticedBehindALinkToADirectory() throws IOException {
-        var directory = image.writeDirectory(fixture.root.resolve("elsewhere"));
-        Files.createSymbolicLink(fixture.project.resolve("oci"), directory);
+        var directory = image.writeOciDirectory(fixture.rootDirectory.resolve("elsewhere"));
+        Files.createSymbolicLink(fixture.projectDirectory.resolve("oci"), directory);
         fixture.resolve("./oci");
 
-        image.command("new").writeDirectory(directory);
+        image.command("new").writeOciDirectory(directory);
         assertThat(fixture.resolve("./oci").id()).isEqualTo(image.id());
         Files.writeString(
                 directory.resolve(TestImage.blobPath(image.blobs().getLast())), "damaged");
@@ -236,15 +243,16 @@ class SavedImagesTest {
         Files.delete(damaged);
         Files.write(damaged, Arrays.copyOf(bytes, bytes.length - 1));
 
-        assertThat(StoreFixture.listing(fixture.resolve("app.tar"))).isEqualTo(LISTING);
+        assertThat(StoreFixture.describeEntries(fixture.resolve("app.tar")))
+                .isEqualTo(EXPECTED_LISTING);
     }
 
     @Test
     void aPartialCacheEntryOfAKilledProcessIsReplaced() throws IOException {
         fixture.write("cache/" + new Digest(image.id()).hex() + ".partial/contents/0", "half");
 
-        assertThat(StoreFixture.listing(fixture.load(TestImage.tar(image.dockerFiles()))))
-                .isEqualTo(LISTING);
+        assertThat(StoreFixture.describeEntries(fixture.load(TestImage.tar(image.dockerFiles()))))
+                .isEqualTo(EXPECTED_LISTING);
         assertThat(fixture.cachedFiles()).noneMatch(it -> it.toString().contains(".partial"));
     }
 
@@ -252,32 +260,33 @@ class SavedImagesTest {
     @ValueSource(strings = {"../escaped", "a/../../escaped", "/../../../../escaped"})
     void aPathOutOfTheRootIsRefused(String path) {
         assertRefused(
-                archive(new TestLayer().file("first", "").file(path, "x").tar()),
+                archiveWithLayer(new TestLayer().file("first", "").file(path, "x").toTar()),
                 "layer 1 has the path '" + path + "', which is not inside its root");
         assertRefused(
-                archive(new TestLayer().hardLink("link", path).tar()),
+                archiveWithLayer(new TestLayer().hardLink("link", path).toTar()),
                 "which is not inside its root");
-        assertRefused(new TestLayer().file(path, "x").tar(), "the archive has the path");
+        assertRefused(new TestLayer().file(path, "x").toTar(), "the archive has the path");
         assertRefused(
                 new TestLayer()
                         .file("manifest.json", TestImage.dockerManifest(path, List.of()))
-                        .tar(),
+                        .toTar(),
                 "the manifest has the path");
     }
 
     @Test
-    void anImpossibleTreeIsRefused() {
+    void aLayerThatFormsAnInvalidFileTreeIsRefused() {
         assertRefused(
-                archive(new TestLayer().hardLink("a", "/etc/hostname").tar()),
+                archiveWithLayer(new TestLayer().hardLink("a", "/etc/hostname").toTar()),
                 "links '/a' to '/etc/hostname', which is not a file of the image");
         assertRefused(
-                archive(new TestLayer().symlink("a", "a").file("a/b", "").tar()),
+                archiveWithLayer(new TestLayer().symlink("a", "a").file("a/b", "").toTar()),
                 "loop of symbolic links");
         assertRefused(
-                archive(new TestLayer().file("a", "").file("a/b\033[2J", "").tar()),
+                archiveWithLayer(new TestLayer().file("a", "").file("a/b\033[2J", "").toTar()),
                 "'/a/b?[2J' below the file '/a'");
         assertRefused(
-                archive(new TestLayer().symlink(".", "/").tar()), "replaces the root directory");
+                archiveWithLayer(new TestLayer().symlink(".", "/").toTar()),
+                "replaces the root directory");
     }
 
     @ParameterizedTest
@@ -297,9 +306,9 @@ class SavedImagesTest {
     @ValueSource(ints = {100, 514, 1100})
     void aTruncatedLayerIsRefusedEvenWithItsOwnDigest(int length) {
         assertRefused(
-                archive(
+                archiveWithLayer(
                         Arrays.copyOf(
-                                new TestLayer().file("a", "hello").file("b", "").tar(), length)),
+                                new TestLayer().file("a", "hello").file("b", "").toTar(), length)),
                 "layer 1 is truncated");
     }
 
@@ -316,12 +325,13 @@ class SavedImagesTest {
 
         assertThatThrownBy(() -> fixture.load(changed))
                 .hasMessageContaining("layer 1 does not match its digest");
-        assertThat(StoreFixture.listing(intact)).isEqualTo(LISTING);
+        assertThat(StoreFixture.describeEntries(intact)).isEqualTo(EXPECTED_LISTING);
     }
 
     @Test
     void aChangedOrMissingBlobIsRefused() {
-        for (var blob : List.of(image.manifest(), image.configuration(), image.blobs().getLast())) {
+        for (var blob :
+                List.of(image.manifest(), image.configurationBlob(), image.blobs().getLast())) {
             var files = image.ociFiles();
             files.put(TestImage.blobPath(blob), new byte[blob.length]);
             assertRefused(TestImage.tar(files), Digest.of(blob) + " does not match its digest");
@@ -329,7 +339,7 @@ class SavedImagesTest {
             assertRefused(TestImage.tar(files), TestImage.blobPath(blob) + "' is missing");
         }
         var files = image.dockerFiles();
-        files.put(new Digest(image.id()).hex() + ".json", image.user("root").configuration());
+        files.put(new Digest(image.id()).hex() + ".json", image.user("root").configurationBlob());
         assertRefused(TestImage.tar(files), ".json does not match its digest");
     }
 
@@ -343,7 +353,8 @@ class SavedImagesTest {
             var changed = whole.clone();
             changed[random.nextInt(changed.length)] ^= (byte) (1 + random.nextInt(255));
             try {
-                assertThat(StoreFixture.listing(fixture.load(changed))).isEqualTo(LISTING);
+                assertThat(StoreFixture.describeEntries(fixture.load(changed)))
+                        .isEqualTo(EXPECTED_LISTING);
             } catch (ImageException e) {
                 assertThat(e.getMessage()).contains("; ").doesNotContain("\n", "Exception");
                 refused++;
@@ -354,10 +365,10 @@ class SavedImagesTest {
 
     @Test
     void anOversizedFileIsRefusedByItsHeader() {
-        var first = header("a", TarConstants.LF_NORMAL, 7L << 30);
+        var first = tarHeader("a", TarConstants.LF_NORMAL, 7L << 30);
         fixture.limits = new ImageLimits(1 << 30, 10);
 
-        assertRefused(archive(first), "the unpacked size exceeds the limit of 1 GiB");
+        assertRefused(archiveWithLayer(first), "the unpacked size exceeds the limit of 1 GiB");
         assertRefused(TestImage.compress(first, Compression.GZIP), "exceeds the limit of 1 GiB");
     }
 
@@ -367,10 +378,10 @@ class SavedImagesTest {
         fixture.limits = new ImageLimits(100 << 10, 3);
 
         assertRefused(
-                TestImage.tar(new TestImage().layer(zeros).layer(zeros).ociFiles()),
+                TestImage.tar(new TestImage().addLayer(zeros).addLayer(zeros).ociFiles()),
                 "the unpacked size exceeds the limit of 100 KiB");
         assertRefused(
-                TestImage.tar(new TestImage().layer(new byte[200_000]).ociFiles()),
+                TestImage.tar(new TestImage().addLayer(new byte[200_000]).ociFiles()),
                 "the unpacked size exceeds");
         assertRefused(
                 TestImage.tar(image.ociFiles()), "the number of files exceeds the limit of 3");
@@ -379,13 +390,13 @@ class SavedImagesTest {
     @Test
     void oversizedNamesAreRefused() {
         assertRefused(
-                archive(
+                archiveWithLayer(
                         Arrays.copyOf(
-                                header("name", TarConstants.LF_GNUTYPE_LONGNAME, 1 << 30),
+                                tarHeader("name", TarConstants.LF_GNUTYPE_LONGNAME, 1 << 30),
                                 1 << 19)),
                 "a tar header in layer 1 exceeds the limit of 256 KiB");
         assertRefused(
-                archive(new TestLayer().file("a/".repeat(3000) + "b", "").tar()),
+                archiveWithLayer(new TestLayer().file("a/".repeat(3000) + "b", "").toTar()),
                 "a path in layer 1 exceeds the limit of 4096 characters");
     }
 
@@ -393,12 +404,13 @@ class SavedImagesTest {
     void anArchiveWithoutExactlyOneRunnableImageIsRefusedWithAReason() {
         assertRefused("<html>".repeat(200).getBytes(StandardCharsets.UTF_8), "not a tar archive");
         assertRefused(
-                new TestLayer().file("etc/passwd", "").tar(), "'docker save', not 'docker export'");
+                new TestLayer().file("etc/passwd", "").toTar(),
+                "'docker save', not 'docker export'");
         assertRefused(
-                new TestLayer().file("manifest.json", "[{").tar(),
+                new TestLayer().file("manifest.json", "[{").toTar(),
                 "manifest.json is not valid JSON");
         assertRefused(
-                new TestLayer().file("manifest.json", "[{\"Config\": 1}]").tar(),
+                new TestLayer().file("manifest.json", "[{\"Config\": 1}]").toTar(),
                 "'Config' of manifest.json is not a string");
         assertRefused(
                 new TestLayer()
@@ -406,7 +418,7 @@ class SavedImagesTest {
                                 "manifest.json",
                                 "[{\"Config\": \"a\", \"RepoTags\": [\"a:1\"]}, {\"Config\":"
                                         + " \"b\"}]")
-                        .tar(),
+                        .toTar(),
                 "several images (a:1, untagged)");
         assertRefused(
                 TestImage.tar(image.platform("riscv64", "v8").dockerFiles()),
@@ -425,7 +437,7 @@ class SavedImagesTest {
                         Stream.of("a", "b")
                                 .map(tag ->
                                         TestImage.descriptor(
-                                                        TestImage.MANIFEST,
+                                                        TestImage.MANIFEST_MEDIA_TYPE,
                                                         image.command(tag).manifest())
                                                 .with(
                                                         "annotations",

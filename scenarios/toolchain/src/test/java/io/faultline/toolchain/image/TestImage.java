@@ -31,8 +31,8 @@ import java.util.zip.GZIPOutputStream;
 /// ```
 public final class TestImage {
 
-    static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
-    static final String INDEX = "application/vnd.oci.image.index.v1+json";
+    static final String MANIFEST_MEDIA_TYPE = "application/vnd.oci.image.manifest.v1+json";
+    static final String INDEX_MEDIA_TYPE = "application/vnd.oci.image.index.v1+json";
 
     private final List<byte[]> layers = new ArrayList<>();
     private final JsonObject config = new JsonObject();
@@ -40,12 +40,12 @@ public final class TestImage {
     private String variant = "";
     private Compression compression = Compression.GZIP;
 
-    public TestImage layer(TestLayer layer) {
-        return layer(layer.tar());
+    public TestImage addLayer(TestLayer layer) {
+        return addLayer(layer.toTar());
     }
 
     /// @param tar uncompressed
-    public TestImage layer(byte[] tar) {
+    public TestImage addLayer(byte[] tar) {
         layers.add(tar);
         return this;
     }
@@ -109,15 +109,15 @@ public final class TestImage {
     }
 
     public String id() {
-        return Digest.of(configuration()).text();
+        return Digest.of(configurationBlob()).text();
     }
 
     /// Writes the archive of `docker save` before Docker 25.
-    public Path writeArchive(Path file) throws IOException {
+    public Path writeDockerArchive(Path file) throws IOException {
         return Files.write(file, tar(dockerFiles()));
     }
 
-    public Path writeDirectory(Path directory) throws IOException {
+    public Path writeOciDirectory(Path directory) throws IOException {
         for (var file : ociFiles().entrySet()) {
             Files.createDirectories(directory.resolve(file.getKey()).getParent());
             Files.write(directory.resolve(file.getKey()), file.getValue());
@@ -128,8 +128,8 @@ public final class TestImage {
     Map<String, byte[]> dockerFiles() {
         var files = new LinkedHashMap<String, byte[]>();
         layers.forEach(it -> files.put(Digest.of(it).hex() + "/layer.tar", it));
-        var name = Digest.of(configuration()).hex() + ".json";
-        files.put(name, configuration());
+        var name = Digest.of(configurationBlob()).hex() + ".json";
+        files.put(name, configurationBlob());
         files.put(
                 "manifest.json",
                 dockerManifest(
@@ -155,7 +155,7 @@ public final class TestImage {
                 "index.json",
                 index(
                         List.of(
-                                descriptor(MANIFEST, manifest())
+                                descriptor(MANIFEST_MEDIA_TYPE, manifest())
                                         .with(
                                                 "annotations",
                                                 new JsonObject()
@@ -173,10 +173,10 @@ public final class TestImage {
     static byte[] tar(Map<String, byte[]> files) {
         var archive = new TestLayer();
         files.forEach(archive::file);
-        return archive.tar();
+        return archive.toTar();
     }
 
-    byte[] configuration() {
+    byte[] configurationBlob() {
         var diffIds = layers.stream().map(it -> Digest.of(it).text()).toList();
         return bytes(
                 platform()
@@ -196,7 +196,7 @@ public final class TestImage {
     /// The configuration, and then the compressed layers.
     List<byte[]> blobs() {
         return Stream.concat(
-                        Stream.of(configuration()),
+                        Stream.of(configurationBlob()),
                         layers.stream().map(it -> compress(it, compression)))
                 .toList();
     }
@@ -210,12 +210,12 @@ public final class TestImage {
         return bytes(
                 new JsonObject()
                         .with("schemaVersion", 2)
-                        .with("mediaType", MANIFEST)
+                        .with("mediaType", MANIFEST_MEDIA_TYPE)
                         .with(
                                 "config",
                                 descriptor(
                                         "application/vnd.oci.image.config.v1+json",
-                                        configuration()))
+                                        configurationBlob()))
                         .with(
                                 "layers",
                                 blobs().stream().skip(1).map(it -> descriptor(type, it)).toList()));
@@ -225,7 +225,7 @@ public final class TestImage {
         return bytes(
                 new JsonObject()
                         .with("schemaVersion", 2)
-                        .with("mediaType", INDEX)
+                        .with("mediaType", INDEX_MEDIA_TYPE)
                         .with("manifests", manifests));
     }
 

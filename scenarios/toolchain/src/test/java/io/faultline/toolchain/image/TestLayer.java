@@ -28,7 +28,7 @@ public final class TestLayer {
 
     /// Adds a directory with mode 755.
     public TestLayer directory(String path) {
-        return add(path, TarConstants.LF_DIR, "", new byte[0]).mode("755");
+        return addEntry(path, TarConstants.LF_DIR, "", new byte[0]).withLastEntryMode("755");
     }
 
     /// Adds a file with mode 644.
@@ -37,33 +37,34 @@ public final class TestLayer {
     }
 
     public TestLayer file(String path, byte[] content) {
-        return add(path, TarConstants.LF_NORMAL, "", content).mode("644");
+        return addEntry(path, TarConstants.LF_NORMAL, "", content).withLastEntryMode("644");
     }
 
     /// Adds a file with mode 755.
     public TestLayer executable(String path, String content) {
-        return file(path, content).mode("755");
+        return file(path, content).withLastEntryMode("755");
     }
 
     /// Adds a copy of a real file, with mode 755.
     public TestLayer executable(String path, Path source) throws IOException {
-        return file(path, Files.readAllBytes(source)).mode("755");
+        return file(path, Files.readAllBytes(source)).withLastEntryMode("755");
     }
 
     public TestLayer symlink(String path, String target) {
-        return add(path, TarConstants.LF_SYMLINK, target, new byte[0]).mode("777");
+        return addEntry(path, TarConstants.LF_SYMLINK, target, new byte[0])
+                .withLastEntryMode("777");
     }
 
     public TestLayer hardLink(String path, String target) {
-        return add(path, TarConstants.LF_LINK, target, new byte[0]);
+        return addEntry(path, TarConstants.LF_LINK, target, new byte[0]);
     }
 
     public TestLayer fifo(String path) {
-        return add(path, TarConstants.LF_FIFO, "", new byte[0]);
+        return addEntry(path, TarConstants.LF_FIFO, "", new byte[0]);
     }
 
     public TestLayer device(String path) {
-        return add(path, TarConstants.LF_CHR, "", new byte[0]);
+        return addEntry(path, TarConstants.LF_CHR, "", new byte[0]);
     }
 
     /// Removes a path of the lower layers.
@@ -73,29 +74,29 @@ public final class TestLayer {
     }
 
     /// Removes what the lower layers have in a directory.
-    public TestLayer opaque(String directory) {
+    public TestLayer opaqueWhiteout(String directory) {
         return file(directory + "/.wh..wh..opq", "");
     }
 
     /// Sets the mode of the last entry, in octal digits.
-    public TestLayer mode(String octal) {
+    public TestLayer withLastEntryMode(String octal) {
         items.getLast().header().setMode(Integer.parseInt(octal, 8));
         return this;
     }
 
     /// Sets the owner of the last entry, which is otherwise root.
-    public TestLayer owner(int uid, int gid) {
+    public TestLayer withLastEntryOwner(int uid, int gid) {
         items.getLast().header().setIds(uid, gid);
         return this;
     }
 
     /// Sets the time of the last entry.
-    public TestLayer modified(String instant) {
+    public TestLayer withLastEntryModifiedTime(String instant) {
         items.getLast().header().setModTime(FileTime.from(Instant.parse(instant)));
         return this;
     }
 
-    private TestLayer add(String path, byte type, String target, byte[] content) {
+    private TestLayer addEntry(String path, byte type, String target, byte[] content) {
         var header = new TarArchiveEntry(path, type, true);
         header.setLinkName(target);
         header.setSize(content.length);
@@ -105,7 +106,7 @@ public final class TestLayer {
     }
 
     /// The uncompressed tar archive.
-    public byte[] tar() {
+    public byte[] toTar() {
         var bytes = new ByteArrayOutputStream();
         try (var tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);

@@ -35,7 +35,7 @@ public final class TestRegistry implements AutoCloseable {
     record Request(String path, String authorization) {}
 
     private final HttpServer server;
-    private final Map<String, byte[]> content = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> contentByPath = new ConcurrentHashMap<>();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final List<Interceptor> interceptors = new CopyOnWriteArrayList<>();
 
@@ -67,7 +67,8 @@ public final class TestRegistry implements AutoCloseable {
                                 Stream.of(images)
                                         .map(it ->
                                                 TestImage.descriptor(
-                                                                TestImage.MANIFEST, it.manifest())
+                                                                TestImage.MANIFEST_MEDIA_TYPE,
+                                                                it.manifest())
                                                         .with("platform", it.platform()))
                                         .toList()));
     }
@@ -79,16 +80,16 @@ public final class TestRegistry implements AutoCloseable {
     }
 
     /// The digest of a tag's manifest or index.
-    public String digest(String repository, String tag) {
-        return Digest.of(content.get("/v2/" + repository + "/manifests/" + tag)).text();
+    public String manifestDigest(String repository, String tag) {
+        return Digest.of(contentByPath.get("/v2/" + repository + "/manifests/" + tag)).text();
     }
 
     /// @param path below `/v2/`
     void put(String path, byte[] bytes) {
-        content.put("/v2/" + path, bytes);
+        contentByPath.put("/v2/" + path, bytes);
     }
 
-    void intercept(Interceptor interceptor) {
+    void addInterceptor(Interceptor interceptor) {
         interceptors.add(interceptor);
     }
 
@@ -97,46 +98,47 @@ public final class TestRegistry implements AutoCloseable {
     }
 
     public void requireBasicLogin(String user, String password) {
-        intercept(exchange ->
-                !authorization(exchange).equals(basic(user, password))
-                        && challenge(exchange, "Basic realm=\"test\""));
+        addInterceptor(exchange ->
+                !authorizationHeader(exchange).equals(basicAuthorization(user, password))
+                        && sendChallenge(exchange, "Basic realm=\"test\""));
     }
 
     /// Requires a bearer token, which `/token` issues for the given `Authorization` header.
     void requireToken(String login) {
-        intercept(exchange -> {
+        addInterceptor(exchange -> {
             if (!exchange.getRequestURI().getPath().equals("/token")) {
-                return !authorization(exchange).equals("Bearer " + TOKEN)
-                        && challenge(
+                return !authorizationHeader(exchange).equals("Bearer " + TOKEN)
+                        && sendChallenge(
                                 exchange,
                                 "Bearer realm=\"http://"
                                         + address()
                                         + "/token\",service=\"test, registry\"");
             }
-            return authorization(exchange).equals(login)
-                    ? send(exchange, 200, TestImage.bytes(new JsonObject().with("token", TOKEN)))
-                    : send(exchange, 401, new byte[0]);
+            return authorizationHeader(exchange).equals(login)
+                    ? sendResponse(
+                            exchange, 200, TestImage.bytes(new JsonObject().with("token", TOKEN)))
+                    : sendResponse(exchange, 401, new byte[0]);
         });
     }
 
-    static String basic(String user, String password) {
+    static String basicAuthorization(String user, String password) {
         return "Basic "
                 + Base64.getEncoder()
                         .encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    static String authorization(HttpExchange exchange) {
+    static String authorizationHeader(HttpExchange exchange) {
         return Objects.requireNonNullElse(
                 exchange.getRequestHeaders().getFirst("Authorization"), "");
     }
 
-    static boolean challenge(HttpExchange exchange, String challenge) throws IOException {
+    static boolean sendChallenge(HttpExchange exchange, String challenge) throws IOException {
         exchange.getResponseHeaders().add("WWW-Authenticate", challenge);
-        return send(exchange, 401, new byte[0]);
+        return sendResponse(exchange, 401, new byte[0]);
     }
 
     /// Returns true, for use in an [Interceptor].
-    static boolean send(HttpExchange exchange, int status, byte[] body) throws IOException {
+    static boolean sendResponse(HttpExchange exchange, int status, byte[] body) throws IOException {
         // A kept connection would wait for delayed acknowledgements.
         exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
@@ -146,15 +148,17 @@ public final class TestRegistry implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            requests.add(new Request(exchange.getRequestURI().toString(), authorization(exchange)));
+            requests.add(
+                    new Request(
+                            exchange.getRequestURI().toString(), authorizationHeader(exchange)));
             for (var interceptor : interceptors) {
                 if (interceptor.tryHandle(exchange)) {
                     return;
                 }
             }
             var path = exchange.getRequestURI().getPath();
-            var body = path.equals("/v2/") ? new byte[0] : content.get(path);
-            send(exchange, body == null ? 404 : 200, body == null ? new byte[0] : body);
+            var body = path.equals("/v2/") ? new byte[0] : contentByPath.get(path);
+            sendResponse(exchange, body == null ? 404 : 200, body == null ? new byte[0] : body);
         }
     }
 

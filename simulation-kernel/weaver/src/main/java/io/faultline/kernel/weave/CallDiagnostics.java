@@ -37,7 +37,8 @@ import javax.lang.model.util.ElementFilter;
 /// on an entity whose `close()` is an event.
 ///
 /// @param reporter receives the source position and the message of each warning
-record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, String> reporter) {
+record CallDiagnostics(
+        Trees trees, SourceModel sourceModel, BiConsumer<TreePath, String> reporter) {
 
     private static final Set<String> POSTING_CLASSES =
             Set.of("io.faultline.kernel.entity.Kronos", "io.faultline.kernel.Simulation");
@@ -48,12 +49,12 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
     private static final Set<String> IMMUTABLE_PACKAGES = Set.of("java.lang.", "java.time.");
 
     /// Checks a call if it is one of `after`, `timer` or `every`.
-    void checkCall(TreePath path) {
+    void checkSchedulingCall(TreePath path) {
         var call = (MethodInvocationTree) path.getLeaf();
-        var name = name(call.getMethodSelect());
+        var name = methodName(call.getMethodSelect());
         if (!POSTING_METHODS.contains(name)
                 || call.getArguments().isEmpty()
-                || !(element(path, call.getMethodSelect()) instanceof ExecutableElement method)
+                || !(elementOf(path, call.getMethodSelect()) instanceof ExecutableElement method)
                 || !POSTING_CLASSES.contains(method.getEnclosingElement().toString())) {
             return;
         }
@@ -62,12 +63,12 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
             new Changes(name).scan(new TreePath(code, lambda.getBody()), null);
         }
         if (name.equals("every")) {
-            new Repeated().check(code);
+            new Repeated().checkRepeatedCode(code);
         }
     }
 
     /// Checks the resources of a `try`.
-    void checkResources(TreePath path) {
+    void checkTryResources(TreePath path) {
         for (var resource : ((TryTree) path.getLeaf()).getResources()) {
             var at = new TreePath(path, resource);
             if (trees.getTypeMirror(at) instanceof DeclaredType declared
@@ -84,20 +85,20 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
     }
 
     private boolean isClosedByAnEvent(TypeElement type) {
-        return entities.isEntity(type)
-                && ElementFilter.methodsIn(entities.elements().getAllMembers(type)).stream()
+        return sourceModel.isEntity(type)
+                && ElementFilter.methodsIn(sourceModel.elements().getAllMembers(type)).stream()
                         .filter(m -> m.getSimpleName().contentEquals("close"))
                         .filter(m -> m.getParameters().isEmpty())
                         .anyMatch(m ->
-                                entities.isEntity((TypeElement) m.getEnclosingElement())
-                                        && entities.role(m) == Role.EVENT);
+                                sourceModel.isEntity((TypeElement) m.getEnclosingElement())
+                                        && sourceModel.role(m) == Role.EVENT);
     }
 
-    private Element element(TreePath parent, Tree tree) {
+    private Element elementOf(TreePath parent, Tree tree) {
         return trees.getElement(new TreePath(parent, tree));
     }
 
-    private static String name(ExpressionTree method) {
+    private static String methodName(ExpressionTree method) {
         return switch (method) {
             case MemberSelectTree select -> select.getIdentifier().toString();
             case IdentifierTree identifier -> identifier.getName().toString();
@@ -122,13 +123,13 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
 
         @Override
         public Void visitAssignment(AssignmentTree tree, Void nothing) {
-            check(tree.getVariable());
+            warnIfFieldAssigned(tree.getVariable());
             return super.visitAssignment(tree, nothing);
         }
 
         @Override
         public Void visitCompoundAssignment(CompoundAssignmentTree tree, Void nothing) {
-            check(tree.getVariable());
+            warnIfFieldAssigned(tree.getVariable());
             return super.visitCompoundAssignment(tree, nothing);
         }
 
@@ -136,13 +137,13 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         public Void visitUnary(UnaryTree tree, Void nothing) {
             switch (tree.getKind()) {
                 case PREFIX_INCREMENT, PREFIX_DECREMENT, POSTFIX_INCREMENT, POSTFIX_DECREMENT ->
-                        check(tree.getExpression());
+                        warnIfFieldAssigned(tree.getExpression());
                 default -> {}
             }
             return super.visitUnary(tree, nothing);
         }
 
-        private void check(ExpressionTree variable) {
+        private void warnIfFieldAssigned(ExpressionTree variable) {
             var at = variable;
             while (at instanceof ArrayAccessTree || at instanceof ParenthesizedTree) {
                 at =
@@ -150,7 +151,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
                                 ? access.getExpression()
                                 : ((ParenthesizedTree) at).getExpression();
             }
-            var element = element(getCurrentPath(), at);
+            var element = elementOf(getCurrentPath(), at);
             if (element != null && element.getKind() == ElementKind.FIELD) {
                 reporter.accept(
                         getCurrentPath(),
@@ -176,7 +177,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
     /// Reports changing values that are read only once although `every` repeats the call.
     private final class Repeated extends TreePathScanner<Void, Void> {
 
-        void check(TreePath code) {
+        void checkRepeatedCode(TreePath code) {
             switch (code.getLeaf()) {
                 case LambdaExpressionTree lambda ->
                         scan(new TreePath(code, lambda.getBody()), null);
@@ -188,7 +189,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
 
         @Override
         public Void visitMethodInvocation(MethodInvocationTree tree, Void nothing) {
-            if (element(getCurrentPath(), tree.getMethodSelect()) instanceof ExecutableElement m
+            if (elementOf(getCurrentPath(), tree.getMethodSelect()) instanceof ExecutableElement m
                     && m.getReturnType().getKind() != javax.lang.model.type.TypeKind.VOID
                     && !isConstant(m)) {
                 warn(tree);

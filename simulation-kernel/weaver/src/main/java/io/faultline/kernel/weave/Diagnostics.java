@@ -68,13 +68,13 @@ final class Diagnostics implements TaskListener {
 
         @Override
         public Void visitMethodInvocation(MethodInvocationTree tree, Void nothing) {
-            calls.checkCall(getCurrentPath());
+            calls.checkSchedulingCall(getCurrentPath());
             return super.visitMethodInvocation(tree, nothing);
         }
 
         @Override
         public Void visitTry(TryTree tree, Void nothing) {
-            calls.checkResources(getCurrentPath());
+            calls.checkTryResources(getCurrentPath());
             return super.visitTry(tree, nothing);
         }
 

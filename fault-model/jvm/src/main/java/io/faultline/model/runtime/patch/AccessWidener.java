@@ -74,19 +74,19 @@ final class AccessWidener {
             membersToWiden.computeIfAbsent(owner.get(), _ -> new HashSet<>());
             return;
         }
-        var first = jdk.find(owner.get());
+        var first = jdk.findBaseClass(owner.get());
         for (var type = first; type.isPresent(); ) {
             if (declares(type.get(), member)) {
                 membersToWiden
                         .computeIfAbsent(
                                 type.get().thisClass().asInternalName(), _ -> new HashSet<>())
-                        .add(key(member));
+                        .add(nameAndDescriptor(member));
                 return;
             }
-            type = type.get().superclass().flatMap(it -> jdk.find(it.asInternalName()));
+            type = type.get().superclass().flatMap(it -> jdk.findBaseClass(it.asInternalName()));
         }
         if (first.filter(it -> it.flags().has(AccessFlag.INTERFACE) || isAbstract(it)).isEmpty()) {
-            missing.add(owner.get().replace('/', '.') + "." + key(member));
+            missing.add(owner.get().replace('/', '.') + "." + nameAndDescriptor(member));
         }
     }
 
@@ -95,7 +95,7 @@ final class AccessWidener {
         return !type.interfaces().isEmpty();
     }
 
-    private static String key(MemberRefEntry member) {
+    private static String nameAndDescriptor(MemberRefEntry member) {
         return member.name().stringValue() + member.type().stringValue();
     }
 

@@ -11,24 +11,30 @@ import java.util.TreeMap;
 /// them as resources.
 public final class AddedClasses {
 
-    private static final String FOLDER = "java.base/";
+    private static final String RESOURCE_DIRECTORY = "java.base/";
 
     private AddedClasses() {}
 
     /// Returns all class files by internal name.
     public static Map<String, byte[]> classes() {
         var classes = new TreeMap<String, byte[]>();
-        new String(read("classes"), StandardCharsets.UTF_8)
+        new String(readResource("classes"), StandardCharsets.UTF_8)
                 .lines()
-                .forEach(name -> classes.put(name, read(name + ".class")));
+                .forEach(name -> classes.put(name, readResource(name + ".class")));
         return classes;
     }
 
-    private static byte[] read(String file) {
-        try (var in = AddedClasses.class.getClassLoader().getResourceAsStream(FOLDER + file)) {
+    private static byte[] readResource(String file) {
+        try (var in =
+                AddedClasses.class
+                        .getClassLoader()
+                        .getResourceAsStream(RESOURCE_DIRECTORY + file)) {
             if (in == null) {
                 throw new IllegalStateException(
-                        "this build of Faultline lacks " + FOLDER + file + "; build it again");
+                        "this build of Faultline lacks "
+                                + RESOURCE_DIRECTORY
+                                + file
+                                + "; build it again");
             }
             return in.readAllBytes();
         } catch (IOException e) {

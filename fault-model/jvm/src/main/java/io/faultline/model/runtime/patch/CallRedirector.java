@@ -46,11 +46,11 @@ import java.util.regex.Pattern;
 /// to application code.
 public final class CallRedirector {
 
-    private static final String CONSTRUCTOR = "<init>";
-    private static final String HASH_CODE = "hashCode";
+    private static final String CONSTRUCTOR_NAME = "<init>";
+    private static final String HASH_CODE_METHOD_NAME = "hashCode";
     private static final MethodTypeDesc IDENTITY_HASH_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Object);
-    private static final Pattern HASHED_BY_VALUE =
+    private static final Pattern TYPES_HASHED_BY_VALUE =
             Pattern.compile("Ljava/(lang/String|util/(List|Set|Map|Map\\$Entry));");
 
     /// Drops stack maps: only the verifier needs them, and it is off for the JDK and for programs.
@@ -59,13 +59,13 @@ public final class CallRedirector {
                     ClassFile.StackMapsOption.DROP_STACK_MAPS,
                     ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
 
-    private static final ClassDesc TIME_SLICE = ClassDesc.of("io.faultline.jdk.TimeSlice");
-    private static final ClassDesc REFUSAL = ClassDesc.of("io.faultline.jdk.Refusal");
+    private static final ClassDesc TIME_SLICE_CLASS = ClassDesc.of("io.faultline.jdk.TimeSlice");
+    private static final ClassDesc REFUSAL_CLASS = ClassDesc.of("io.faultline.jdk.Refusal");
     private static final ClassDesc PROGRAM_THREADS = ClassDesc.of("java.lang.ProgramThreads");
     private static final ClassDesc PROGRAM_CLASSES = ClassDesc.of("java.lang.ProgramClasses");
     private static final ClassDesc MEMBER_RESOLUTION =
             ClassDesc.of("java.lang.invoke.MemberResolution");
-    private static final ClassDesc SYSTEM = ClassDesc.of("java.lang.System");
+    private static final ClassDesc SYSTEM_CLASS = ClassDesc.of("java.lang.System");
     private static final MethodTypeDesc INHERITS_HASH_CODE_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Class);
     private static final MethodTypeDesc DECLARER_LOOKUP_TYPE =
@@ -80,22 +80,22 @@ public final class CallRedirector {
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
 
     private final Replacements replacements;
-    private final NativeMethods natives;
+    private final NativeMethods nativeMethods;
     private final boolean isPreemptible;
     private final BiPredicate<CodeBuilder, InvokeInstruction> extraCallRewriter;
     private final Set<Replacement> usedReplacements = new HashSet<>();
 
-    /// @param natives classifies the JDK's native methods
+    /// @param nativeMethods classifies the JDK's native methods
     /// @param isPreemptible whether to insert preemption points into application code
     /// @param extraCallRewriter an additional rewrite of calls, which returns true if it has
     ///   handled one
     public CallRedirector(
             Replacements replacements,
-            NativeMethods natives,
+            NativeMethods nativeMethods,
             boolean isPreemptible,
             BiPredicate<CodeBuilder, InvokeInstruction> extraCallRewriter) {
         this.replacements = replacements;
-        this.natives = natives;
+        this.nativeMethods = nativeMethods;
         this.isPreemptible = isPreemptible;
         this.extraCallRewriter = extraCallRewriter;
     }
@@ -108,7 +108,7 @@ public final class CallRedirector {
     /// Returns the rewritten class; empty if nothing in it is replaced.
     ///
     /// @param caller the full name of the class, or [Replacements#APPLICATION_CALLER]
-    public Optional<byte[]> apply(ClassModel type, String caller) {
+    public Optional<byte[]> rewrite(ClassModel type, String caller) {
         boolean isProgram = caller.equals(Replacements.APPLICATION_CALLER);
         if (!isProgram
                 && !referencesReplacedMember(type)
@@ -143,13 +143,13 @@ public final class CallRedirector {
                             && (replacements.hasReplacement(
                                             member.owner().asInternalName(),
                                             member.name().stringValue())
-                                    || natives.isUnknown(
+                                    || nativeMethods.isUnlistedNative(
                                             member.owner().asInternalName(),
                                             member.name().stringValue()))
                     || entry instanceof InterfaceMethodRefEntry method
-                            && method.name().equalsString(HASH_CODE)
+                            && method.name().equalsString(HASH_CODE_METHOD_NAME)
                     || entry instanceof FieldRefEntry field
-                            && replacements.statics().contains(field)
+                            && replacements.perProcessStatics().isPerProcess(field)
                     || entry instanceof ClassEntry named
                             && replacements.hasReplacement(named.asInternalName())) {
                 return true;
@@ -160,16 +160,16 @@ public final class CallRedirector {
 
     /// The rewriting of one class.
     private final class Change {
-        private final String caller;
+        private final String callerClassName;
         private boolean hasChanged;
 
-        Change(String caller) {
-            this.caller = caller;
+        Change(String callerClassName) {
+            this.callerClassName = callerClassName;
         }
 
         /// Returns the redirections and scheduling points for a method of a program.
         private CodeTransform programTransform(MethodModel method) {
-            CodeTransform calls = this::replace;
+            CodeTransform calls = this::replaceInstruction;
             if (isPreemptible && PreemptionHooks.appliesTo(method)) {
                 calls = CodeTransform.ofStateful(() -> new PreemptionHooks(method)).andThen(calls);
             }
@@ -179,7 +179,7 @@ public final class CallRedirector {
 
         /// Returns the redirections for a method of the JDK.
         private CodeTransform jdkTransform(MethodModel method) {
-            CodeTransform calls = this::replace;
+            CodeTransform calls = this::replaceInstruction;
             if (CollectionHooks.appliesTo(method)) {
                 hasChanged = true;
                 calls = calls.andThen(new CollectionHooks(method));
@@ -194,8 +194,8 @@ public final class CallRedirector {
                     : calls;
         }
 
-        private boolean isProgram() {
-            return caller.equals(Replacements.APPLICATION_CALLER);
+        private boolean isApplicationClass() {
+            return callerClassName.equals(Replacements.APPLICATION_CALLER);
         }
 
         private Replacement markUsed(Replacement replacement) {
@@ -208,9 +208,9 @@ public final class CallRedirector {
         private void redirectPerProcessField(CodeBuilder to, CodeElement element) {
             if (element instanceof FieldInstruction access
                     && (access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC)
-                    && replacements.statics().contains(access.field())) {
+                    && replacements.perProcessStatics().isPerProcess(access.field())) {
                 hasChanged = true;
-                replacements.statics().redirect(to, access);
+                replacements.perProcessStatics().emitRedirectedAccess(to, access);
             } else {
                 to.with(element);
             }
@@ -224,7 +224,7 @@ public final class CallRedirector {
                     passed.add(target.label());
                 } else if (element instanceof BranchInstruction branch
                         && passed.contains(branch.target())) {
-                    to.invokestatic(TIME_SLICE, "point", ConstantDescs.MTD_void);
+                    to.invokestatic(TIME_SLICE_CLASS, "point", ConstantDescs.MTD_void);
                     hasChanged = true;
                 }
                 to.with(element);
@@ -247,18 +247,18 @@ public final class CallRedirector {
             return type.isArray()
                     ? Optional.empty()
                     : replacements
-                            .classReplacement(caller, Replacements.internalName(type))
+                            .classReplacement(callerClassName, Replacements.internalName(type))
                             .map(it -> markUsed(it).owner());
         }
 
-        private void replace(CodeBuilder to, CodeElement element) {
+        private void replaceInstruction(CodeBuilder to, CodeElement element) {
             boolean isDone =
                     switch (element) {
                         case InvokeInstruction call when extraCallRewriter.test(to, call) ->
                                 hasChanged = true;
                         case InvokeInstruction call -> replaceCall(to, call);
                         case FieldInstruction access when access.opcode() == Opcode.GETSTATIC ->
-                                call(
+                                emitReplacementCall(
                                         to,
                                         access,
                                         access.owner().asSymbol(),
@@ -270,8 +270,8 @@ public final class CallRedirector {
                             yield other.isPresent();
                         }
                         // The handles of a program are redirected when the JVM resolves them.
-                        case InvokeDynamicInstruction made when !isProgram() ->
-                                replaceHandles(to, made);
+                        case InvokeDynamicInstruction made when !isApplicationClass() ->
+                                replaceMethodReferences(to, made);
                         default -> false;
                     };
             if (!isDone) {
@@ -282,34 +282,37 @@ public final class CallRedirector {
         private boolean replaceCall(CodeBuilder to, InvokeInstruction call) {
             var owner = call.owner().asSymbol();
             var type = call.typeSymbol();
-            if (call.name().equalsString(CONSTRUCTOR)) {
+            if (call.name().equalsString(CONSTRUCTOR_NAME)) {
                 var other = classReplacement(owner);
-                other.ifPresent(it -> to.invokespecial(it, CONSTRUCTOR, type));
+                other.ifPresent(it -> to.invokespecial(it, CONSTRUCTOR_NAME, type));
                 return other.isPresent();
             }
-            if (call.opcode() != Opcode.INVOKESTATIC && isHashCode(call)) {
+            if (call.opcode() != Opcode.INVOKESTATIC && isHashCodeCall(call)) {
                 return replaceHashCode(to, call);
             }
             boolean isReplaced =
-                    redirectAsOwner(to, call, owner) || isProgram() && replaceInherited(to, call);
+                    redirectAsOwner(to, call, owner)
+                            || isApplicationClass() && replaceInheritedCall(to, call);
             var name = call.owner().asInternalName();
-            if (isReplaced || !natives.isUnknown(name, call.name().stringValue())) {
+            if (isReplaced || !nativeMethods.isUnlistedNative(name, call.name().stringValue())) {
                 return isReplaced;
             }
             hasChanged = true;
-            if (NativeMethods.isMeasuring(name, call.name().stringValue())
+            if (NativeMethods.measuresJvmOrMachine(name, call.name().stringValue())
                     && (type.returnType().isPrimitive())) {
                 to.invokestatic(PROGRAM_THREADS, "isHere", IN_PROGRAM_TEST_TYPE);
-                to.ifThenElse(here -> returnZero(here, call), outside -> outside.with(call));
+                to.ifThenElse(
+                        here -> replaceCallWithZero(here, call), outside -> outside.with(call));
                 return true;
             }
             to.loadConstant(name.replace('/', '.') + "." + call.name());
-            to.invokestatic(REFUSAL, "unlessOutside", REFUSAL_CHECK_TYPE);
+            to.invokestatic(REFUSAL_CLASS, "unlessOutside", REFUSAL_CHECK_TYPE);
             return false;
         }
 
-        private static boolean isHashCode(InvokeInstruction call) {
-            return call.name().equalsString(HASH_CODE) && call.type().equalsString("()I");
+        private static boolean isHashCodeCall(InvokeInstruction call) {
+            return call.name().equalsString(HASH_CODE_METHOD_NAME)
+                    && call.type().equalsString("()I");
         }
 
         private boolean replaceHashCode(CodeBuilder to, InvokeInstruction call) {
@@ -324,30 +327,33 @@ public final class CallRedirector {
             }
             // For `super.hashCode()`, javac names Object; other compilers name the superclass.
             var identity =
-                    memberReplacement(SYSTEM, "identityHashCode", IDENTITY_HASH_TYPE).orElseThrow();
+                    memberReplacement(SYSTEM_CLASS, "identityHashCode", IDENTITY_HASH_TYPE)
+                            .orElseThrow();
             if (owner.equals(ConstantDescs.CD_Object)) {
-                call(to, identity, IDENTITY_HASH_TYPE);
+                emitReplacementCall(to, identity, IDENTITY_HASH_TYPE);
                 return true;
             }
-            if (!isProgram() || call.isInterface()) {
+            if (!isApplicationClass() || call.isInterface()) {
                 return false;
             }
             to.ldc(call.owner())
                     .invokestatic(PROGRAM_CLASSES, "inheritsHashCode", INHERITS_HASH_CODE_TYPE);
-            to.ifThenElse(it -> call(it, identity, IDENTITY_HASH_TYPE), it -> it.with(call));
+            to.ifThenElse(
+                    it -> emitReplacementCall(it, identity, IDENTITY_HASH_TYPE),
+                    it -> it.with(call));
             return true;
         }
 
         /// Whether a call that names another type than `Object` can reach `Object.hashCode`. javac
         /// names an interface since JDK 18; other compilers also name classes.
         private boolean mayInheritHashCode(ClassDesc owner, boolean isInterface) {
-            return !HASHED_BY_VALUE.matcher(owner.descriptorString()).matches()
-                    && (isInterface || isProgram());
+            return !TYPES_HASHED_BY_VALUE.matcher(owner.descriptorString()).matches()
+                    && (isInterface || isApplicationClass());
         }
 
         /// Redirects a call that names a subclass of the class that declares the method. The
         /// hierarchy is unknown here, so the emitted code tests it.
-        private boolean replaceInherited(CodeBuilder to, InvokeInstruction call) {
+        private boolean replaceInheritedCall(CodeBuilder to, InvokeInstruction call) {
             boolean isStatic = call.opcode() == Opcode.INVOKESTATIC;
             var name = call.name().stringValue();
             var type = call.typeSymbol();
@@ -360,7 +366,7 @@ public final class CallRedirector {
                     .ldc(declarer);
             to.ifThenElse(
                     Opcode.IF_ACMPEQ,
-                    it -> call(it, call, declarer, name, type),
+                    it -> emitReplacementCall(it, call, declarer, name, type),
                     it -> it.with(call));
             return true;
         }
@@ -370,21 +376,23 @@ public final class CallRedirector {
         private boolean redirectAsOwner(CodeBuilder to, InvokeInstruction call, ClassDesc owner) {
             var name = call.name().stringValue();
             if (call.opcode() == Opcode.INVOKESTATIC) {
-                return call(to, call, owner, name, call.typeSymbol());
+                return emitReplacementCall(to, call, owner, name, call.typeSymbol());
             }
             var type = call.typeSymbol().insertParameterTypes(0, owner);
-            if (isProgram()
+            if (isApplicationClass()
                     && memberReplacement(owner, name, type).isPresent()
-                    && PreemptionHooks.copyReceiver(to, call.typeSymbol())) {
+                    && PreemptionHooks.tryPushReceiverCopy(to, call.typeSymbol())) {
                 to.instanceOf(owner)
-                        .ifThenElse(it -> call(it, call, owner, name, type), it -> it.with(call));
+                        .ifThenElse(
+                                it -> emitReplacementCall(it, call, owner, name, type),
+                                it -> it.with(call));
                 return true;
             }
-            return call(to, call, owner, name, type);
+            return emitReplacementCall(to, call, owner, name, type);
         }
 
         /// Replaces a call with its zero result, after popping the arguments.
-        private static void returnZero(CodeBuilder to, InvokeInstruction call) {
+        private static void replaceCallWithZero(CodeBuilder to, InvokeInstruction call) {
             for (var argument : call.typeSymbol().parameterList().reversed()) {
                 if (TypeKind.from(argument).slotSize() == 2) {
                     to.pop2();
@@ -405,7 +413,7 @@ public final class CallRedirector {
         }
 
         /// @param original the instruction to keep for threads outside programs
-        private boolean call(
+        private boolean emitReplacementCall(
                 CodeBuilder to,
                 CodeElement original,
                 ClassDesc owner,
@@ -415,15 +423,18 @@ public final class CallRedirector {
             other.ifPresent(it -> {
                 if (it.forPrograms()) {
                     to.invokestatic(PROGRAM_THREADS, "isHere", IN_PROGRAM_TEST_TYPE);
-                    to.ifThenElse(here -> call(here, it, type), there -> there.with(original));
+                    to.ifThenElse(
+                            here -> emitReplacementCall(here, it, type),
+                            there -> there.with(original));
                 } else {
-                    call(to, it, type);
+                    emitReplacementCall(to, it, type);
                 }
             });
             return other.isPresent();
         }
 
-        private static void call(CodeBuilder to, Replacement other, MethodTypeDesc type) {
+        private static void emitReplacementCall(
+                CodeBuilder to, Replacement other, MethodTypeDesc type) {
             to.invokestatic(other.owner(), other.name(), other.type());
             if (!other.type().returnType().equals(type.returnType())) {
                 to.checkcast(type.returnType());
@@ -435,12 +446,13 @@ public final class CallRedirector {
             return owner.isArray()
                     ? Optional.empty()
                     : replacements
-                            .of(caller, Replacements.internalName(owner), member, type)
+                            .replacementOf(
+                                    callerClassName, Replacements.internalName(owner), member, type)
                             .map(this::markUsed);
         }
 
         /// Redirects method references such as `System::nanoTime` and `Thread::new`.
-        private boolean replaceHandles(CodeBuilder to, InvokeDynamicInstruction made) {
+        private boolean replaceMethodReferences(CodeBuilder to, InvokeDynamicInstruction made) {
             var given = made.bootstrapArgs();
             var replaced = given.stream().map(this::replaceHandle).toArray(ConstantDesc[]::new);
             if (given.equals(List.of(replaced))) {
@@ -463,10 +475,11 @@ public final class CallRedirector {
             var type = MethodTypeDesc.ofDescriptor(handle.lookupDescriptor());
             boolean hasReceiver = !type.equals(handle.invocationType());
             return hasReceiver
-                            && handle.methodName().equals(HASH_CODE)
+                            && handle.methodName().equals(HASH_CODE_METHOD_NAME)
                             && type.parameterCount() == 0
                             && mayInheritHashCode(handle.owner(), handle.isOwnerInterface())
-                    ? memberReplacement(ConstantDescs.CD_Object, HASH_CODE, IDENTITY_HASH_TYPE)
+                    ? memberReplacement(
+                            ConstantDescs.CD_Object, HASH_CODE_METHOD_NAME, IDENTITY_HASH_TYPE)
                     : memberReplacement(
                             handle.owner(), handle.methodName(), handle.invocationType());
         }

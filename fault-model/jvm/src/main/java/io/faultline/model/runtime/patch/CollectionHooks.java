@@ -24,7 +24,7 @@ final class CollectionHooks implements CodeTransform {
     private static final MethodTypeDesc HOOK_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
 
-    private static final Set<String> COLLECTIONS =
+    private static final Set<String> COLLECTION_CLASSES =
             Set.of(
                     "java/lang/AbstractStringBuilder",
                     "java/util/ArrayDeque",
@@ -40,16 +40,16 @@ final class CollectionHooks implements CodeTransform {
     private static final Set<String> FORMAT_CLASSES =
             Set.of("java/text/DecimalFormat", "java/text/SimpleDateFormat");
 
-    private final boolean includesReads;
+    private final boolean hooksFieldReads;
 
     CollectionHooks(MethodModel method) {
-        includesReads =
+        hooksFieldReads =
                 FORMAT_CLASSES.contains(method.parent().orElseThrow().thisClass().asInternalName());
     }
 
     static boolean appliesTo(ClassModel type) {
         var name = type.thisClass().asInternalName();
-        return COLLECTIONS.contains(name) || FORMAT_CLASSES.contains(name);
+        return COLLECTION_CLASSES.contains(name) || FORMAT_CLASSES.contains(name);
     }
 
     static boolean appliesTo(MethodModel method) {
@@ -63,7 +63,7 @@ final class CollectionHooks implements CodeTransform {
         if (element instanceof ArrayStoreInstruction
                 || element instanceof FieldInstruction access
                         && (access.opcode() == Opcode.PUTFIELD
-                                || includesReads && access.opcode() == Opcode.GETFIELD)) {
+                                || hooksFieldReads && access.opcode() == Opcode.GETFIELD)) {
             to.aload(0).invokestatic(PreemptionHooks.PREEMPTION_POINTS, "inside", HOOK_TYPE);
         }
         to.with(element);

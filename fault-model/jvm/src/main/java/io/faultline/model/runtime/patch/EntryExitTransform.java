@@ -12,22 +12,22 @@ import java.util.function.Consumer;
 /// try { … } finally { exit(value); }`.
 final class EntryExitTransform implements CodeTransform {
 
-    private final TypeKind kind;
-    private final Consumer<CodeBuilder> enter;
-    private final Consumer<CodeBuilder> exit;
+    private final TypeKind valueKind;
+    private final Consumer<CodeBuilder> entryHook;
+    private final Consumer<CodeBuilder> exitHook;
     private final Consumer<CodeBuilder> onException;
-    private int slot;
-    private Label begin;
+    private int valueSlot;
+    private Label tryStart;
 
     private EntryExitTransform(
-            TypeKind kind,
-            Consumer<CodeBuilder> enter,
-            Consumer<CodeBuilder> exit,
+            TypeKind valueKind,
+            Consumer<CodeBuilder> entryHook,
+            Consumer<CodeBuilder> exitHook,
             Consumer<CodeBuilder> onException) {
         this.onException = onException;
-        this.kind = kind;
-        this.enter = enter;
-        this.exit = exit;
+        this.valueKind = valueKind;
+        this.entryHook = entryHook;
+        this.exitHook = exitHook;
     }
 
     /// @param enter leaves a value of the kind on the stack
@@ -48,15 +48,15 @@ final class EntryExitTransform implements CodeTransform {
 
     @Override
     public void atStart(CodeBuilder to) {
-        slot = to.allocateLocal(kind);
-        enter.accept(to);
-        begin = to.storeLocal(kind, slot).newBoundLabel();
+        valueSlot = to.allocateLocal(valueKind);
+        entryHook.accept(to);
+        tryStart = to.storeLocal(valueKind, valueSlot).newBoundLabel();
     }
 
     @Override
     public void accept(CodeBuilder to, CodeElement element) {
         if (element instanceof ReturnInstruction) {
-            exit.accept(to.loadLocal(kind, slot));
+            exitHook.accept(to.loadLocal(valueKind, valueSlot));
         }
         to.with(element);
     }
@@ -64,9 +64,9 @@ final class EntryExitTransform implements CodeTransform {
     @Override
     public void atEnd(CodeBuilder to) {
         var end = to.newBoundLabel();
-        to.exceptionCatchAll(begin, end, end);
+        to.exceptionCatchAll(tryStart, end, end);
         onException.accept(to);
-        exit.accept(to.loadLocal(kind, slot));
+        exitHook.accept(to.loadLocal(valueKind, valueSlot));
         to.athrow();
     }
 }

@@ -18,7 +18,7 @@ final class FieldList {
     static List<String> read(String resource) {
         var fields = new ArrayList<String>();
         var type = "";
-        for (var line : lines(resource)) {
+        for (var line : readContentLines(resource)) {
             var words = List.of(line.strip().split(" "));
             if (!line.startsWith(" ")) {
                 type = words.getFirst();
@@ -32,7 +32,7 @@ final class FieldList {
     }
 
     /// Returns the lines that are neither blank nor comments.
-    static List<String> lines(String resource) {
+    static List<String> readContentLines(String resource) {
         try (var in = FieldList.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new IllegalStateException(

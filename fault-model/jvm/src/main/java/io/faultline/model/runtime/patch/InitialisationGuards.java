@@ -62,7 +62,7 @@ public final class InitialisationGuards {
                     ClassFile.StackMapsOption.DROP_STACK_MAPS,
                     ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
 
-    private static final ClassDesc GUARDS = ClassDesc.of("java.lang.ClassGuards");
+    private static final ClassDesc GUARDS_CLASS = ClassDesc.of("java.lang.ClassGuards");
     private static final MethodTypeDesc CLASS_GUARD_TYPE = MethodTypeDesc.of(CD_void, CD_Class);
     private static final MethodTypeDesc MEMBER_GUARD_TYPE =
             MethodTypeDesc.of(CD_void, CD_Class, CD_String);
@@ -77,27 +77,30 @@ public final class InitialisationGuards {
                     .collect(Collectors.toUnmodifiableSet());
 
     private final ClassModel type;
-    private final List<StaticField> fields = new ArrayList<>();
-    private final Set<String> members = new HashSet<>(); // looked up, never iterated
+    private final List<StaticField> staticFields = new ArrayList<>();
+    private final Set<String> memberSignatures = new HashSet<>(); // looked up, never iterated
     private boolean hasInitialiser;
-    private boolean hasInstanceCode;
+    private boolean hasConcreteInstanceMethod;
 
     private InitialisationGuards(ClassModel type) {
         this.type = type;
         for (var field : type.fields()) {
             if (field.flags().has(AccessFlag.STATIC)) {
                 var name = field.fieldName().stringValue();
-                fields.add(new StaticField(name, field.fieldType().charAt(0), losesFinal(field)));
-                members.add(name + field.fieldType().stringValue());
+                staticFields.add(
+                        new StaticField(
+                                name, field.fieldType().charAt(0), losesFinalModifier(field)));
+                memberSignatures.add(name + field.fieldType().stringValue());
             }
         }
         for (var method : type.methods()) {
             if (InitialiserHooks.isStaticInitialiser(method)) {
                 hasInitialiser = true;
             } else if (method.flags().has(AccessFlag.STATIC)) {
-                members.add(method.methodName().stringValue() + method.methodType().stringValue());
+                memberSignatures.add(
+                        method.methodName().stringValue() + method.methodType().stringValue());
             } else {
-                hasInstanceCode |= !method.flags().has(AccessFlag.ABSTRACT);
+                hasConcreteInstanceMethod |= !method.flags().has(AccessFlag.ABSTRACT);
             }
         }
     }
@@ -117,13 +120,13 @@ public final class InitialisationGuards {
                             .count();
             return isJdkClass(type.thisClass()) || names < type.fields().size()
                     ? Optional.empty()
-                    : Optional.of(new InitialisationGuards(type).guarded(bytes, cache));
+                    : Optional.of(new InitialisationGuards(type).buildGuardedFile(bytes, cache));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
-    private GuardedFile guarded(
+    private GuardedFile buildGuardedFile(
             byte[] bytes, BiFunction<byte[], UnaryOperator<byte[]>, byte[]> cache) {
         return new GuardedFile(
                 type.thisClass().asInternalName().replace('/', '.'),
@@ -133,9 +136,9 @@ public final class InitialisationGuards {
                                 CLASS_FILE.transformClass(
                                         JumpTargets.withLabels(type), this::transform)),
                 hasInitialiser,
-                hasInstanceCode && type.flags().has(AccessFlag.INTERFACE),
-                List.copyOf(fields),
-                members);
+                hasConcreteInstanceMethod && type.flags().has(AccessFlag.INTERFACE),
+                List.copyOf(staticFields),
+                memberSignatures);
     }
 
     static boolean isJdkClass(ClassEntry type) {
@@ -143,7 +146,7 @@ public final class InitialisationGuards {
         return JDK_PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
     }
 
-    private static boolean losesFinal(FieldModel field) {
+    private static boolean losesFinalModifier(FieldModel field) {
         return field.flags().has(AccessFlag.STATIC)
                 && field.flags().has(AccessFlag.FINAL)
                 && field.findAttribute(Attributes.constantValue()).isEmpty();
@@ -151,7 +154,7 @@ public final class InitialisationGuards {
 
     private void transform(ClassBuilder to, ClassElement element) {
         switch (element) {
-            case FieldModel field when losesFinal(field) ->
+            case FieldModel field when losesFinalModifier(field) ->
                     to.transformField(
                             field,
                             (changed, part) -> {
@@ -185,7 +188,7 @@ public final class InitialisationGuards {
         public void atStart(CodeBuilder to) {
             if (isInitialiser) {
                 to.ldc(type.thisClass())
-                        .invokestatic(GUARDS, "isInitialiserDue", IS_INITIALISER_DUE_TYPE);
+                        .invokestatic(GUARDS_CLASS, "isInitialiserDue", IS_INITIALISER_DUE_TYPE);
                 to.ifThen(Opcode.IFEQ, CodeBuilder::return_);
             }
         }
@@ -193,17 +196,17 @@ public final class InitialisationGuards {
         @Override
         public void accept(CodeBuilder to, CodeElement element) {
             switch (element) {
-                case NewObjectInstruction made -> guard(to, made.className());
+                case NewObjectInstruction made -> emitGuard(to, made.className());
                 case FieldInstruction access
                         when access.opcode() == Opcode.GETSTATIC
                                 || access.opcode() == Opcode.PUTSTATIC ->
-                        guard(to, access.field());
+                        emitGuard(to, access.field());
                 case InvokeInstruction call when call.opcode() == Opcode.INVOKESTATIC ->
-                        guard(to, call.method());
+                        emitGuard(to, call.method());
                 case LoadConstantInstruction load when isCachedByJvm(load.constantEntry()) ->
                         retire(to);
                 case InvokeDynamicInstruction call -> {
-                    link(to, call);
+                    rewriteInvokeDynamic(to, call);
                     return;
                 }
                 default -> {}
@@ -211,22 +214,22 @@ public final class InitialisationGuards {
             to.with(element);
         }
 
-        private void guard(CodeBuilder to, ClassEntry used) {
+        private void emitGuard(CodeBuilder to, ClassEntry used) {
             if (!isJdkClass(used) && (guardsOwnClass || !used.equals(type.thisClass()))) {
-                to.ldc(used).invokestatic(GUARDS, "use", CLASS_GUARD_TYPE);
+                to.ldc(used).invokestatic(GUARDS_CLASS, "use", CLASS_GUARD_TYPE);
             }
         }
 
-        private void guard(CodeBuilder to, MemberRefEntry member) {
+        private void emitGuard(CodeBuilder to, MemberRefEntry member) {
             var owner = member.owner();
             if (isJdkClass(owner)) {
                 return;
             }
             var signature = member.name().stringValue() + member.type().stringValue();
-            if (owner.equals(type.thisClass()) && members.contains(signature)) {
-                guard(to, owner);
+            if (owner.equals(type.thisClass()) && memberSignatures.contains(signature)) {
+                emitGuard(to, owner);
             } else {
-                to.ldc(owner).ldc(signature).invokestatic(GUARDS, "use", MEMBER_GUARD_TYPE);
+                to.ldc(owner).ldc(signature).invokestatic(GUARDS_CLASS, "use", MEMBER_GUARD_TYPE);
             }
         }
     }
@@ -235,28 +238,29 @@ public final class InitialisationGuards {
     private static boolean isCachedByJvm(LoadableConstantEntry constant) {
         return constant instanceof MethodHandleEntry
                 || constant instanceof ConstantDynamicEntry dynamic
-                        && !"java/lang/invoke/MethodHandles".equals(bootstrapClass(dynamic));
+                        && !"java/lang/invoke/MethodHandles".equals(bootstrapMethodOwner(dynamic));
     }
 
-    private static String bootstrapClass(DynamicConstantPoolEntry entry) {
+    private static String bootstrapMethodOwner(DynamicConstantPoolEntry entry) {
         return entry.bootstrap().bootstrapMethod().reference().owner().asInternalName();
     }
 
     private static void retire(CodeBuilder to) {
-        to.invokestatic(GUARDS, "retire", ConstantDescs.MTD_void);
+        to.invokestatic(GUARDS_CLASS, "retire", ConstantDescs.MTD_void);
     }
 
     /// A call site is linked only once, so what it keeps must be known.
-    private static void link(CodeBuilder to, InvokeDynamicInstruction call) {
-        switch (bootstrapClass(call.invokedynamic())) {
+    private static void rewriteInvokeDynamic(CodeBuilder to, InvokeDynamicInstruction call) {
+        switch (bootstrapMethodOwner(call.invokedynamic())) {
             case "java/lang/invoke/StringConcatFactory", "java/lang/runtime/ObjectMethods" ->
                     to.with(call);
             case "java/lang/invoke/LambdaMetafactory" -> {
                 boolean captures = call.typeSymbol().parameterCount() > 0;
                 to.with(call).dup();
-                to.invokestatic(GUARDS, captures ? "lambda" : "constantLambda", LAMBDA_HOOK_TYPE);
+                to.invokestatic(
+                        GUARDS_CLASS, captures ? "lambda" : "constantLambda", LAMBDA_HOOK_TYPE);
             }
-            case "java/lang/runtime/SwitchBootstraps" -> linkSwitch(to, call);
+            case "java/lang/runtime/SwitchBootstraps" -> rewriteSwitchCallSite(to, call);
             default -> {
                 retire(to);
                 to.with(call);
@@ -265,7 +269,7 @@ public final class InitialisationGuards {
     }
 
     /// A switch keeps the enum constants among its labels.
-    private static void linkSwitch(CodeBuilder to, InvokeDynamicInstruction call) {
+    private static void rewriteSwitchCallSite(CodeBuilder to, InvokeDynamicInstruction call) {
         var bootstrap = call.bootstrapMethod().methodName();
         boolean hasConstants =
                 call.invokedynamic().bootstrap().arguments().stream()

@@ -22,9 +22,10 @@ import java.util.regex.Pattern;
 /// the simulated program that triggers them. See `io.faultline.jdk.Initialising`.
 final class InitialiserHooks {
 
-    private static final ClassDesc INITIALISING = ClassDesc.of("io.faultline.jdk.Initialising");
+    private static final ClassDesc INITIALISING_CLASS =
+            ClassDesc.of("io.faultline.jdk.Initialising");
 
-    private static final ClassDesc HASH_CODES = ClassDesc.of("io.faultline.jdk.HashCodes");
+    private static final ClassDesc HASH_CODES_CLASS = ClassDesc.of("io.faultline.jdk.HashCodes");
     private static final MethodTypeDesc FIX_HASH_CODE_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_int);
 
@@ -79,30 +80,30 @@ final class InitialiserHooks {
     }
 
     private static final class Bracket implements CodeTransform {
-        private final boolean fixesHashCodes;
+        private final boolean assignsConstantHashCodes;
         private Label begin;
 
-        Bracket(boolean fixesHashCodes) {
-            this.fixesHashCodes = fixesHashCodes;
+        Bracket(boolean assignsConstantHashCodes) {
+            this.assignsConstantHashCodes = assignsConstantHashCodes;
         }
 
         @Override
         public void atStart(CodeBuilder to) {
-            to.invokestatic(INITIALISING, "begin", ConstantDescs.MTD_void);
+            to.invokestatic(INITIALISING_CLASS, "begin", ConstantDescs.MTD_void);
             begin = to.newBoundLabel();
         }
 
         @Override
         public void accept(CodeBuilder to, CodeElement element) {
             if (element instanceof ReturnInstruction) {
-                to.invokestatic(INITIALISING, "end", ConstantDescs.MTD_void);
-            } else if (fixesHashCodes
+                to.invokestatic(INITIALISING_CLASS, "end", ConstantDescs.MTD_void);
+            } else if (assignsConstantHashCodes
                     && element instanceof FieldInstruction write
                     && write.opcode() == Opcode.PUTSTATIC
                     && write.typeSymbol().isClassOrInterface()) {
                 to.dup();
                 to.loadConstant((write.owner().asInternalName() + "." + write.name()).hashCode());
-                to.invokestatic(HASH_CODES, "fix", FIX_HASH_CODE_TYPE);
+                to.invokestatic(HASH_CODES_CLASS, "fix", FIX_HASH_CODE_TYPE);
             }
             to.with(element);
         }
@@ -111,7 +112,7 @@ final class InitialiserHooks {
         public void atEnd(CodeBuilder to) {
             var end = to.newBoundLabel();
             to.exceptionCatchAll(begin, end, end);
-            to.invokestatic(INITIALISING, "end", ConstantDescs.MTD_void);
+            to.invokestatic(INITIALISING_CLASS, "end", ConstantDescs.MTD_void);
             to.athrow();
         }
     }

@@ -32,7 +32,7 @@ final class InitialiserStatements {
 
     private final List<CodeElement> elements;
     private final List<Instruction> instructions = new ArrayList<>();
-    private final Map<Label, Integer> positions = new HashMap<>();
+    private final Map<Label, Integer> instructionIndexByLabel = new HashMap<>();
 
     /// The instructions that must stay with their predecessor.
     private final BitSet joinedToPrevious = new BitSet();
@@ -43,20 +43,21 @@ final class InitialiserStatements {
             if (element instanceof Instruction instruction) {
                 instructions.add(instruction);
             } else if (element instanceof LabelTarget target) {
-                positions.put(target.label(), instructions.size());
+                instructionIndexByLabel.put(target.label(), instructions.size());
             }
         }
         for (var handler : code.exceptionHandlers()) {
             joinedToPrevious.set(
-                    positions.get(handler.tryStart()) + 1, positions.get(handler.handler()) + 1);
+                    instructionIndexByLabel.get(handler.tryStart()) + 1,
+                    instructionIndexByLabel.get(handler.handler()) + 1);
         }
         for (int i = 0; i < instructions.size(); i++) {
             for (var target : jumpTargets(instructions.get(i))) {
-                int at = positions.get(target);
+                int at = instructionIndexByLabel.get(target);
                 joinedToPrevious.set(Math.min(i, at) + 1, Math.max(i + 1, at));
             }
         }
-        joinLocalVariables();
+        joinStatementsSharingLocals();
     }
 
     private static List<Label> jumpTargets(Instruction instruction) {
@@ -77,7 +78,7 @@ final class InitialiserStatements {
     }
 
     /// Joins each load to the last store that always runs, or else to the first store.
-    private void joinLocalVariables() {
+    private void joinStatementsSharingLocals() {
         var conditional = (BitSet) joinedToPrevious.clone();
         var stores = new HashMap<Integer, Integer>();
         for (int i = 0; i < instructions.size(); i++) {
@@ -107,7 +108,8 @@ final class InitialiserStatements {
                     switch (element) {
                         case Instruction _ -> kept.get(position++);
                         case LineNumber _ -> kept.get(position);
-                        case ExceptionCatch handler -> kept.get(positions.get(handler.tryStart()));
+                        case ExceptionCatch handler ->
+                                kept.get(instructionIndexByLabel.get(handler.tryStart()));
                         default -> element instanceof LabelTarget;
                     };
             if (isKept) {
@@ -123,7 +125,8 @@ final class InitialiserStatements {
                     call.typeSymbol().returnType().equals(ConstantDescs.CD_void)
                             && !call.name().equalsString(ConstantDescs.INIT_NAME);
             case BranchInstruction loop ->
-                    loop.opcode() == Opcode.GOTO && positions.get(loop.target()) < position;
+                    loop.opcode() == Opcode.GOTO
+                            && instructionIndexByLabel.get(loop.target()) < position;
             // Not in `a = b = c`.
             case Instruction it when it.opcode() == Opcode.PUTSTATIC -> !isDup(position - 1);
             // Not in the null check of `a::b`: dup, requireNonNull, pop.

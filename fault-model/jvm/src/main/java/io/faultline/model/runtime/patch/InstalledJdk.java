@@ -46,7 +46,8 @@ final class InstalledJdk {
                     "jdk.unsupported",
                     "jdk.zipfs");
 
-    private final Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
+    private final Path modulesDirectory =
+            FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
     private final Map<String, List<ClassModel>> classesByModule = new HashMap<>();
     private final Map<String, ClassModel> baseClasses = new HashMap<>();
     private final Map<String, ClassModel> simulatedClassCache = new HashMap<>();
@@ -57,7 +58,7 @@ final class InstalledJdk {
     }
 
     boolean hasModule(String module) {
-        return Files.exists(modules.resolve(module));
+        return Files.exists(modulesDirectory.resolve(module));
     }
 
     /// All classes of a module.
@@ -66,7 +67,7 @@ final class InstalledJdk {
     }
 
     private List<ClassModel> parse(String module) {
-        try (var files = Files.walk(modules.resolve(module))) {
+        try (var files = Files.walk(modulesDirectory.resolve(module))) {
             return files.filter(file -> file.toString().endsWith(".class"))
                     .filter(file -> !file.endsWith("module-info.class"))
                     .sorted()
@@ -106,7 +107,7 @@ final class InstalledJdk {
     /// which the source reaches it, which may be a subclass.
     String declaringClass(FieldRefEntry field) {
         var type = simulatedClasses().get(field.owner().asInternalName());
-        while (type != null && !declares(type, field.name().stringValue())) {
+        while (type != null && !declaresField(type, field.name().stringValue())) {
             type =
                     type.superclass()
                             .map(it -> simulatedClassCache.get(it.asInternalName()))
@@ -119,15 +120,15 @@ final class InstalledJdk {
     boolean hasField(String name) {
         int dot = name.lastIndexOf('.');
         var type = simulatedClasses().get(name.substring(0, dot).replace('.', '/'));
-        return type != null && declares(type, name.substring(dot + 1));
+        return type != null && declaresField(type, name.substring(dot + 1));
     }
 
-    private static boolean declares(ClassModel type, String field) {
+    private static boolean declaresField(ClassModel type, String field) {
         return type.fields().stream().anyMatch(it -> it.fieldName().equalsString(field));
     }
 
     /// A class of `java.base`, if it has one of that internal name.
-    Optional<ClassModel> find(String name) {
+    Optional<ClassModel> findBaseClass(String name) {
         if (baseClasses.isEmpty()) {
             classes(BASE_MODULE)
                     .forEach(type -> baseClasses.put(type.thisClass().asInternalName(), type));

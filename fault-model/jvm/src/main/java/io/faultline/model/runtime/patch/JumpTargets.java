@@ -20,12 +20,12 @@ public final class JumpTargets {
         for (var method : type.methods()) {
             method.code()
                     .filter(code -> code.findAttribute(Attributes.stackMapTable()).isEmpty())
-                    .ifPresent(code -> code.forEach(JumpTargets::find));
+                    .ifPresent(code -> code.forEach(JumpTargets::resolveJumpLabels));
         }
         return type;
     }
 
-    private static void find(CodeElement element) {
+    private static void resolveJumpLabels(CodeElement element) {
         switch (element) {
             case BranchInstruction jump -> jump.target();
             case LookupSwitchInstruction jump -> {

@@ -75,9 +75,10 @@ public final class LinkedJdk {
                                             it -> it.endsWith(InstalledJdk.BASE_MODULE)))
                             .toList()) {
                 var name = module.getFileName().toString();
-                var contents = contents(module, PatchedJdk.jar(patch, name), hashes);
-                hashes.put(name, hash(contents));
-                write(contents, PatchedJdk.jar(jars, name));
+                var contents =
+                        readPatchedModule(module, PatchedJdk.patchJarPath(patch, name), hashes);
+                hashes.put(name, moduleHash(contents));
+                writeJar(contents, PatchedJdk.patchJarPath(jars, name));
             }
         }
         var linked = image.resolve("linked");
@@ -122,20 +123,20 @@ public final class LinkedJdk {
 
     /// The options for the `bin/java` of an image. A program can see only the installed JDK, so the
     /// libraries that the JDK loads for it must be found there.
-    public static List<String> options(Path patch, Path image) {
+    public static List<String> jvmOptions(Path patch, Path image) {
         var installed = Path.of(System.getProperty("java.home"));
         return Stream.concat(
                         Stream.of(
                                 "-Djava.home=" + installed,
                                 "-Dsun.boot.library.path=" + installed.resolve("lib"),
                                 "-Dfaultline.linked=" + image.resolve(MODULES_FILE)),
-                        PatchedJdk.commonOptions(patch).stream())
+                        PatchedJdk.commonJvmOptions(patch).stream())
                 .toList();
     }
 
     /// The files of an installed module by name, with those of its patch, if that exists.
-    private static Map<String, byte[]> contents(Path module, Path patch, Map<String, byte[]> hashes)
-            throws IOException {
+    private static Map<String, byte[]> readPatchedModule(
+            Path module, Path patch, Map<String, byte[]> hashes) throws IOException {
         var contents = new TreeMap<String, byte[]>();
         try (var files = Files.walk(module)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
@@ -194,7 +195,7 @@ public final class LinkedJdk {
 
     /// As `jdk.internal.module.ModuleHashes` computes it, from the files in the order of their
     /// names.
-    private static byte[] hash(Map<String, byte[]> contents) {
+    private static byte[] moduleHash(Map<String, byte[]> contents) {
         try {
             var digest = MessageDigest.getInstance(HASH_ALGORITHM);
             contents.forEach((name, bytes) -> {
@@ -207,7 +208,7 @@ public final class LinkedJdk {
         }
     }
 
-    private static void write(Map<String, byte[]> contents, Path file) throws IOException {
+    private static void writeJar(Map<String, byte[]> contents, Path file) throws IOException {
         try (var jar = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
             jar.setLevel(Deflater.NO_COMPRESSION);
             for (var entry : contents.entrySet()) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class NativeMethods {
 
     /// The methods that only compute, return the same JVM data in every run, or work on files.
-    private static final Pattern HARMLESS =
+    private static final Pattern HARMLESS_METHODS =
             Pattern.compile(
                     String.join(
                             "|",
@@ -41,7 +41,7 @@ public final class NativeMethods {
 
     /// The methods that measure the JVM or the machine. They return 0 or false in programs, since a
     /// value that varies between runs would reach logs and decisions.
-    private static final Pattern MEASURING =
+    private static final Pattern MEASUREMENT_METHODS =
             Pattern.compile(
                     "sun/management/.*|com/sun/management/internal/.*"
                         + "|jdk/internal/platform/.*|jdk/internal/misc/Unsafe\\.getLoadAverage0");
@@ -53,22 +53,22 @@ public final class NativeMethods {
         for (var method : type.methods()) {
             if (method.flags().has(AccessFlag.NATIVE)) {
                 var name = type.thisClass().asInternalName() + "." + method.methodName();
-                if (!HARMLESS.matcher(name).matches()) {
+                if (!HARMLESS_METHODS.matcher(name).matches()) {
                     unknownMethods.add(name);
                 }
             }
         }
     }
 
-    /// Whether a method that is [unknown][#isUnknown] can return 0 instead.
-    static boolean isMeasuring(String owner, String method) {
-        return MEASURING.matcher(owner + "." + method).matches();
+    /// Whether a method that is [unknown][#isUnlistedNative] can return 0 instead.
+    static boolean measuresJvmOrMachine(String owner, String method) {
+        return MEASUREMENT_METHODS.matcher(owner + "." + method).matches();
     }
 
     /// Whether a method is native and not known to be harmless.
     ///
     /// @param owner an internal name
-    boolean isUnknown(String owner, String method) {
+    boolean isUnlistedNative(String owner, String method) {
         return unknownMethods.contains(owner + "." + method);
     }
 }

@@ -29,7 +29,7 @@ import java.util.zip.ZipOutputStream;
 /// running JDK into one `--patch-module` jar per module, and supplies the JVM options to use them.
 public final class PatchedJdk {
 
-    private static final List<String> OPTIONS =
+    private static final List<String> FIXED_JVM_OPTIONS =
             List.of(
                     "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
                     // The JVM would warn once, and so only in the first run.
@@ -81,7 +81,7 @@ public final class PatchedJdk {
                 }
             }
         }
-        FieldList.lines(PerProcessStatics.FIELD_LIST_RESOURCE)
+        FieldList.readContentLines(PerProcessStatics.FIELD_LIST_RESOURCE)
                 .forEach(it -> digest.update(it.getBytes(UTF_8)));
         return Runtime.version().feature() + "-" + Long.toHexString(digest.getValue());
     }
@@ -105,11 +105,11 @@ public final class PatchedJdk {
                 var name = original.thisClass().asInternalName();
                 boolean isOpened = opening.classes().contains(name);
                 var opened = isOpened ? opening.open(original) : original;
-                var type = Reinitialiser.addTo(opened, replacements.statics());
-                var other = redirect.apply(type, name.replace('/', '.'));
+                var type = Reinitialiser.addTo(opened, replacements.perProcessStatics());
+                var other = redirect.rewrite(type, name.replace('/', '.'));
                 var more = replacements.methodsAddedTo(name);
                 if (other.isPresent() || !type.equals(original) || !more.isEmpty()) {
-                    var bytes = other.orElseGet(() -> copy(type));
+                    var bytes = other.orElseGet(() -> classFileBytes(type));
                     changed.put(name, more.isEmpty() ? bytes : withMethods(bytes, more));
                 }
             }
@@ -117,11 +117,11 @@ public final class PatchedJdk {
                 changed.putAll(added);
                 changed.computeIfPresent(
                         RedirectionTable.TABLE_CLASS_NAME,
-                        (_, it) -> RedirectionTable.fill(it, jdk, replacements));
+                        (_, it) -> RedirectionTable.generateTableClass(it, jdk, replacements));
             }
-            write(jar(folder, module), changed);
+            writeJar(patchJarPath(folder, module), changed);
         }
-        check(jdk, opening, replacements, redirect);
+        verifyPatch(jdk, opening, replacements, redirect);
     }
 
     /// Adds methods to a class, replacing any with the same signature.
@@ -136,8 +136,8 @@ public final class PatchedJdk {
                 .transformClass(
                         model,
                         dropping.andThen(
-                                ClassTransform.endHandler(
-                                        to -> methods.forEach(method -> add(to, method, model)))));
+                                ClassTransform.endHandler(to ->
+                                        methods.forEach(method -> addMethod(to, method, model)))));
     }
 
     private static boolean hasSameSignature(Replacement method, MethodModel had) {
@@ -145,7 +145,7 @@ public final class PatchedJdk {
                 && had.methodTypeSymbol().equals(method.type().dropParameterTypes(0, 1));
     }
 
-    private static void add(ClassBuilder to, Replacement method, ClassModel original) {
+    private static void addMethod(ClassBuilder to, Replacement method, ClassModel original) {
         int flags =
                 original.methods().stream()
                         .filter(had -> hasSameSignature(method, had))
@@ -168,7 +168,7 @@ public final class PatchedJdk {
                 });
     }
 
-    private static byte[] copy(ClassModel type) {
+    private static byte[] classFileBytes(ClassModel type) {
         return ClassFile.of().transformClass(type, ClassBuilder::with);
     }
 
@@ -177,19 +177,22 @@ public final class PatchedJdk {
         return Stream.concat(
                         patchedModules(folder).stream()
                                 .map(module ->
-                                        "--patch-module=" + module + "=" + jar(folder, module)),
-                        commonOptions(folder).stream())
+                                        "--patch-module="
+                                                + module
+                                                + "="
+                                                + patchJarPath(folder, module)),
+                        commonJvmOptions(folder).stream())
                 .toList();
     }
 
     private static List<String> patchedModules(Path folder) {
         return InstalledJdk.SIMULATED_MODULES.stream()
-                .filter(module -> Files.exists(jar(folder, module)))
+                .filter(module -> Files.exists(patchJarPath(folder, module)))
                 .toList();
     }
 
     /// The options that a JVM needs, whether it has the patch from jars or from a [LinkedJdk].
-    static List<String> commonOptions(Path folder) {
+    static List<String> commonJvmOptions(Path folder) {
         return Stream.concat(
                         patchedModules(folder).stream()
                                 .map(module ->
@@ -202,11 +205,11 @@ public final class PatchedJdk {
                                                         + reader,
                                                 "--add-exports=java.base/io.faultline.linux="
                                                         + reader)),
-                        OPTIONS.stream())
+                        FIXED_JVM_OPTIONS.stream())
                 .toList();
     }
 
-    private static void check(
+    private static void verifyPatch(
             InstalledJdk jdk,
             AccessWidener opening,
             Replacements replacements,
@@ -218,7 +221,9 @@ public final class PatchedJdk {
                         .filter(it -> !it.in().equals(Replacements.APPLICATION_CALLER))
                         .map(Replacement::replacedName)
                         .collect(Collectors.toCollection(TreeSet::new));
-        replacements.ownFields().stream().filter(it -> !jdk.hasField(it)).forEach(unused::add);
+        replacements.annotatedPerProcessFields().stream()
+                .filter(it -> !jdk.hasField(it))
+                .forEach(unused::add);
         if (!jdk.simulatedModules().equals(InstalledJdk.SIMULATED_MODULES)) {
             unused.removeIf(what -> !isInPresentPackage(jdk, what));
         }
@@ -240,11 +245,11 @@ public final class PatchedJdk {
     }
 
     /// The jar with a module's patched classes. The JVM opens one jar faster than many files.
-    static Path jar(Path folder, String module) {
+    static Path patchJarPath(Path folder, String module) {
         return folder.resolve(module + ".jar");
     }
 
-    private static void write(Path file, Map<String, byte[]> classes) {
+    private static void writeJar(Path file, Map<String, byte[]> classes) {
         try (var jar = new ZipOutputStream(Files.newOutputStream(file))) {
             jar.setLevel(Deflater.NO_COMPRESSION);
             for (var type : classes.entrySet()) {

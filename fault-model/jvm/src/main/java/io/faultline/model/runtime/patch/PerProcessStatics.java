@@ -28,9 +28,9 @@ final class PerProcessStatics {
 
     static final String FIELD_LIST_RESOURCE = "per-process-statics.txt";
 
-    static final ClassDesc STORE = ClassDesc.of("io.faultline.jdk.ProcessStatics");
+    static final ClassDesc LISTED_FIELD_STORE = ClassDesc.of("io.faultline.jdk.ProcessStatics");
 
-    private static final ClassDesc OWN = ClassDesc.of("io.faultline.jdk.Own");
+    private static final ClassDesc ANNOTATED_FIELD_STORE = ClassDesc.of("io.faultline.jdk.Own");
     private static final MethodTypeDesc GET_TYPE =
             MethodTypeDesc.of(
                     ConstantDescs.CD_Object, ConstantDescs.CD_Object, ConstantDescs.CD_int);
@@ -43,9 +43,9 @@ final class PerProcessStatics {
     record Slot(String owner, ClassDesc store, int index) {}
 
     private final Map<String, Slot> slots = new HashMap<>();
-    private final Set<String> simpleNames = new HashSet<>();
+    private final Set<String> simpleFieldNames = new HashSet<>();
     private final Map<String, Set<String>> listedFields = new HashMap<>();
-    private final Map<String, Integer> classSlots = new HashMap<>();
+    private final Map<String, Integer> initialisationSlotsByClass = new HashMap<>();
     private final Function<FieldRefEntry, String> declaringClass;
 
     /// @param annotated the fields that have `@OwnField`, sorted
@@ -53,22 +53,22 @@ final class PerProcessStatics {
     PerProcessStatics(List<String> annotated, Function<FieldRefEntry, String> declaringClass) {
         this.declaringClass = declaringClass;
         for (int i = 0; i < annotated.size(); i++) {
-            add(annotated.get(i), OWN, i);
+            addSlot(annotated.get(i), ANNOTATED_FIELD_STORE, i);
         }
         int next = 0;
         for (var field : FieldList.read(FIELD_LIST_RESOURCE)) {
-            var owner = add(field, STORE, next++);
+            var owner = addSlot(field, LISTED_FIELD_STORE, next++);
             listedFields.computeIfAbsent(owner, _ -> new HashSet<>()).add(simpleName(field));
-            if (!classSlots.containsKey(owner)) {
-                classSlots.put(owner, next++);
+            if (!initialisationSlotsByClass.containsKey(owner)) {
+                initialisationSlotsByClass.put(owner, next++);
             }
         }
     }
 
-    private String add(String field, ClassDesc store, int index) {
+    private String addSlot(String field, ClassDesc store, int index) {
         var owner = field.substring(0, field.lastIndexOf('.')).replace('.', '/');
         slots.put(owner + "." + simpleName(field), new Slot(owner, store, index));
-        simpleNames.add(simpleName(field));
+        simpleFieldNames.add(simpleName(field));
         return owner;
     }
 
@@ -82,8 +82,8 @@ final class PerProcessStatics {
     }
 
     /// Returns the slot in which a process records that it has initialised a listed class.
-    int slotOf(String type) {
-        return classSlots.get(type);
+    int initialisationSlotOf(String type) {
+        return initialisationSlotsByClass.get(type);
     }
 
     /// All slots, by the internal name of the declaring class, a dot, and the field's name.
@@ -91,24 +91,24 @@ final class PerProcessStatics {
         return new TreeMap<>(slots);
     }
 
-    boolean contains(FieldRefEntry field) {
+    boolean isPerProcess(FieldRefEntry field) {
         return slot(field) != null;
     }
 
     private Slot slot(FieldRefEntry field) {
         var name = field.name().stringValue();
-        return simpleNames.contains(name)
+        return simpleFieldNames.contains(name)
                 ? slots.get(declaringClass.apply(field) + "." + name)
                 : null;
     }
 
     /// Emits an access to the calling process's copy, or to the field itself outside a process.
     ///
-    /// @param access to a field that this [contains][#contains]
-    void redirect(CodeBuilder to, FieldInstruction access) {
+    /// @param access to a field that this [contains][#isPerProcess]
+    void emitRedirectedAccess(CodeBuilder to, FieldInstruction access) {
         var slot = slot(access.field());
         var type = access.typeSymbol();
-        if (slot.store.equals(STORE)) {
+        if (slot.store.equals(LISTED_FIELD_STORE)) {
             to.invokestatic(
                     ClassDesc.ofInternalName(slot.owner),
                     Reinitialiser.METHOD_NAME,
@@ -144,7 +144,7 @@ final class PerProcessStatics {
 
     private static void box(CodeBuilder to, ClassDesc type) {
         if (type.isPrimitive()) {
-            to.invokestatic(wrapper(type), "valueOf", MethodTypeDesc.of(wrapper(type), type));
+            to.invokestatic(boxedType(type), "valueOf", MethodTypeDesc.of(boxedType(type), type));
         }
     }
 
@@ -158,15 +158,15 @@ final class PerProcessStatics {
         to.ifThenElse(
                 Opcode.IFNONNULL,
                 written ->
-                        written.checkcast(wrapper(type))
+                        written.checkcast(boxedType(type))
                                 .invokevirtual(
-                                        wrapper(type),
+                                        boxedType(type),
                                         type.displayName() + "Value",
                                         MethodTypeDesc.of(type)),
                 unset -> unset.pop().iconst_0().conversion(TypeKind.INT, TypeKind.from(type)));
     }
 
-    private static ClassDesc wrapper(ClassDesc primitive) {
+    private static ClassDesc boxedType(ClassDesc primitive) {
         var type = MethodType.methodType(Class.forPrimitiveName(primitive.displayName()));
         return ClassDesc.of(type.wrap().returnType().getName());
     }

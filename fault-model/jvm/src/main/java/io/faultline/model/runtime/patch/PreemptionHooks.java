@@ -32,7 +32,8 @@ final class PreemptionHooks implements CodeTransform {
 
     private static final String PACING_CLASS = "io/faultline/client/Pacing";
     private static final String GUEST_REPORT_CLASS = "io/faultline/jdk/GuestReport";
-    private static final ClassDesc WAKE_UPS = ClassDesc.of("io.faultline.jdk.SpuriousWakeUps");
+    private static final ClassDesc SPURIOUS_WAKE_UPS_CLASS =
+            ClassDesc.of("io.faultline.jdk.SpuriousWakeUps");
     private static final MethodTypeDesc BEFORE_HOOK_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
     private static final MethodTypeDesc BEFORE_CALL_HOOK_TYPE =
@@ -54,7 +55,8 @@ final class PreemptionHooks implements CodeTransform {
                     .map(type -> type.getName().replace('.', '/'))
                     .collect(Collectors.toUnmodifiableSet());
 
-    private static final Set<String> MONITOR_WAITS = Set.of("wait()V", "wait(J)V", "wait(JI)V");
+    private static final Set<String> OBJECT_WAIT_METHODS =
+            Set.of("wait()V", "wait(J)V", "wait(JI)V");
     private static final Set<String> PARK_METHODS =
             Set.of(
                     "park()V",
@@ -82,17 +84,17 @@ final class PreemptionHooks implements CodeTransform {
         return !InitialiserHooks.isStaticInitialiser(method)
                 && !method.parent().orElseThrow().thisClass().name().equalsString(PACING_CLASS)
                 && method.findAttribute(Attributes.code())
-                        .filter(PreemptionHooks::fits)
+                        .filter(PreemptionHooks::staysUnderSizeLimitWithHooks)
                         .isPresent();
     }
 
-    private static boolean fits(CodeAttribute code) {
+    private static boolean staysUnderSizeLimitWithHooks(CodeAttribute code) {
         int room = (MAX_METHOD_BYTES - code.codeLength()) / MAX_POINT_BYTES;
         return code.codeLength() <= room
-                || code.elementStream().filter(PreemptionHooks::isPoint).count() <= room;
+                || code.elementStream().filter(PreemptionHooks::isPreemptionPoint).count() <= room;
     }
 
-    private static boolean isPoint(CodeElement element) {
+    private static boolean isPreemptionPoint(CodeElement element) {
         return switch (element) {
             case FieldInstruction _, ArrayLoadInstruction _, ArrayStoreInstruction _ -> true;
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
@@ -106,7 +108,7 @@ final class PreemptionHooks implements CodeTransform {
 
     @Override
     public void accept(CodeBuilder to, CodeElement element) {
-        if (!isPoint(element)) {
+        if (!isPreemptionPoint(element)) {
             to.with(element);
         } else if (element instanceof InvokeInstruction call) {
             instrumentCall(to, call);
@@ -123,8 +125,9 @@ final class PreemptionHooks implements CodeTransform {
     private void instrumentCall(CodeBuilder to, InvokeInstruction call) {
         var wait = waitReplacementType(call);
         if (wait != null) {
-            emitPoint(to).invokestatic(WAKE_UPS, call.name().stringValue(), wait);
-        } else if (call.opcode() != Opcode.INVOKESTATIC && copyReceiver(to, call.typeSymbol())) {
+            emitPoint(to).invokestatic(SPURIOUS_WAKE_UPS_CLASS, call.name().stringValue(), wait);
+        } else if (call.opcode() != Opcode.INVOKESTATIC
+                && tryPushReceiverCopy(to, call.typeSymbol())) {
             to.sipush((short) nextSiteId++)
                     .invokestatic(PREEMPTION_POINTS, "beforeCall", BEFORE_CALL_HOOK_TYPE);
             to.with(call).invokestatic(PREEMPTION_POINTS, "afterCall", ConstantDescs.MTD_void);
@@ -137,7 +140,7 @@ final class PreemptionHooks implements CodeTransform {
     private static MethodTypeDesc waitReplacementType(InvokeInstruction call) {
         var method = call.name().stringValue() + call.type().stringValue();
         var type = call.typeSymbol();
-        if (call.opcode() != Opcode.INVOKESTATIC && MONITOR_WAITS.contains(method)) {
+        if (call.opcode() != Opcode.INVOKESTATIC && OBJECT_WAIT_METHODS.contains(method)) {
             return type.insertParameterTypes(0, ConstantDescs.CD_Object);
         }
         boolean parks =
@@ -148,7 +151,7 @@ final class PreemptionHooks implements CodeTransform {
 
     /// Pushes a copy of the receiver, if the arguments above it take at most two slots. Saving them
     /// in local variables would keep objects reachable for longer than the program does.
-    static boolean copyReceiver(CodeBuilder to, MethodTypeDesc type) {
+    static boolean tryPushReceiverCopy(CodeBuilder to, MethodTypeDesc type) {
         int slots =
                 type.parameterList().stream().mapToInt(it -> TypeKind.from(it).slotSize()).sum();
         switch (slots) {

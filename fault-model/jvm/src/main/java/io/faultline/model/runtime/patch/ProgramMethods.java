@@ -42,7 +42,7 @@ import java.util.function.Consumer;
 /// with code, tells reflection to show the modifier again.
 final class ProgramMethods {
 
-    private static final ClassDesc MONITORS = ClassDesc.of("java.lang.PinnedMonitors");
+    private static final ClassDesc PINNED_MONITORS_CLASS = ClassDesc.of("java.lang.PinnedMonitors");
     private static final MethodTypeDesc OBJECT_TO_OBJECT_TYPE =
             MethodTypeDesc.of(CD_Object, CD_Object);
     private static final MethodTypeDesc AWAIT_LOADER_TYPE =
@@ -51,7 +51,7 @@ final class ProgramMethods {
     /// The largest method that is sure to have room for a call before each `new` and static access.
     private static final int SMALL_METHOD_BYTES = 12_000;
 
-    private static final int GUARD_SIZE = 6;
+    private static final int GUARD_BYTES = 6;
     private static final int MAX_METHOD_BYTES = 30_000;
 
     private final MethodModel method;
@@ -103,17 +103,17 @@ final class ProgramMethods {
     }
 
     private CodeTransform appendTransforms(CodeTransform first, CodeModel code) {
-        hasRoomForGuards = fits((CodeAttribute) code);
+        hasRoomForGuards = staysUnderSizeLimitWithGuards((CodeAttribute) code);
         var all =
                 first.andThen(CodeTransform.ofStateful(() -> new SharedMonitorHooks(code)))
-                        .andThen(this::guard);
+                        .andThen(this::emitWithGuard);
         if (needsSynchronizedBlock()) {
             all = all.andThen(wrapInMonitor(to -> pushMonitor(emitFirstLineNumber(to, code))));
         }
-        if (UpcallHooks.isLoaderEntry(method)) {
+        if (UpcallHooks.isLoaderEntryPoint(method)) {
             all = all.andThen(wrapInMonitor(ProgramMethods::pushLoaderLock));
         }
-        if (UpcallHooks.loadsClasses(method)) {
+        if (UpcallHooks.isClassLoadingMethod(method)) {
             all = all.andThen(UpcallHooks.classLoadingHooks());
         }
         return isInitialiser ? all.andThen(UpcallHooks.initialiserHooks(method)) : all;
@@ -121,31 +121,33 @@ final class ProgramMethods {
 
     /// Generated tables come close to the JVM's limit of 65,535 bytes, and other transformations
     /// need room as well.
-    private boolean fits(CodeAttribute code) {
+    private boolean staysUnderSizeLimitWithGuards(CodeAttribute code) {
         return code.codeLength() <= SMALL_METHOD_BYTES
                 || code.codeLength()
-                                + GUARD_SIZE
+                                + GUARD_BYTES
                                         * code.elementStream()
-                                                .filter(it -> classUsedBy(it) != null)
+                                                .filter(it -> classInitialisedBy(it) != null)
                                                 .count()
                         <= MAX_METHOD_BYTES;
     }
 
-    private void guard(CodeBuilder to, CodeElement element) {
-        var used = hasRoomForGuards ? classUsedBy(element) : null;
+    private void emitWithGuard(CodeBuilder to, CodeElement element) {
+        var used = hasRoomForGuards ? classInitialisedBy(element) : null;
         if (used != null) {
             to.ldc(used)
                     .invokestatic(
-                            UpcallHooks.INITIALISERS, "await", UpcallHooks.INITIALISER_HOOK_TYPE);
+                            UpcallHooks.CLASS_INITIALISERS_CLASS,
+                            "await",
+                            UpcallHooks.INITIALISER_HOOK_TYPE);
         } else if (element instanceof MonitorInstruction monitor
                 && monitor.opcode() == Opcode.MONITORENTER) {
-            to.dup().invokestatic(MONITORS, "await", OBJECT_TO_OBJECT_TYPE).pop();
+            to.dup().invokestatic(PINNED_MONITORS_CLASS, "await", OBJECT_TO_OBJECT_TYPE).pop();
         }
         to.with(element);
     }
 
     /// Returns the program's class that an instruction initialises (JVMS 5.5), or null.
-    private ClassEntry classUsedBy(CodeElement element) {
+    private ClassEntry classInitialisedBy(CodeElement element) {
         var used =
                 switch (element) {
                     case NewObjectInstruction made -> made.className();
@@ -169,7 +171,9 @@ final class ProgramMethods {
                 TypeKind.REFERENCE,
                 to -> {
                     monitor.accept(to);
-                    to.invokestatic(MONITORS, "await", OBJECT_TO_OBJECT_TYPE).dup().monitorenter();
+                    to.invokestatic(PINNED_MONITORS_CLASS, "await", OBJECT_TO_OBJECT_TYPE)
+                            .dup()
+                            .monitorenter();
                 },
                 CodeBuilder::monitorexit);
     }

@@ -25,7 +25,7 @@ final class RedirectionTable {
 
     static final String TABLE_CLASS_NAME = "java/lang/invoke/Redirections";
 
-    private static final ClassDesc TABLE = ClassDesc.ofInternalName(TABLE_CLASS_NAME);
+    private static final ClassDesc TABLE_CLASS = ClassDesc.ofInternalName(TABLE_CLASS_NAME);
     private static final MethodTypeDesc ADD_TYPE =
             MethodTypeDesc.of(
                     CD_void, CD_String, CD_String, CD_String, CD_String, CD_String, CD_boolean);
@@ -43,7 +43,7 @@ final class RedirectionTable {
     /// Lists the members of a JDK that are redirected in programs.
     static List<Row> rows(InstalledJdk jdk, Replacements replacements) {
         var rows = new ArrayList<Row>();
-        for (var owner : replacements.owners()) {
+        for (var owner : replacements.classesWithRedirectedMembers()) {
             var type = jdk.simulatedClasses().get(owner);
             if (type != null) {
                 addRows(rows, type, replacements);
@@ -57,14 +57,14 @@ final class RedirectionTable {
         var binary = owner.replace('/', '.');
         for (var method : type.methods()) {
             var name = method.methodName().stringValue();
-            replacement(type, method, replacements)
+            replacementOf(type, method, replacements)
                     .map(it -> new Row(binary, name, method.methodType().stringValue(), it))
                     .ifPresent(rows::add);
         }
         for (var field : type.fields()) {
             var name = field.fieldName().stringValue();
             replacements
-                    .of(
+                    .replacementOf(
                             Replacements.APPLICATION_CALLER,
                             owner,
                             name,
@@ -75,7 +75,7 @@ final class RedirectionTable {
         }
     }
 
-    private static Optional<Replacement> replacement(
+    private static Optional<Replacement> replacementOf(
             ClassModel type, MethodModel method, Replacements replacements) {
         var owner = type.thisClass().asInternalName();
         if (method.methodName().equalsString(ConstantDescs.INIT_NAME)) {
@@ -84,7 +84,7 @@ final class RedirectionTable {
                     .filter(_ -> method.flags().has(AccessFlag.PUBLIC));
         }
         var signature = method.methodTypeSymbol();
-        return replacements.of(
+        return replacements.replacementOf(
                 Replacements.APPLICATION_CALLER,
                 owner,
                 method.methodName().stringValue(),
@@ -94,7 +94,7 @@ final class RedirectionTable {
     }
 
     /// Returns the class [#TABLE_CLASS_NAME] with a body for its native method.
-    static byte[] fill(byte[] empty, InstalledJdk jdk, Replacements replacements) {
+    static byte[] generateTableClass(byte[] empty, InstalledJdk jdk, Replacements replacements) {
         return ClassFile.of()
                 .transformClass(
                         ClassFile.of().parse(empty),
@@ -105,29 +105,29 @@ final class RedirectionTable {
                                         method.methodName(),
                                         method.methodType(),
                                         ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC,
-                                        code -> emit(code, jdk, replacements));
+                                        code -> emitRows(code, jdk, replacements));
                             } else {
                                 to.with(element);
                             }
                         });
     }
 
-    private static void emit(CodeBuilder to, InstalledJdk jdk, Replacements replacements) {
+    private static void emitRows(CodeBuilder to, InstalledJdk jdk, Replacements replacements) {
         for (var row : rows(jdk, replacements)) {
             var other = row.replacement;
             to.ldc(row.owner).ldc(row.name + row.descriptor);
             to.ldc(binaryName(other.owner())).ldc(other.name());
             to.ldc(other.type() == null ? row.descriptor : other.type().descriptorString());
-            to.loadConstant(other.forPrograms() ? 1 : 0).invokestatic(TABLE, "add", ADD_TYPE);
+            to.loadConstant(other.forPrograms() ? 1 : 0).invokestatic(TABLE_CLASS, "add", ADD_TYPE);
         }
         replacements
-                .statics()
+                .perProcessStatics()
                 .slots()
                 .forEach((field, slot) -> {
                     to.ldc(slot.owner().replace('/', '.'));
                     to.ldc(field.substring(slot.owner().length() + 1));
                     to.ldc(binaryName(slot.store())).loadConstant(slot.index());
-                    to.invokestatic(TABLE, "addPerProcess", ADD_PER_PROCESS_TYPE);
+                    to.invokestatic(TABLE_CLASS, "addPerProcess", ADD_PER_PROCESS_TYPE);
                 });
         to.return_();
     }

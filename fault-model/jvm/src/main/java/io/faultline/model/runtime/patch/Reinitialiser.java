@@ -35,11 +35,11 @@ final class Reinitialiser {
                     ConstantDescs.CD_Throwable, ConstantDescs.CD_Throwable, ConstantDescs.CD_int);
 
     private final ClassModel type;
-    private final Set<String> fields;
+    private final Set<String> perProcessFields;
 
-    private Reinitialiser(ClassModel type, Set<String> fields) {
+    private Reinitialiser(ClassModel type, Set<String> perProcessFields) {
         this.type = type;
-        this.fields = fields;
+        this.perProcessFields = perProcessFields;
     }
 
     /// Returns the class with the method, or unchanged if it has no listed field.
@@ -54,59 +54,66 @@ final class Reinitialiser {
                         to.withMethodBody(
                                 METHOD_NAME,
                                 ConstantDescs.MTD_void,
-                                reinitialiser.flags(),
-                                code -> reinitialiser.emit(code, statics.slotOf(name))));
+                                reinitialiser.methodAccessFlags(),
+                                code ->
+                                        reinitialiser.emitMethodBody(
+                                                code, statics.initialisationSlotOf(name))));
         // With stack maps, from which the next transformation learns the branch targets.
         return ClassFile.of().parse(ClassFile.of().transformClass(type, adding));
     }
 
     /// Code that can reach one of the fields must be able to call the method.
-    private int flags() {
+    private int methodAccessFlags() {
         boolean isPrivate =
                 type.fields().stream()
-                        .filter(field -> fields.contains(field.fieldName().stringValue()))
+                        .filter(field -> perProcessFields.contains(field.fieldName().stringValue()))
                         .allMatch(field -> field.flags().has(AccessFlag.PRIVATE));
         return ClassFile.ACC_STATIC
                 | ClassFile.ACC_SYNTHETIC
                 | (isPrivate ? ClassFile.ACC_PRIVATE : ClassFile.ACC_PUBLIC);
     }
 
-    private void emit(CodeBuilder to, int slot) {
-        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "begin", BEGIN_TYPE);
+    private void emitMethodBody(CodeBuilder to, int slot) {
+        to.loadConstant(slot)
+                .invokestatic(PerProcessStatics.LISTED_FIELD_STORE, "begin", BEGIN_TYPE);
         to.ifThen(Opcode.IFEQ, CodeBuilder::return_);
         var start = to.newBoundLabel();
         to.nop(); // An exception handler must cover at least one instruction.
-        for (var element : statements()) {
+        for (var element : statementsToCopy()) {
             if (element instanceof FieldInstruction write
                     && write.opcode() == Opcode.PUTSTATIC
-                    && !isListed(write)) {
+                    && !isPerProcessField(write)) {
                 PerProcessStatics.emitPop(to, write.typeSymbol());
             } else if (!(element instanceof ReturnInstruction)) {
                 to.with(element);
             }
         }
         var end = to.newBoundLabel();
-        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "end", END_TYPE).return_();
+        to.loadConstant(slot)
+                .invokestatic(PerProcessStatics.LISTED_FIELD_STORE, "end", END_TYPE)
+                .return_();
         to.exceptionCatchAll(start, end, to.newBoundLabel());
-        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "fail", FAIL_TYPE).athrow();
+        to.loadConstant(slot)
+                .invokestatic(PerProcessStatics.LISTED_FIELD_STORE, "fail", FAIL_TYPE)
+                .athrow();
     }
 
     /// Listing `<clinit>` as a field keeps every statement.
-    private List<CodeElement> statements() {
-        boolean isWhole = fields.contains(ConstantDescs.CLASS_INIT_NAME);
+    private List<CodeElement> statementsToCopy() {
+        boolean isWhole = perProcessFields.contains(ConstantDescs.CLASS_INIT_NAME);
         return type.methods().stream()
                 .filter(InitialiserHooks::isStaticInitialiser)
                 .flatMap(method -> method.code().stream())
                 .flatMap(code ->
                         new InitialiserStatements(code)
-                                        .statementsContaining(
-                                                it -> isWhole || usesField(it, new HashSet<>()))
+                                        .statementsContaining(it ->
+                                                isWhole || usesPerProcessField(it, new HashSet<>()))
                                         .stream())
                 .toList();
     }
 
     /// Whether an instruction uses a listed field, directly or through a method of this class.
-    private boolean usesField(CodeElement element, Set<MethodModel> visited) {
+    private boolean usesPerProcessField(CodeElement element, Set<MethodModel> visited) {
         if (element instanceof InvokeInstruction call
                 && call.opcode() == Opcode.INVOKESTATIC
                 && call.owner().equals(type.thisClass())) {
@@ -114,13 +121,14 @@ final class Reinitialiser {
                     .filter(it -> it.methodName().equals(call.name()))
                     .filter(it -> it.methodType().equals(call.type()) && visited.add(it))
                     .flatMap(it -> it.code().stream())
-                    .anyMatch(code -> code.elementStream().anyMatch(it -> usesField(it, visited)));
+                    .anyMatch(code ->
+                            code.elementStream().anyMatch(it -> usesPerProcessField(it, visited)));
         }
-        return element instanceof FieldInstruction access && isListed(access);
+        return element instanceof FieldInstruction access && isPerProcessField(access);
     }
 
-    private boolean isListed(FieldInstruction access) {
+    private boolean isPerProcessField(FieldInstruction access) {
         return access.owner().equals(type.thisClass())
-                && fields.contains(access.name().stringValue());
+                && perProcessFields.contains(access.name().stringValue());
     }
 }

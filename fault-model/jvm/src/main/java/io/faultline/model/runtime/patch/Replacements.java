@@ -41,27 +41,27 @@ public final class Replacements {
     /// The caller name that stands for all application classes.
     public static final String APPLICATION_CALLER = "programs";
 
-    private static final String MATH = "java/lang/Math";
-    private static final String IN_PLACE_OF = "Lio/faultline/jdk/InPlaceOf;";
-    private static final String ADDED_TO = "Lio/faultline/jdk/AddedTo;";
-    private static final String OWN_FIELD = "Lio/faultline/jdk/OwnField;";
-    private static final String OWN_FIELDS = "io/faultline/jdk/OwnFields";
+    private static final String MATH_CLASS_NAME = "java/lang/Math";
+    private static final String IN_PLACE_OF_ANNOTATION = "Lio/faultline/jdk/InPlaceOf;";
+    private static final String ADDED_TO_ANNOTATION = "Lio/faultline/jdk/AddedTo;";
+    private static final String OWN_FIELD_ANNOTATION = "Lio/faultline/jdk/OwnField;";
+    private static final String OWN_FIELDS_ANNOTATION = "io/faultline/jdk/OwnFields";
 
     /// The methods of `Math` whose results vary between processors. Programs use `StrictMath`.
     private static final Pattern INEXACT_MATH_METHODS =
             Pattern.compile("a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log10|log1p|pow");
 
-    private final Map<String, List<Replacement>> members = new HashMap<>();
+    private final Map<String, List<Replacement>> replacementsByMember = new HashMap<>();
     private final Map<String, Set<String>> ownersByMember = new HashMap<>();
-    private final Map<String, List<Replacement>> classes = new HashMap<>();
+    private final Map<String, List<Replacement>> replacementsByClass = new HashMap<>();
 
     /// The methods to add to JDK classes, by class name.
     private final Map<String, List<Replacement>> addedMethods = new HashMap<>();
 
     /// The full names of the static fields annotated with `@OwnField`.
-    private final List<String> ownFields;
+    private final List<String> annotatedPerProcessFields;
 
-    private final PerProcessStatics statics;
+    private final PerProcessStatics perProcessStatics;
 
     /// The replacement of one member or class.
     ///
@@ -100,18 +100,18 @@ public final class Replacements {
 
     /// @param declaringClass resolves a reference to a field, which may name a subclass
     Replacements(Map<String, byte[]> added, Function<FieldRefEntry, String> declaringClass) {
-        ownFields =
-                ClassFile.of().parse(added.get(OWN_FIELDS)).methods().stream()
+        annotatedPerProcessFields =
+                ClassFile.of().parse(added.get(OWN_FIELDS_ANNOTATION)).methods().stream()
                         .flatMap(method ->
                                 annotations(
                                         method,
                                         Attributes.runtimeVisibleAnnotations(),
                                         RuntimeVisibleAnnotationsAttribute::annotations,
-                                        OWN_FIELD))
-                        .map(it -> text(it.elements().getFirst().value()))
+                                        OWN_FIELD_ANNOTATION))
+                        .map(it -> stringValueOrEmpty(it.elements().getFirst().value()))
                         .sorted()
                         .toList();
-        statics = new PerProcessStatics(ownFields, declaringClass);
+        perProcessStatics = new PerProcessStatics(annotatedPerProcessFields, declaringClass);
         for (var bytes : added.values()) {
             var type = ClassFile.of().parse(bytes);
             annotatedTargets(type).forEach(place -> add(type, place));
@@ -121,7 +121,7 @@ public final class Replacements {
                                 method,
                                 Attributes.runtimeInvisibleAnnotations(),
                                 RuntimeInvisibleAnnotationsAttribute::annotations,
-                                ADDED_TO)
+                                ADDED_TO_ANNOTATION)
                         .forEach(it -> add(type, method, it));
             }
         }
@@ -143,7 +143,8 @@ public final class Replacements {
     }
 
     private void add(ClassModel type, Place place) {
-        classes.computeIfAbsent(place.type, _ -> new ArrayList<>())
+        replacementsByClass
+                .computeIfAbsent(place.type, _ -> new ArrayList<>())
                 .add(
                         new Replacement(
                                 "new " + place.type.replace('/', '.') + scopeSuffix(place),
@@ -158,7 +159,8 @@ public final class Replacements {
     private void add(ClassModel type, MethodModel method, Place place) {
         var name = place.member.isEmpty() ? method.methodName().stringValue() : place.member;
         ownersByMember.computeIfAbsent(name, _ -> new TreeSet<>()).add(place.type);
-        members.computeIfAbsent(place.type + "." + name, _ -> new ArrayList<>())
+        replacementsByMember
+                .computeIfAbsent(place.type + "." + name, _ -> new ArrayList<>())
                 .add(
                         new Replacement(
                                 place.type.replace('/', '.') + "." + name + scopeSuffix(place),
@@ -179,7 +181,7 @@ public final class Replacements {
                         element,
                         Attributes.runtimeInvisibleAnnotations(),
                         RuntimeInvisibleAnnotationsAttribute::annotations,
-                        IN_PLACE_OF)
+                        IN_PLACE_OF_ANNOTATION)
                 .map(Replacements::parseTarget);
     }
 
@@ -214,18 +216,18 @@ public final class Replacements {
         var except = (AnnotationValue.OfArray) values.get("except");
         return new Place(
                 type == null
-                        ? text(values.get("type")).replace('.', '/')
+                        ? stringValueOrEmpty(values.get("type")).replace('.', '/')
                         : internalName(type.classSymbol()),
-                text(values.get("member")),
-                text(values.get("in")),
+                stringValueOrEmpty(values.get("member")),
+                stringValueOrEmpty(values.get("in")),
                 except == null
                         ? List.of()
-                        : except.values().stream().map(Replacements::text).toList(),
+                        : except.values().stream().map(Replacements::stringValueOrEmpty).toList(),
                 values.get("forPrograms") instanceof AnnotationValue.OfBoolean is
                         && is.booleanValue());
     }
 
-    private static String text(AnnotationValue value) {
+    private static String stringValueOrEmpty(AnnotationValue value) {
         return value == null ? "" : ((AnnotationValue.OfString) value).stringValue();
     }
 
@@ -236,11 +238,11 @@ public final class Replacements {
 
     /// A quick pre-check of whether a member has any replacement.
     boolean hasReplacement(String owner, String member) {
-        return members.containsKey(owner + "." + member);
+        return replacementsByMember.containsKey(owner + "." + member);
     }
 
     boolean hasReplacement(String type) {
-        return classes.containsKey(type);
+        return replacementsByClass.containsKey(type);
     }
 
     /// Returns the replacement of a member.
@@ -248,8 +250,9 @@ public final class Replacements {
     /// @param caller the full name of the calling class, or [#APPLICATION_CALLER]
     /// @param type the type of a static method, of an instance method with the receiver as its
     ///   first parameter, or of a getter for a field
-    Optional<Replacement> of(String caller, String owner, String member, MethodTypeDesc type) {
-        if (owner.equals(MATH) && INEXACT_MATH_METHODS.matcher(member).matches()) {
+    Optional<Replacement> replacementOf(
+            String caller, String owner, String member, MethodTypeDesc type) {
+        if (owner.equals(MATH_CLASS_NAME) && INEXACT_MATH_METHODS.matcher(member).matches()) {
             var strict = ClassDesc.of(StrictMath.class.getName());
             return caller.equals(APPLICATION_CALLER)
                     ? Optional.of(
@@ -264,7 +267,7 @@ public final class Replacements {
                     : Optional.empty();
         }
         return mostSpecific(
-                members.getOrDefault(owner + "." + member, List.of()).stream()
+                replacementsByMember.getOrDefault(owner + "." + member, List.of()).stream()
                         .filter(it -> isCompatible(it.type, type)),
                 caller);
     }
@@ -292,7 +295,7 @@ public final class Replacements {
         for (var owner : ownersByMember.getOrDefault(member, Set.of())) {
             var declarer = ClassDesc.ofInternalName(owner);
             var full = isStatic ? type : type.insertParameterTypes(0, declarer);
-            if (of(APPLICATION_CALLER, owner, member, full).isPresent()
+            if (replacementOf(APPLICATION_CALLER, owner, member, full).isPresent()
                     && isInherited(owner, member, type, isStatic)) {
                 return Optional.of(declarer);
             }
@@ -305,7 +308,8 @@ public final class Replacements {
         try {
             var loader = ClassLoader.getPlatformClassLoader();
             var declarer = Class.forName(owner.replace('/', '.'), false, loader);
-            if (Stream.of(declarer.getDeclaredConstructors()).noneMatch(Replacements::isVisible)
+            if (Stream.of(declarer.getDeclaredConstructors())
+                            .noneMatch(Replacements::isPublicOrProtected)
                     || !Modifier.isPublic(declarer.getModifiers())
                     || Modifier.isFinal(declarer.getModifiers())) {
                 return false;
@@ -313,27 +317,27 @@ public final class Replacements {
             var signature = MethodType.fromMethodDescriptorString(type.descriptorString(), loader);
             var method = declarer.getDeclaredMethod(member, signature.parameterArray());
             int kind = method.getModifiers() & (Modifier.STATIC | Modifier.FINAL);
-            return isVisible(method) && kind != 0 && Modifier.isStatic(kind) == isStatic;
+            return isPublicOrProtected(method) && kind != 0 && Modifier.isStatic(kind) == isStatic;
         } catch (ReflectiveOperationException | TypeNotPresentException _) {
             return false;
         }
     }
 
-    private static boolean isVisible(Executable member) {
+    private static boolean isPublicOrProtected(Executable member) {
         return (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0;
     }
 
     /// The internal names of the classes that have a redirected member or constructor.
-    Set<String> owners() {
-        var owners = new TreeSet<>(classes.keySet());
+    Set<String> classesWithRedirectedMembers() {
+        var owners = new TreeSet<>(replacementsByClass.keySet());
         ownersByMember.values().forEach(owners::addAll);
-        owners.add(MATH);
+        owners.add(MATH_CLASS_NAME);
         return owners;
     }
 
     /// Returns the class to instantiate or extend instead of a JDK class.
     Optional<Replacement> classReplacement(String caller, String type) {
-        return mostSpecific(classes.getOrDefault(type, List.of()).stream(), caller);
+        return mostSpecific(replacementsByClass.getOrDefault(type, List.of()).stream(), caller);
     }
 
     private static Optional<Replacement> mostSpecific(Stream<Replacement> all, String caller) {
@@ -346,18 +350,20 @@ public final class Replacements {
         return addedMethods.getOrDefault(type, List.of());
     }
 
-    PerProcessStatics statics() {
-        return statics;
+    PerProcessStatics perProcessStatics() {
+        return perProcessStatics;
     }
 
     /// The static fields annotated with `@OwnField`.
-    List<String> ownFields() {
-        return ownFields;
+    List<String> annotatedPerProcessFields() {
+        return annotatedPerProcessFields;
     }
 
     /// All replacements of members and classes.
     Stream<Replacement> all() {
-        return Stream.concat(members.values().stream(), classes.values().stream())
+        return Stream.concat(
+                        replacementsByMember.values().stream(),
+                        replacementsByClass.values().stream())
                 .flatMap(List::stream);
     }
 }

@@ -25,10 +25,11 @@ import java.util.OptionalInt;
 /// A block whose variable has any other use is left unchanged.
 final class SharedMonitorHooks implements CodeTransform {
 
-    private static final ClassDesc MONITORS = ClassDesc.of("io.faultline.jdk.SharedMonitors");
+    private static final ClassDesc SHARED_MONITORS_CLASS =
+            ClassDesc.of("io.faultline.jdk.SharedMonitors");
     private static final MethodTypeDesc HOOK_TYPE = MethodTypeDesc.of(CD_Object, CD_Object);
 
-    private final CodeModel original;
+    private final CodeModel originalCode;
 
     /// The original instructions; read at the first `monitorenter`, since few methods have one.
     private List<Instruction> instructions;
@@ -36,9 +37,10 @@ final class SharedMonitorHooks implements CodeTransform {
     /// The index of the latest `monitorenter` among them.
     private int monitorEnterIndex = -1;
 
-    /// @param original the code before any transformation; none may add a `monitorenter` earlier
-    SharedMonitorHooks(CodeModel original) {
-        this.original = original;
+    /// @param originalCode the code before any transformation; none may add a `monitorenter`
+    ///   earlier
+    SharedMonitorHooks(CodeModel originalCode) {
+        this.originalCode = originalCode;
     }
 
     @Override
@@ -48,7 +50,9 @@ final class SharedMonitorHooks implements CodeTransform {
             monitorVariableSlot().stream()
                     .filter(this::isReadOnlyByMonitorExit)
                     .forEach(slot ->
-                            to.invokestatic(MONITORS, "toEnter", HOOK_TYPE).dup().astore(slot));
+                            to.invokestatic(SHARED_MONITORS_CLASS, "toEnter", HOOK_TYPE)
+                                    .dup()
+                                    .astore(slot));
         }
         to.with(element);
     }
@@ -56,7 +60,8 @@ final class SharedMonitorHooks implements CodeTransform {
     private void findNextMonitorEnter() {
         if (instructions == null) {
             instructions =
-                    original.elementStream()
+                    originalCode
+                            .elementStream()
                             .filter(Instruction.class::isInstance)
                             .map(Instruction.class::cast)
                             .filter(it -> it.opcode() != Opcode.NOP)

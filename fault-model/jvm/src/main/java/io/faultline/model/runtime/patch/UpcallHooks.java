@@ -19,13 +19,13 @@ import java.util.Set;
 final class UpcallHooks {
 
     static final ClassDesc CLASS_LOADING = ClassDesc.of("java.lang.ClassLoading");
-    static final ClassDesc INITIALISERS = ClassDesc.of("java.lang.ClassInitialisers");
+    static final ClassDesc CLASS_INITIALISERS_CLASS = ClassDesc.of("java.lang.ClassInitialisers");
     static final MethodTypeDesc INITIALISER_HOOK_TYPE = MethodTypeDesc.of(CD_void, CD_Class);
 
-    private static final ClassDesc LIMITATIONS = ClassDesc.of("io.faultline.jdk.Limitations");
+    private static final ClassDesc LIMITATIONS_CLASS = ClassDesc.of("io.faultline.jdk.Limitations");
     private static final String LOAD_CLASS_SIGNATURE =
             "loadClass(Ljava/lang/String;)Ljava/lang/Class;";
-    private static final Set<String> LOADING_METHODS =
+    private static final Set<String> CLASS_LOADING_METHODS =
             Set.of(
                     LOAD_CLASS_SIGNATURE,
                     "loadClass(Ljava/lang/String;Z)Ljava/lang/Class;",
@@ -34,14 +34,14 @@ final class UpcallHooks {
     private UpcallHooks() {}
 
     /// Whether a method has the signature of one through which the JVM loads classes.
-    static boolean loadsClasses(MethodModel method) {
+    static boolean isClassLoadingMethod(MethodModel method) {
         return !method.flags().has(AccessFlag.STATIC)
-                && LOADING_METHODS.contains(signature(method));
+                && CLASS_LOADING_METHODS.contains(signature(method));
     }
 
     /// Whether a method has the signature that the JVM calls directly.
-    static boolean isLoaderEntry(MethodModel method) {
-        return loadsClasses(method) && LOAD_CLASS_SIGNATURE.equals(signature(method));
+    static boolean isLoaderEntryPoint(MethodModel method) {
+        return isClassLoadingMethod(method) && LOAD_CLASS_SIGNATURE.equals(signature(method));
     }
 
     private static String signature(MethodModel method) {
@@ -59,12 +59,16 @@ final class UpcallHooks {
         var type = method.parent().orElseThrow().thisClass();
         return EntryExitTransform.of(
                 TypeKind.REFERENCE,
-                to -> to.ldc(type).dup().invokestatic(INITIALISERS, "begin", INITIALISER_HOOK_TYPE),
-                to -> to.invokestatic(INITIALISERS, "end", INITIALISER_HOOK_TYPE),
+                to ->
+                        to.ldc(type)
+                                .dup()
+                                .invokestatic(
+                                        CLASS_INITIALISERS_CLASS, "begin", INITIALISER_HOOK_TYPE),
+                to -> to.invokestatic(CLASS_INITIALISERS_CLASS, "end", INITIALISER_HOOK_TYPE),
                 to ->
                         to.dup()
                                 .invokestatic(
-                                        LIMITATIONS,
+                                        LIMITATIONS_CLASS,
                                         "initialiserFailed",
                                         MethodTypeDesc.of(CD_void, CD_Throwable)));
     }

@@ -58,7 +58,7 @@ class InitialiserStatementsTest {
         "looped, looped",
         "last, last"
     })
-    void aFieldsStatementKeepsOnlyTheWritesThatItDependsOn(String field, String writes)
+    void theStatementOfAFieldIncludesOnlyTheFieldWritesThatItDependsOn(String field, String writes)
             throws IOException {
         var initialiser =
                 JdkStaticsTest.parse(Sample.class).methods().stream()

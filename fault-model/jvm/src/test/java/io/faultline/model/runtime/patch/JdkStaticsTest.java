@@ -19,18 +19,18 @@ import java.util.function.Supplier;
 class JdkStaticsTest {
 
     @Test
-    void everyMutableStaticIsPerProcessOrReviewed() {
+    void everyMutableJdkStaticIsPerProcessOrListedAsShared() {
         var jdk = new InstalledJdk();
         var perProcess = new ArrayList<>(FieldList.read(PerProcessStatics.FIELD_LIST_RESOURCE));
         perProcess.removeIf(field -> field.endsWith(".<clinit>"));
-        perProcess.addAll(new Replacements(AddedClasses.classes()).ownFields());
+        perProcess.addAll(new Replacements(AddedClasses.classes()).annotatedPerProcessFields());
         var decided = new ArrayList<>(perProcess);
         decided.addAll(FieldList.read("shared-statics.txt"));
         var found =
                 new TreeMap<>(
-                        MutableStatics.of(
+                        MutableStatics.findReasonsByField(
                                 List.copyOf(jdk.simulatedClasses().values()),
-                                Set.copyOf(FieldList.lines("immutable-types.txt")),
+                                Set.copyOf(FieldList.readContentLines("immutable-types.txt")),
                                 Set.copyOf(perProcess)));
         decided.forEach(found::remove);
 
@@ -78,10 +78,10 @@ class JdkStaticsTest {
     }
 
     @Test
-    void theAnalysisFindsEachKindOfStateAndNoConstant() throws IOException {
+    void theAnalysisReportsEveryKindOfMutableStaticButNoConstants() throws IOException {
         var classes = List.of(parse(Sample.class), parse(Point.class), parse(Box.class));
         var found =
-                MutableStatics.of(
+                MutableStatics.findReasonsByField(
                         classes,
                         Set.of("java.lang.Record"),
                         Set.of(Other.class.getName() + ".value"));

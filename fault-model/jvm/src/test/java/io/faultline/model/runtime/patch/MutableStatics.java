@@ -45,7 +45,7 @@ final class MutableStatics {
                         + "|java/util/(Locale|TimeZone)\\.getDefault|java/net/InetAddress\\.getLocalHost"
                         + "|.*Random\\.(<init>|current|next.*)|java/lang/Math\\.random");
 
-    private static final Pattern IMMUTABLE_COLLECTION =
+    private static final Pattern IMMUTABLE_COLLECTION_PATTERN =
             Pattern.compile(
                     "java/util/(List|Set|Map)\\.(of|ofEntries|copyOf)"
                             + "|java/util/Collections\\.(empty|singleton).*");
@@ -63,20 +63,20 @@ final class MutableStatics {
             List<ClassModel> all, Set<String> immutableTypes, Set<String> perProcessFields) {
         this.perProcessFields = perProcessFields;
         this.immutableTypes = immutableTypes;
-        all.forEach(this::index);
-        all.forEach(this::inspect);
+        all.forEach(this::indexClass);
+        all.forEach(this::inspectStaticFields);
     }
 
     /// Returns why each field needs a decision, by its full name.
     ///
     /// @param immutableTypes classes that count as immutable although their fields do not show it
     /// @param perProcess fields that count as environment: a shared value must not derive from them
-    static SortedMap<String, String> of(
+    static SortedMap<String, String> findReasonsByField(
             List<ClassModel> all, Set<String> immutableTypes, Set<String> perProcess) {
         return new MutableStatics(all, immutableTypes, perProcess).reasonsByField;
     }
 
-    private void index(ClassModel type) {
+    private void indexClass(ClassModel type) {
         var name = type.thisClass().asInternalName();
         classes.put(name, type);
         var parents = new ArrayList<>(type.interfaces());
@@ -102,7 +102,7 @@ final class MutableStatics {
             } else if (instruction instanceof ArrayStoreInstruction store) {
                 arrays.stream()
                         .filter(it -> hasElementKind(it.typeSymbol(), store.typeKind()))
-                        .forEach(it -> writtenArrays.add(name(it)));
+                        .forEach(it -> writtenArrays.add(qualifiedFieldName(it)));
             }
         }
     }
@@ -112,7 +112,7 @@ final class MutableStatics {
         return element == (kind == TypeKind.BOOLEAN ? TypeKind.BYTE : kind);
     }
 
-    private void inspect(ClassModel type) {
+    private void inspectStaticFields(ClassModel type) {
         var producers = new HashMap<String, Instruction>();
         var configured = new HashSet<String>();
         type.methods().stream()
@@ -147,16 +147,17 @@ final class MutableStatics {
         for (var instruction : instructions(initialiser)) {
             switch (instruction) {
                 case FieldInstruction write when write.opcode() == Opcode.PUTSTATIC -> {
-                    boolean isConditional = producers.put(name(write), previous) != null;
+                    boolean isConditional =
+                            producers.put(qualifiedFieldName(write), previous) != null;
                     if (depends || isConditional && hasRead) {
-                        configured.add(name(write));
+                        configured.add(qualifiedFieldName(write));
                     }
                     depends = false;
                 }
                 case FieldInstruction read -> {
                     depends |=
-                            configured.contains(name(read))
-                                    || perProcessFields.contains(name(read));
+                            configured.contains(qualifiedFieldName(read))
+                                    || perProcessFields.contains(qualifiedFieldName(read));
                     hasRead |= depends;
                 }
                 case InvokeInstruction call when readsEnvironment(call, MAX_CALL_DEPTH) -> {
@@ -189,7 +190,7 @@ final class MutableStatics {
                 .anyMatch(it ->
                         it instanceof InvokeInstruction call && readsEnvironment(call, depth)
                                 || it instanceof FieldInstruction read
-                                        && perProcessFields.contains(name(read)));
+                                        && perProcessFields.contains(qualifiedFieldName(read)));
     }
 
     private boolean isImmutable(FieldModel field, Instruction producer) {
@@ -207,7 +208,7 @@ final class MutableStatics {
                                     && hasImmutableFields(
                                             call.owner().asInternalName(), new HashSet<>());
                     case InvokeInstruction call ->
-                            IMMUTABLE_COLLECTION
+                            IMMUTABLE_COLLECTION_PATTERN
                                     .matcher(call.owner().asInternalName() + "." + call.name())
                                     .matches();
                     case null, default -> false;
@@ -248,7 +249,7 @@ final class MutableStatics {
                 && hasImmutableFields(type.superclass().orElseThrow().asInternalName(), visited);
     }
 
-    private static String name(FieldInstruction access) {
+    private static String qualifiedFieldName(FieldInstruction access) {
         return access.owner().asInternalName().replace('/', '.') + "." + access.name();
     }
 
