@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.service.ServiceKind;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,8 @@ class CachedStepsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("languages")
     void dataThatAStepCommittedToPostgresSurvivesAPowerFailure() throws IOException {
         ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
         var psql = "$(ls /usr/lib/postgresql/*/bin/psql | tail -n 1) -h db -U shop -Atqc ";

@@ -29,7 +29,6 @@ class LaunchedSystemsTest {
     }
 
     @Test
-    @Tag("quick")
     void aeronPassesItsChecksAndIsReproducible() {
         assertHoldsAndReproduces(EXAMPLES.resolve("aeron/aeron.yaml"));
     }

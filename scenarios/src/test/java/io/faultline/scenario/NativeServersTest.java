@@ -43,7 +43,6 @@ class NativeServersTest {
     }
 
     @ParameterizedTest
-    @Tag("quick")
     @ValueSource(strings = {"mariadb", "mongodb", "etcd"})
     void aPowerFailureLosesNoAcknowledgedWrite(String service) {
         var run =

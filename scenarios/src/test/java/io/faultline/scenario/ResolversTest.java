@@ -62,7 +62,6 @@ class ResolversTest {
     }
 
     @Test
-    @Tag("quick")
     void nettyGivesUpOnAResponseThatTakesLongerThanItsTimeout() {
         var fault = "{ at: 0s, for: 20s, dns-delay: { nodes: [app], extra: %s } }";
         assertThat(runLookups("vertx", fault.formatted("4s"))).containsOnly(CONNECTED_LINE);

@@ -137,7 +137,6 @@ class RocksDbTest {
 
     @ParameterizedTest
     @CsvSource({"disk-full, IOError(NoSpace), true", "disk-error, IOError, false"})
-    @Tag("quick")
     void writesResumeAfterAFullDiskButNotAfterAFailedSync(
             String fault, String status, boolean resumes) {
         var scenario =

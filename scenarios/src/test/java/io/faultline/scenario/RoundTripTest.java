@@ -144,6 +144,7 @@ class RoundTripTest {
     @TempDir Path folder;
 
     @Test
+    @Tag("slow")
     void arbitraryStringsInProgramSettingsSurviveARoundTrip() {
         var random = new Random(1);
         var drawn = Stream.generate(() -> randomText(random)).limit(RANDOM_DRAW_FACTOR * 100L);

@@ -137,7 +137,6 @@ class ServicesTest {
     }
 
     @Test
-    @Tag("quick")
     void anUnsupportedCommandMakesTheRunInconclusiveInsteadOfViolated() {
         var forbidden = "{ by: client, printed: { line: /-ERR/ }, count: 0 }";
         var unsupported = keysScenario("GEOADD places 1 2 x").observed(forbidden).run();

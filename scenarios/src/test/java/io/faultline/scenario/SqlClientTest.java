@@ -83,7 +83,6 @@ class SqlClientTest {
     }
 
     @Test
-    @Tag("quick")
     void aRowThatIsStoredTwiceIsADuplicate() throws IOException {
         var run = run("postgres", "", INSERT + ", ('$id')", SELECT, "");
 

@@ -85,7 +85,6 @@ class StorageEnginesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lucene", "derby"})
-    @Tag("quick")
     void withoutSyncingTheStoreIsDamaged(String store) {
         var commits = run(store, Map.of("sync", "false", "cuts", "5"));
 

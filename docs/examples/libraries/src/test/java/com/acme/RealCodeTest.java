@@ -60,6 +60,7 @@ class RealCodeTest {
                 "during: 5s..14s, isolation: { %s, direction: in }",
                 "during: 5s..10s, pause: { %s }"
             })
+    @Tag("slow")
     void aRaftGroupReplacesALostLeader(String fault) {
         var leader = "nodes: { role: io.faultline.model.program.Plays(role=leader) }";
         var run =
@@ -129,6 +130,7 @@ class RealCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void aRaftNodeThatDoesNotPersistItsVoteCanLoseWrites() {
         var forgetful = Sketch.of(Source.of(Path.of("forgotten-vote.yaml")));
         assertThat(LongStream.of(10, 18, 28).anyMatch(seed -> !forgetful.run(seed).held()))

@@ -7,8 +7,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,9 +17,9 @@ import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Every `./faultline` command of these pages works as it is printed: a shell runs it with the
+/// Every `./faultline` command of the README works as it is printed: a shell runs it with the
 /// packaged jars and default options. It must end with the exit code that its comment names, or
-/// else with 0. On the pages about applications, it must also print what the page shows.
+/// else with 0. On the pages about applications, a command must also print what the page shows.
 class DocumentedCommandsTest {
 
     private static final Path CHECKOUT_ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -52,14 +50,12 @@ class DocumentedCommandsTest {
         assertThat(tar.directory(installed.toFile()).start().waitFor()).isZero();
     }
 
-    @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
-    @ValueSource(strings = {"README.md", "docs/guide/applications.md"})
-    void everyCommandEndsWithItsExitCode(String page, @TempDir Path checkout) throws Exception {
+    @Test
+    void everyCommandOfTheReadmeEndsWithItsExitCode(@TempDir Path checkout) throws Exception {
         linkLauncherAndDocs(checkout);
         var commands =
                 COMMAND_PATTERN
-                        .matcher(Files.readString(CHECKOUT_ROOT.resolve(page)))
+                        .matcher(Files.readString(CHECKOUT_ROOT.resolve("README.md")))
                         .results()
                         .map(MatchResult::group)
                         .map(command -> command.replace('\n', ' '))

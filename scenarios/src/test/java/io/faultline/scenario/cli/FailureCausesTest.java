@@ -9,6 +9,7 @@ import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.VersionStamp;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,8 @@ class FailureCausesTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void failuresWithOneCauseFormOneGroup() throws IOException {
         search(folder.resolve("project/store.yaml"), "one", "--set=second=torn page");
 
@@ -162,6 +165,8 @@ class FailureCausesTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void errorsThatDifferInEveryRunDoNotSplitAFailureGroup() throws IOException {
         search(folder.resolve("project/store.yaml"), "noisy", "--set=first=anything");
 
@@ -189,6 +194,8 @@ class FailureCausesTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void aFailureReplaysAfterItWasMovedAndItsProjectDeleted() throws IOException {
         var scenario = writeProject("doomed");
         search(scenario, "guided", "--guided", "--stop-on=first");
@@ -248,6 +255,8 @@ class FailureCausesTest {
 
     @ParameterizedTest
     @CsvSource({"53b80d33de2c, true", "5b83a76cb466, false"})
+    @Tag("slow")
+    @Tag("programs")
     void aSeedOfASearchStoredByAReleasedVersionKeepsItsFaults(
             String release, boolean precedesConnectionFaults) throws IOException {
         var file = folder.resolve("project/store.yaml");

@@ -64,6 +64,8 @@ class KnownDefectsTest {
 
     /// The defect that is quickest to reproduce.
     @Test
+    @Tag("slow")
+    @Tag("defects")
     void aPowerFailureDuringTheFirstSnapshotStopsZooKeeperAndAKillDoesNot() {
         var defect = Museum.load().defects().get("zookeeper-first-snapshot");
         var source = Source.of(ROOT.resolve(defect.file()));

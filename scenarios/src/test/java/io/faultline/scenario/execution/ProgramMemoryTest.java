@@ -88,6 +88,8 @@ class ProgramMemoryTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void aLeakIsInconclusiveAndNamesItsProgram() throws Exception {
         var scenario = SCENARIO.formatted(Service.class.getName().replace("$", "$$"), "leak");
 

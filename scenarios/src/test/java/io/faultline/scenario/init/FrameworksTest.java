@@ -81,7 +81,6 @@ class FrameworksTest {
     }
 
     @Test
-    @Tag("quick")
     void dropwizardMigratesBeforeItServes() throws IOException {
         InstalledPrograms.assumeInstalled("mvn");
         ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);

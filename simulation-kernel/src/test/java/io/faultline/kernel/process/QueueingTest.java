@@ -91,6 +91,7 @@ class QueueingTest {
     /// Negative control; with half of the customers, so there is power to spare.
     @ParameterizedTest
     @FieldSource("CHECKS")
+    @Tag("slow")
     void serviceFivePercentLongerIsNoticed(Check check) {
         judge(check.withHalf().of(check.queue().withServiceFivePercentLonger()), Verdict.DISAGREES);
     }

@@ -250,6 +250,7 @@ class DistributionContractTest {
     /// Negative control of the two above: they would notice.
     @ParameterizedTest
     @MethodSource("eachParameterOff")
+    @Tag("slow")
     void aParameterThatIsOffIsNoticed(Distribution off, Sample sample) {
         double[] variates = sample.variatesOf(off);
 
