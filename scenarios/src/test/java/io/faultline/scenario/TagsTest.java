@@ -187,9 +187,10 @@ class TagsTest {
             thresholds:
             """;
 
-    /// What only systems with handlers have.
-    private static final EnumSet<Tag> OF_PROGRAMS = EnumSet.of(Tag.OPERATION, Tag.LINE);
+    private static final EnumSet<Tag> OF_PROGRAMS =
+            EnumSet.of(Tag.OPERATION, Tag.LINE, Tag.ATTEMPT);
 
+    /// What only systems with handlers have.
     private static final Set<Tag> OF_HANDLERS = Set.of(Tag.BY, Tag.HANDLER, Tag.HANDLERS);
 
     private static final List<Long> SEEDS = List.of(1L, 2L, 3L, 4L, 5L, 6L);
