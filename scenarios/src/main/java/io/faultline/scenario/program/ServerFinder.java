@@ -118,7 +118,7 @@ public final class ServerFinder {
                                         .formatted(
                                                 path,
                                                 origin.preferredProduct(),
-                                                origin.productsByExecutable()
+                                                origin.serverNamesByExecutable()
                                                         .getFirst()
                                                         .getKey())));
     }
@@ -152,7 +152,7 @@ public final class ServerFinder {
 
     private Stream<ServerInstallation> findInDirectories(
             NativeServer.Origin origin, List<Path> directories) {
-        return origin.productsByExecutable().stream()
+        return origin.serverNamesByExecutable().stream()
                 .flatMap(product ->
                         directories.stream()
                                 .flatMap(it ->
@@ -181,7 +181,7 @@ public final class ServerFinder {
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                             .replace(executable.toString(), "");
             var product =
-                    origin.productsByExecutable().stream()
+                    origin.serverNamesByExecutable().stream()
                             .map(Map.Entry::getValue)
                             .filter(output::contains)
                             .findFirst()

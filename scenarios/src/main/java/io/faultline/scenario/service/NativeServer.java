@@ -36,18 +36,18 @@ public abstract class NativeServer {
 
     /// Where the server comes from.
     ///
-    /// @param productsByExecutable the name of the product for each name of the executable, the
+    /// @param serverNamesByExecutable the name of the product for each name of the executable, the
     ///   preferred first
     /// @param versionedDirectories directories that hold one installation for each version
     /// @param condaPackage its name on conda-forge, if it is there
     /// @param debianPackage its name in Debian, if it is there
     public record Origin(
-            List<Map.Entry<String, String>> productsByExecutable,
+            List<Map.Entry<String, String>> serverNamesByExecutable,
             List<String> versionedDirectories,
             Optional<String> condaPackage,
             Optional<String> debianPackage) {
         public String preferredProduct() {
-            return productsByExecutable.getFirst().getValue();
+            return serverNamesByExecutable.getFirst().getValue();
         }
     }
 

@@ -67,7 +67,7 @@ class RemedyVerifierTest {
         return repairUntilClean(applyRemedy(written, first.remedies().getFirst()));
     }
 
-    private static double runAndMeasure(ParsedScenario written, String name) {
+    private static double metricOfRun(ParsedScenario written, String name) {
         var found = Run.of(written.scenario(), "", "").result().measurements().get(name);
         return found.value(Statistic.Plain.VALUE).orElse(0);
     }
@@ -100,7 +100,7 @@ class RemedyVerifierTest {
         ToDoubleFunction<ParsedScenario> mistakes =
                 it ->
                         it.scenario().protocol().detector().isPresent()
-                                ? runAndMeasure(it, "false.failures")
+                                ? metricOfRun(it, "false.failures")
                                 : Math.abs(runAndCount(it, "leader-elected") - 1);
         var troubles = new ArrayList<Trouble>();
         for (var fault :
@@ -123,7 +123,7 @@ class RemedyVerifierTest {
                 new Trouble(
                         parseScenario(start, jittery.formatted(2 * millis)),
                         it ->
-                                runAndMeasure(
+                                metricOfRun(
                                         it,
                                         it.scenario().protocol().detector().isPresent()
                                                 ? "false.suspicions"
@@ -217,8 +217,8 @@ class RemedyVerifierTest {
         assertThat(found.describeRemedies()).isEqualTo("set broker.session.timeout.ms to 22000");
         assertThat(found.settings().getFirst().path()).isEqualTo("broker.session.timeout.ms");
         assertThat(found.settings().getFirst().location()).isEqualTo("a.yaml:5:60");
-        assertThat(runAndMeasure(written, "false.failures")).isPositive();
-        assertThat(runAndMeasure(repairUntilClean(written), "false.failures")).isZero();
+        assertThat(metricOfRun(written, "false.failures")).isPositive();
+        assertThat(metricOfRun(repairUntilClean(written), "false.failures")).isZero();
     }
 
     @Test
@@ -231,7 +231,7 @@ class RemedyVerifierTest {
                         "phases: { chaos: 40s }",
                         "faults: [{ at: 5s, for: 20s, pause: { nodes: [coordinator] } }]");
         assertThat(LintRule.checkAll(written)).isEmpty();
-        assertThat(runAndMeasure(written, "false.failures")).isZero();
+        assertThat(metricOfRun(written, "false.failures")).isZero();
     }
 
     @ParameterizedTest

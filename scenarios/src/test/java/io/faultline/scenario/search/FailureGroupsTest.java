@@ -40,7 +40,7 @@ class FailureGroupsTest {
     private final FailureGroups groups = new FailureGroups();
 
     @BeforeEach
-    void addPassingRunsAndTheFirstCause() {
+    void addPassingRunsAndOneGroupOfFailures() {
         for (int run = 0; run < 100; run++) {
             var templates = new TreeSet<Integer>();
             for (var line : PASSING_LINE_COUNTS.entrySet()) {

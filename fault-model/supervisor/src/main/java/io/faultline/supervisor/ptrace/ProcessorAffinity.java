@@ -23,7 +23,7 @@ public final class ProcessorAffinity {
     private static final long CPU_SET_SIZE = 128;
 
     private static final long REPIN_PERIOD_NANOS = 100_000_000;
-    private static final long REPIN_SLEEP_NANOS = 20_000;
+    private static final long SLEEP_WHILE_UNPINNED_NANOS = 20_000;
 
     private static final ThreadLocal<ProcessorAffinity> PER_THREAD =
             ThreadLocal.withInitial(ProcessorAffinity::new);
@@ -72,7 +72,7 @@ public final class ProcessorAffinity {
 
     private void pin() {
         unpin();
-        LockSupport.parkNanos(REPIN_SLEEP_NANOS);
+        LockSupport.parkNanos(SLEEP_WHILE_UNPINNED_NANOS);
         int current = currentProcessor();
         canPin = current >= 0;
         if (canPin) {

@@ -121,7 +121,7 @@ class RegistryTest {
     }
 
     @Test
-    void anIndexResolvesToTheBaselinePlatformImageAndTheIndexDigestIsPinned() {
+    void anIndexResolvesToTheImageForThisMachineAndItsOwnDigestIsPinned() {
         registry.push(
                 "team/app",
                 "1",
