@@ -14,7 +14,7 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
     /// One process in this many has spurious wake-ups, in one of this many waits.
     private static final int SPURIOUS_WAKE_UP_ONE_IN = 4;
 
-    /// A deferred preemption passes fewer than `1 << DEPTH_BITS` points inside a call.
+    /// A deferred preemption passes fewer than `1 << DEFERRAL_DEPTH_BITS` points inside a call.
     private static final int DEFERRAL_DEPTH_BITS = 5;
 
     /// A pinned thread skips one more point after this many failed preemptions.

@@ -27,7 +27,8 @@ final class PriorityScheduler extends PreemptiveScheduler {
     /// The duration of a context switch, in nanoseconds.
     private static final long CONTEXT_SWITCH_NANOS = 1_000;
 
-    /// Change points are up to `1 << RATE_BITS` times rarer than `preemptEvery` specifies.
+    /// Change points are up to `1 << CHANGE_POINT_RARITY_BITS` times rarer than `preemptEvery`
+    /// specifies.
     private static final int CHANGE_POINT_RARITY_BITS = 7;
 
     /// Initial priorities are between 0 and this.

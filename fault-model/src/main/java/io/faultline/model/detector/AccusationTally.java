@@ -70,7 +70,7 @@ final class AccusationTally {
     /// Records another monitor's accusations, replacing its earlier ones.
     ///
     /// @param until when they expire
-    /// @return the indexes in `watched` of the shards that now have a quorum of accusers
+    /// @return the indexes in `watchedShards` of the shards that now have a quorum of accusers
     List<Integer> recordAccusations(Message.Accused said, long now, long until) {
         var agreed = new ArrayList<Integer>();
         for (int at = 0; at < ownFindings.length; at++) {

@@ -55,7 +55,7 @@ public final class LoaderPool {
     /// @param hasStopped whether a result means that no thread of a program is running
     /// @return nothing if an invalid attempt may still be running. The run must then be repeated in
     ///   another JVM
-    @SuppressWarnings("PMD.UnusedAssignment") // The simulation reads `isOpen`.
+    @SuppressWarnings("PMD.UnusedAssignment") // The simulation reads `isReuseEnabled`.
     public static <T> Optional<T> run(Supplier<T> simulation, Predicate<T> hasStopped) {
         run++;
         isRunInvalid = false;

@@ -59,7 +59,7 @@ public record PairedDifference(ComparedMetric metric, double[] baseValues, doubl
         return SignFlipTest.pValue(excessOverBound(1, 0));
     }
 
-    /// Returns `after - (times * before + more)` for each pair.
+    /// Returns `new - (times * base + more)` for each pair.
     double[] excessOverBound(double times, double more) {
         return IntStream.range(0, baseValues.length)
                 .mapToDouble(i -> newValues[i] - times * baseValues[i] - more)

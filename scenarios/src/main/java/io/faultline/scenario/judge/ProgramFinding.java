@@ -5,11 +5,11 @@ import io.faultline.kernel.Trace;
 /// One occurrence of a kind of finding that takes more than the trace to recognise.
 ///
 /// @param witness the trace entry that shows it best
-/// @param subject equal for occurrences that need only be reported once
-/// @param sentence what happened, without a full stop
+/// @param deduplicationKey equal for occurrences that need only be reported once
+/// @param description what happened, without a full stop
 /// @param isProblem false if it is only worth a note, and no violation even if its kind is
 ///   forbidden
-/// @param isCovered whether another finding or check already reports it
+/// @param isReportedElsewhere whether another finding or check already reports it
 
 record ProgramFinding(
         Trace.Entry witness,

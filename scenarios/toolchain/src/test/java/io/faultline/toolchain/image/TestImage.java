@@ -27,7 +27,7 @@ import java.util.zip.GZIPOutputStream;
 /// new TestImage()
 ///         .layer(new TestLayer().executable("bin/server", server).directory("data").owner(70, 70))
 ///         .entrypoint("/bin/server")
-///         .writeArchive(directory.resolve("app.tar"));
+///         .writeDockerArchive(directory.resolve("app.tar"));
 /// ```
 public final class TestImage {
 
