@@ -29,7 +29,7 @@ class Extras {
             Pattern.compile("(?:.*/)?([^/]*(?:LICEN[CS]E|NOTICE)[^/]*)");
 
     /// Libraries whose jars have no licence; the texts are from their repositories.
-    private static final Path LICENCES = Path.of("licences");
+    private static final Path FALLBACK_LICENCES = Path.of("licences");
 
     public static void main(String[] arguments) throws IOException {
         var folder = Path.of(arguments[0]);
@@ -47,7 +47,7 @@ class Extras {
             var library =
                     Path.of(jar).getFileName().toString().replaceFirst("(-\\d.*)?\\.jar$", "");
             if (!copyLicences(jar, folder.resolve("licences").resolve(library))
-                    && !Files.isDirectory(LICENCES.resolve(library))) {
+                    && !Files.isDirectory(FALLBACK_LICENCES.resolve(library))) {
                 without.add(library);
             }
         }
@@ -56,7 +56,7 @@ class Extras {
                     "no licence in the jars of "
                             + without
                             + ": put the texts of their repositories into a folder of that name in "
-                            + LICENCES.toAbsolutePath());
+                            + FALLBACK_LICENCES.toAbsolutePath());
             System.exit(1);
         }
     }

@@ -74,7 +74,7 @@ class RealSystemsTest {
         return Golden.read(Path.of("../docs/guide/presets.md"));
     }
 
-    static Stream<Row> members() {
+    static Stream<Row> memberRows() {
         return MEMBER_ROW
                 .matcher(readPresetsGuide())
                 .results()
@@ -112,7 +112,7 @@ class RealSystemsTest {
     /// Chaos begins after the last sign of life, and the coordinator declares a failure when it has
     /// heard nothing for 30 s.
     @ParameterizedTest
-    @MethodSource("members")
+    @MethodSource("memberRows")
     void aMemberStopsAndRejoinsAsDocumentedForEachSystem(Row row) {
         var fault =
                 row.fault.equals("cut off")

@@ -27,7 +27,7 @@ public class Checker {
     private int probeCount;
     private boolean isProbePending;
     private int consecutiveFailures;
-    private long since;
+    private long probeStartedAt;
     private long killedAt = NEVER;
 
     Checker(Answerer answerer, HealthChecks settings) {
@@ -67,12 +67,12 @@ public class Checker {
                     graceEnds - Kronos.currentTime(), Turn.TIMER.ofNobody(), () -> this.check());
             return;
         }
-        if (answerer.startedAt() > since) {
+        if (answerer.startedAt() > probeStartedAt) {
             consecutiveFailures = 0;
         }
         int number = ++probeCount;
         isProbePending = true;
-        since = Kronos.currentTime();
+        probeStartedAt = Kronos.currentTime();
         observeReturn();
         if (node.isUp()) {
             answerer.asked(this, number);
@@ -94,7 +94,7 @@ public class Checker {
         if (!isProbePending || number != probeCount) {
             return;
         }
-        boolean hasRestarted = answerer.startedAt() > since;
+        boolean hasRestarted = answerer.startedAt() > probeStartedAt;
         if (hasRestarted || ++consecutiveFailures < settings.failures()) {
             scheduleNextProbe();
         } else {
@@ -106,7 +106,7 @@ public class Checker {
     /// Schedules the next probe one period after the last, or now if that time has passed.
     private void scheduleNextProbe() {
         isProbePending = false;
-        long left = since + settings.period().toNanos() - Kronos.currentTime();
+        long left = probeStartedAt + settings.period().toNanos() - Kronos.currentTime();
         Kronos.after(Math.max(0, left), Turn.TIMER.ofNobody(), () -> this.check());
     }
 

@@ -309,21 +309,22 @@ final class ClassCache {
     /// Instruments a class that does not come from the class path.
     byte[] instrumentCustomClass(byte[] type) {
         return runOutsideProgram(
-                () -> cachedByContent(customLoaderClasses, type, this::instrumentViaDiskCache));
+                () -> transformIfAbsent(customLoaderClasses, type, this::instrumentViaDiskCache));
     }
 
     /// Adds [InitialisationGuards] to a class that is ready to be defined.
     Optional<GuardedFile> guarded(byte[] type) {
-        return runOutsideProgram(() -> cachedByContent(guarded, type, this::addGuards));
+        return runOutsideProgram(() -> transformIfAbsent(guarded, type, this::addGuards));
     }
 
-    private <T> T cachedByContent(Map<Content, T> results, byte[] type, Function<byte[], T> step) {
-        var content = new Content(type);
+    private <T> T transformIfAbsent(
+            Map<Content, T> results, byte[] classFile, Function<byte[], T> transform) {
+        var content = new Content(classFile);
         var result = results.get(content);
         if (result == null) {
-            result = step.apply(type);
+            result = transform.apply(classFile);
             // A result is about as large as its class.
-            if (contentKeyedBytes.addAndGet(2L * type.length) <= MAX_CONTENT_KEYED_BYTES) {
+            if (contentKeyedBytes.addAndGet(2L * classFile.length) <= MAX_CONTENT_KEYED_BYTES) {
                 results.put(content, result);
             }
         }

@@ -51,7 +51,7 @@ final class AddressSpace {
         return copy;
     }
 
-    AddressSpace retainShared() {
+    AddressSpace addReference() {
         referenceCount++;
         return this;
     }

@@ -102,7 +102,7 @@ final class GuestProcess {
         descriptors = parent.descriptors.copy(this::onDescriptorClose);
         mappedFileDescriptors.putAll(parent.mappedFileDescriptors);
         addressSpace =
-                sharesMemory ? parent.addressSpace.retainShared() : parent.addressSpace.copy();
+                sharesMemory ? parent.addressSpace.addReference() : parent.addressSpace.copy();
         executablePath = parent.executablePath;
         observer = parent.observer.onFork();
         sideCommand = parent.sideCommand;

@@ -19,13 +19,13 @@ final class SignalFile extends OpenFileDescription {
         process.signalListener =
                 () -> {
                     others.run();
-                    recordModification();
+                    signalReadiness();
                 };
     }
 
     void setMask(long signals) {
         mask = signals;
-        recordModification();
+        signalReadiness();
     }
 
     @Override

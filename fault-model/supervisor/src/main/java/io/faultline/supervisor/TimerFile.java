@@ -26,7 +26,7 @@ final class TimerFile extends EventCounter {
         isCancelledByClockSet = false;
         timer.onClockSet(() -> {
             isCancelledByClockSet |= cancelsOnSet;
-            recordModification(POLLIN);
+            signalReadiness(POLLIN);
         });
     }
 

@@ -28,10 +28,10 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributesBy
     static SvgStyleInliner of(String style) {
         var colours = new HashMap<String, String>(); // never iterated
         // The dark theme's colours follow the light theme's.
-        findByPrefix(COLOUR_VARIABLE, "--", style)
+        findMatches(COLOUR_VARIABLE, "--", style)
                 .forEach(it -> colours.putIfAbsent(it.group(1), it.group(2)));
         var attributes = new ArrayList<Map.Entry<String, Map<String, String>>>();
-        findByPrefix(CLASS_RULE, ".", style)
+        findMatches(CLASS_RULE, ".", style)
                 .forEach(rule -> {
                     var painted = new LinkedHashMap<String, String>();
                     PAINT_PROPERTY
@@ -53,7 +53,7 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributesBy
         var known = new HashMap<String, String>(); // never iterated
         var painted = new StringBuilder();
         int copied = 0;
-        for (var it : findByPrefix(CLASS_ATTRIBUTE, " class=\"", markup)) {
+        for (var it : findMatches(CLASS_ATTRIBUTE, " class=\"", markup)) {
             painted.append(markup.substring(copied, it.end()));
             painted.append(known.computeIfAbsent(it.group(1), this::attributesByClass));
             copied = it.end();
@@ -63,16 +63,16 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributesBy
 
     /// Finds the matches of a pattern that has a literal prefix. Searching for the prefix is much
     /// faster than trying the pattern at every position.
-    private static List<MatchResult> findByPrefix(Pattern pattern, String beginning, String text) {
+    private static List<MatchResult> findMatches(Pattern pattern, String prefix, String text) {
         var matches = new ArrayList<MatchResult>();
         var matcher = pattern.matcher(text);
-        int at = text.indexOf(beginning);
+        int at = text.indexOf(prefix);
         while (at >= 0) {
             boolean isMatch = matcher.region(at, text.length()).lookingAt();
             if (isMatch) {
                 matches.add(matcher.toMatchResult());
             }
-            at = text.indexOf(beginning, isMatch ? matcher.end() : at + 1);
+            at = text.indexOf(prefix, isMatch ? matcher.end() : at + 1);
         }
         return matches;
     }

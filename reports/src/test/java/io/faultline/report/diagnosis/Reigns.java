@@ -77,7 +77,7 @@ public final class Reigns {
     }
 
     /// A leader's controller would recover a partition.
-    public Reigns attemptsRecovery(double millis, int leader) {
+    public Reigns withRecoveryAttempt(double millis, int leader) {
         return observes(millis, leader, new QuorumJudged(p(2), 1, 3, 0, 5));
     }
 

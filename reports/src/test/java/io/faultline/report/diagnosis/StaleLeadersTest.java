@@ -84,7 +84,9 @@ class StaleLeadersTest {
     void twoActiveLeadersWithFollowersAreASplitBrain() {
         var found =
                 findings(
-                        partitionedCluster().attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0),
+                        partitionedCluster()
+                                .withRecoveryAttempt(3_000, 2)
+                                .withRecoveryAttempt(4_000, 0),
                         new SplitBrain());
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(4_000));
@@ -93,8 +95,8 @@ class StaleLeadersTest {
         assertThat(
                         findingLabels(
                                 partitionedCluster()
-                                        .attemptsRecovery(3_000, 2)
-                                        .attemptsRecovery(4_000, 0)))
+                                        .withRecoveryAttempt(3_000, 2)
+                                        .withRecoveryAttempt(4_000, 0)))
                 .containsExactly("split-brain{leaders}", "stale-leader{leader}");
     }
 
@@ -103,13 +105,14 @@ class StaleLeadersTest {
         var alone = Reigns.of(3).winsElection(100, 1, 0, 1, 2).winsElection(2_000, 2, 2, 1);
         assertThat(
                         findings(
-                                alone.attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0),
+                                alone.withRecoveryAttempt(3_000, 2).withRecoveryAttempt(4_000, 0),
                                 new SplitBrain()))
                 .isEmpty();
-        var before = Reigns.of(5).winsElection(100, 1, 0, 1, 2, 3, 4).attemptsRecovery(1_000, 0);
+        var before = Reigns.of(5).winsElection(100, 1, 0, 1, 2, 3, 4).withRecoveryAttempt(1_000, 0);
         assertThat(
                         findings(
-                                before.winsElection(2_000, 2, 2, 3, 4).attemptsRecovery(3_000, 2),
+                                before.winsElection(2_000, 2, 2, 3, 4)
+                                        .withRecoveryAttempt(3_000, 2),
                                 new SplitBrain()))
                 .isEmpty();
     }
@@ -135,7 +138,10 @@ class StaleLeadersTest {
     @Test
     void forgedEvidenceForAFindingFailsVerification() {
         var trace =
-                partitionedCluster().attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0).trace();
+                partitionedCluster()
+                        .withRecoveryAttempt(3_000, 2)
+                        .withRecoveryAttempt(4_000, 0)
+                        .trace();
         int last = trace.size() - 1;
         assertThat(
                         List.of(

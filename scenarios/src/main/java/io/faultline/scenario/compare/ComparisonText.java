@@ -49,7 +49,7 @@ record ComparisonText(Comparison comparison) {
         addFailures(lines, "new failure", comparison.newFailures());
         addFailures(lines, "disappeared", comparison.vanishedFailures());
         addVerdicts(lines);
-        addConditions(lines);
+        addConditionResults(lines);
         return String.join("\n", lines) + "\n";
     }
 
@@ -301,7 +301,7 @@ record ComparisonText(Comparison comparison) {
                 + (all.size() > MAX_SEEDS ? ", …" : "");
     }
 
-    private void addConditions(List<String> lines) {
+    private void addConditionResults(List<String> lines) {
         if (comparison.usesDefaultConditions()) {
             return;
         }

@@ -140,7 +140,7 @@ final class ShrinkState {
             }
             startRuns(trials.stream().flatMap(Optional::stream).flatMap(it -> it.run().stream()));
             for (int i = 0; i < trials.size() && complete; i++) {
-                if (trials.get(i).filter(this::acceptIfValid).isPresent()) {
+                if (trials.get(i).filter(this::acceptIfSameFailure).isPresent()) {
                     return from + i;
                 }
             }
@@ -174,7 +174,7 @@ final class ShrinkState {
         }
     }
 
-    private boolean acceptIfValid(Trial trial) {
+    private boolean acceptIfSameFailure(Trial trial) {
         var text = trial.draft().yaml();
         if (triedCandidates.contains(text)) {
             return false; // An identical candidate was in the same batch.

@@ -83,7 +83,7 @@ final class TcpConnection implements PortTable.Holder {
     private long lastProbeAt;
     private int unansweredProbes;
     private int receivedSegments;
-    private long lastDataAt;
+    private long lastDataReceivedAt;
     private long unacknowledgedBytes;
     private long bytesSinceLastWrite; // bytes, since the program wrote the last time
     private boolean isPingPongMode;
@@ -243,7 +243,8 @@ final class TcpConnection implements PortTable.Holder {
         if (count <= 0) {
             return 0;
         }
-        if (receivedSegments > 0 && Kronos.currentTime() - lastDataAt < DELAYED_ACK_TIMEOUT) {
+        if (receivedSegments > 0
+                && Kronos.currentTime() - lastDataReceivedAt < DELAYED_ACK_TIMEOUT) {
             isPingPongMode = true;
         }
         bytesSinceLastWrite = 0;
@@ -450,7 +451,7 @@ final class TcpConnection implements PortTable.Holder {
         stack.observeReceivedWithoutReply(this, bytesSinceLastWrite, inRow);
         bytesSinceLastWrite = inRow;
         receivedSegments++;
-        lastDataAt = lastReceivedAt;
+        lastDataReceivedAt = lastReceivedAt;
         unacknowledgedBytes += segment.bytes().length;
         if (!isNext
                 || hadGap

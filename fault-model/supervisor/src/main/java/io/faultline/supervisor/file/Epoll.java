@@ -60,7 +60,7 @@ public final class Epoll extends OpenFileDescription {
         var key = new Key(number, description);
         ErrnoException.failIf(
                 interests.putIfAbsent(key, new Interest(key, wanted)) != null, Errno.EEXIST);
-        recordModification();
+        signalReadiness();
     }
 
     private boolean watches(Epoll other) {
@@ -85,7 +85,7 @@ public final class Epoll extends OpenFileDescription {
         var key = new Key(number, description);
         ErrnoException.failIf(
                 interests.replace(key, new Interest(key, wanted)) == null, Errno.ENOENT);
-        recordModification();
+        signalReadiness();
     }
 
     public void remove(int number, OpenFileDescription description) {

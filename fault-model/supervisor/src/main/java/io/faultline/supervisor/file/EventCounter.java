@@ -31,7 +31,7 @@ public class EventCounter extends OpenFileDescription {
         ErrnoException.failIf(count == 0, Errno.EAGAIN);
         long taken = isSemaphore ? 1 : count;
         count -= taken;
-        recordModification(POLLOUT);
+        signalReadiness(POLLOUT);
         return Abi.structBuffer(Long.BYTES).putLong(taken).array();
     }
 
@@ -47,7 +47,7 @@ public class EventCounter extends OpenFileDescription {
 
     public final void add(long events) {
         count += events;
-        recordModification(POLLIN);
+        signalReadiness(POLLIN);
     }
 
     public final void reset() {

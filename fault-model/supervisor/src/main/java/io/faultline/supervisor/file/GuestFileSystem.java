@@ -93,7 +93,7 @@ public final class GuestFileSystem {
 
     /// The real file with the content of an executable that has been opened.
     public String contentPath(Location location) {
-        return files.imagePath(location.guestPath()).orElse(location.realPath());
+        return files.realPathInImage(location.guestPath()).orElse(location.realPath());
     }
 
     /// As in [io.faultline.supervisor.ptrace.GuestLauncher.Relink].
@@ -327,7 +327,7 @@ public final class GuestFileSystem {
         if (writes) {
             requireWritable(location.mount());
         }
-        var inImage = files.imagePath(location.guestPath()).filter(_ -> !writes);
+        var inImage = files.realPathInImage(location.guestPath()).filter(_ -> !writes);
         if (inImage.isPresent()) {
             return openInImage(location, inImage.get(), flags);
         }

@@ -159,7 +159,7 @@ public final class HostFiles {
     }
 
     /// The real file of a container's image that stands for a name, until a guest changes it.
-    Optional<String> imagePath(String name) {
+    Optional<String> realPathInImage(String name) {
         var path =
                 Optional.ofNullable(containerFiles)
                         .filter(_ -> uncopied.containsKey(name))
@@ -174,8 +174,8 @@ public final class HostFiles {
     /// names a process after its file, so the copy has the name of the original.
     Optional<Path> relinkedCopyPath(String executable, String linker) {
         var copy =
-                imagePath(executable)
-                        .flatMap(one -> imagePath(linker).map(other -> one + '\0' + other))
+                realPathInImage(executable)
+                        .flatMap(one -> realPathInImage(linker).map(other -> one + '\0' + other))
                         .map(it -> UUID.nameUUIDFromBytes(it.getBytes(StandardCharsets.UTF_8)))
                         .map(it ->
                                 Path.of(sharedMemoryDirectory)
@@ -188,7 +188,7 @@ public final class HostFiles {
         return copy;
     }
 
-    /// The guests' name of a real file from [#imagePath] or [#relinkedCopyPath].
+    /// The guests' name of a real file from [#realPathInImage] or [#relinkedCopyPath].
     Optional<String> guestName(String real) {
         return Optional.ofNullable(guestNames.get(real));
     }

@@ -61,10 +61,10 @@ public final class InetSocket extends GuestSocket {
         boolean hasRoom = awaitsSendSpace && OpenFlags.has(events, POLLOUT);
         awaitsSendSpace &= !hasRoom;
         if (lastStateEvents == (events & STATE_EVENTS)) {
-            recordModification((hasInput ? POLLIN : 0) | (hasRoom ? POLLOUT : 0));
+            signalReadiness((hasInput ? POLLIN : 0) | (hasRoom ? POLLOUT : 0));
         } else {
             lastStateEvents = events & STATE_EVENTS;
-            recordModification();
+            signalReadiness();
         }
     }
 
@@ -161,7 +161,7 @@ public final class InetSocket extends GuestSocket {
     public int shutdown(boolean reading, boolean writing) {
         if (isListening) {
             isListening = !reading;
-            recordModification();
+            signalReadiness();
             return ipv6OnlyAddress == null ? asTcp().shutdown(reading, writing) : 0;
         }
         if (peerAddress().isEmpty()) {

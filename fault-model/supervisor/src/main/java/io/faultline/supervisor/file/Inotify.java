@@ -119,7 +119,7 @@ public final class Inotify extends OpenFileDescription {
                         : new Event(-1, IN_Q_OVERFLOW, 0, "");
         if (!queued.equals(queuedEvents.peekLast())) {
             queuedEvents.add(queued);
-            recordModification(POLLIN);
+            signalReadiness(POLLIN);
         }
     }
 

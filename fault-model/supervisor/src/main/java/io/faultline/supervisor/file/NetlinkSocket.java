@@ -108,7 +108,7 @@ public final class NetlinkSocket extends GuestSocket {
                             .put(data, 0, HEADER_SIZE));
         }
         pendingReply = Arrays.copyOf(messages.array(), messages.position());
-        recordModification(POLLIN);
+        signalReadiness(POLLIN);
         return data.length;
     }
 

@@ -137,7 +137,7 @@ public abstract class OpenFileDescription {
 
     /// The last descriptor has been closed.
     protected void onLastClose() {
-        recordModification();
+        signalReadiness();
     }
 
     public final int flags() {
@@ -165,7 +165,7 @@ public abstract class OpenFileDescription {
     }
 
     /// Signals a change of state, which is an edge for every event.
-    public final void recordModification() {
+    public final void signalReadiness() {
         stateEdgeCount++;
         readinessListener.run();
     }
@@ -173,7 +173,7 @@ public abstract class OpenFileDescription {
     /// Signals new input or new room, as Linux wakes only the waiters for that event.
     ///
     /// @param events [#POLLIN], [#POLLOUT], both or none
-    public final void recordModification(int events) {
+    public final void signalReadiness(int events) {
         inputEdgeCount += OpenFlags.has(events, POLLIN) ? 1 : 0;
         outputEdgeCount += OpenFlags.has(events, POLLOUT) ? 1 : 0;
         readinessListener.run();

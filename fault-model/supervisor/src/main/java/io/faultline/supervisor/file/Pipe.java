@@ -98,7 +98,7 @@ public final class Pipe {
         }
 
         private void notifyAllEnds(int event) {
-            ends.forEach(it -> it.recordModification(event));
+            ends.forEach(it -> it.signalReadiness(event));
         }
 
         @Override
@@ -191,7 +191,7 @@ public final class Pipe {
                 capacity = DEFAULT_CAPACITY;
             }
             if (hasReader() != hasWriter()) {
-                ends.forEach(End::recordModification);
+                ends.forEach(End::signalReadiness);
             }
         }
     }

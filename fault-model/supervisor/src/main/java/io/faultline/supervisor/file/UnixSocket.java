@@ -134,7 +134,7 @@ public final class UnixSocket extends GuestSocket {
         backlog = backlog == null ? new ArrayDeque<>() : backlog;
         backlogLimit = limit < 0 ? MAX_BACKLOG : Math.min(limit, MAX_BACKLOG);
         ownerPid = listeningProcess;
-        recordModification(0);
+        signalReadiness(0);
     }
 
     /// Whether a connection to this socket must wait for `accept`.
@@ -157,8 +157,8 @@ public final class UnixSocket extends GuestSocket {
         peer.name = server.name;
         peer.ownerPid = server.ownerPid;
         server.backlog.add(peer);
-        server.recordModification();
-        recordModification();
+        server.signalReadiness();
+        signalReadiness();
     }
 
     public UnixSocket accept(int flags) {
@@ -167,7 +167,7 @@ public final class UnixSocket extends GuestSocket {
                 backlog.isEmpty(), isReadShutDown && isBlocking() ? Errno.EINVAL : Errno.EAGAIN);
         var accepted = backlog.remove();
         accepted.setFlags(flags);
-        recordModification(0);
+        signalReadiness(0);
         return accepted;
     }
 
@@ -221,7 +221,7 @@ public final class UnixSocket extends GuestSocket {
             left -= count;
         } while (left > 0);
         incomingRights = first.passedDescriptions;
-        (peer == null ? this : peer).recordModification(POLLOUT);
+        (peer == null ? this : peer).signalReadiness(POLLOUT);
         return bytes;
     }
 
@@ -289,7 +289,7 @@ public final class UnixSocket extends GuestSocket {
             to.receiveQueue.add(new Message(ByteBuffer.wrap(data, 0, count), outgoingRights, name));
             outgoingRights = List.of();
             to.bufferedBytes += count;
-            to.recordModification(POLLIN);
+            to.signalReadiness(POLLIN);
         }
         return count;
     }
@@ -304,9 +304,9 @@ public final class UnixSocket extends GuestSocket {
     public void shutdown(boolean reading, boolean writing) {
         isReadShutDown |= reading;
         isWriteShutDown |= writing;
-        recordModification();
+        signalReadiness();
         if (peer != null) {
-            peer.recordModification();
+            peer.signalReadiness();
         }
     }
 
