@@ -43,7 +43,7 @@ public final class SurveyedScenario extends ScenarioDraft {
 
     /// Runs the survey.
     ///
-    /// @throws ScenarioException if a program cannot be prepared
+    /// @throws io.faultline.scenario.ScenarioException if a program cannot be prepared
     /// @throws IllegalArgumentException if the driver of a database cannot be fetched
     public SurveyedScenario(Stack stack, Consumer<String> progress) {
         this.stack = stack;
