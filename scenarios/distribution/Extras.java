@@ -6,7 +6,6 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,11 +18,13 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A build step that generates the distribution's files other than jars: the man page, shell
-/// completion, an example scenario, and the licences and notices of all libraries.
+/// A build step that gathers the distribution's files beside `faultline.jar`: the man page, shell
+/// completion, an example scenario, and the libraries with their licences and notices.
 ///
 /// It runs with the CLI's class path, and fails if a library has no licence.
 class Extras {
+
+    private static final Path MAIN_JAR = Path.of("../target/faultline.jar");
 
     private static final Pattern LICENCE =
             Pattern.compile("(?:.*/)?([^/]*(?:LICEN[CS]E|NOTICE)[^/]*)");
@@ -39,13 +40,21 @@ class Extras {
                 folder.resolve("completion.sh"), AutoComplete.bash("faultline", Main.commands()));
         Files.writeString(folder.resolve("faultline.1"), manual());
         writeExample(folder.resolve("example.yaml"));
+        copyLibraries(folder);
+    }
+
+    /// Copies the jars that the manifest names. This module's own dependencies would differ from
+    /// them, since Maven leaves out the optional ones and then selects other versions.
+    private static void copyLibraries(Path folder) throws IOException {
+        String classPath;
+        try (var jar = new JarFile(MAIN_JAR.toFile())) {
+            classPath = jar.getManifest().getMainAttributes().getValue("Class-Path");
+        }
+        Files.createDirectories(folder.resolve("lib"));
         var without = new ArrayList<String>();
-        for (var jar : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            if (!jar.endsWith(".jar")) {
-                continue; // classes of this module, of which there are none
-            }
-            var library =
-                    Path.of(jar).getFileName().toString().replaceFirst("(-\\d.*)?\\.jar$", "");
+        for (var entry : classPath.split(" ")) {
+            var jar = Files.copy(MAIN_JAR.resolveSibling(entry), folder.resolve(entry));
+            var library = jar.getFileName().toString().replaceFirst("(-\\d.*)?\\.jar$", "");
             if (!copyLicences(jar, folder.resolve("licences").resolve(library))
                     && !Files.isDirectory(FALLBACK_LICENCES.resolve(library))) {
                 without.add(library);
@@ -131,8 +140,8 @@ class Extras {
     /// Copies the licence files out of a jar.
     ///
     /// @return whether the jar has any, or is one of Faultline's own
-    private static boolean copyLicences(String jar, Path folder) throws IOException {
-        try (var file = new JarFile(jar)) {
+    private static boolean copyLicences(Path jar, Path folder) throws IOException {
+        try (var file = new JarFile(jar.toFile())) {
             var found = false;
             for (var entry : file.stream().toList()) {
                 var name = LICENCE.matcher(entry.getName());

@@ -10,9 +10,6 @@
     <file><source>../../faultline.cmd</source></file>
     <file><source>../../LICENSE</source></file>
     <file><source>README.md</source></file>
-    <!-- The build has changed them: .mvn/ClassFiles.java. -->
-    <file><source>../target/lib/picocli-${picocli.version}.jar</source><outputDirectory>lib</outputDirectory></file>
-    <file><source>../target/lib/commons-math3-${commons-math.version}.jar</source><outputDirectory>lib</outputDirectory></file>
   </files>
   <fileSets>
     <fileSet><directory>${extras}</directory><outputDirectory/></fileSet>
@@ -23,15 +20,6 @@
       <useProjectArtifact>false</useProjectArtifact>
       <includes><include>io.faultline:faultline-scenarios</include></includes>
       <outputFileNameMapping>faultline.jar</outputFileNameMapping>
-    </dependencySet>
-    <dependencySet>
-      <useProjectArtifact>false</useProjectArtifact>
-      <excludes>
-        <exclude>io.faultline:faultline-scenarios</exclude>
-        <exclude>info.picocli:picocli</exclude>
-        <exclude>org.apache.commons:commons-math3</exclude>
-      </excludes>
-      <outputDirectory>lib</outputDirectory>
     </dependencySet>
     <dependencySet>
       <useProjectArtifact>false</useProjectArtifact>

@@ -35,7 +35,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>Generate the man page, shell completion and licences</id>
+            <id>Gather the libraries, licences, man page and shell completion</id>
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.jar.JarFile;
 
 /// What the archive promises once it is unpacked.
 class InstalledTest {
@@ -40,6 +41,17 @@ class InstalledTest {
         var archive = Path.of("target", System.getProperty("archive") + ".tar.gz").toAbsolutePath();
         assertThat(runAndReadOutput(folder, "tar", "xzf", archive.toString())).isEmpty();
         installDirectory = folder.resolve(System.getProperty("archive"));
+    }
+
+    /// The JVM silently skips a missing library, so only the command that needs it would fail.
+    @Test
+    void theLibrariesAreExactlyThoseOnTheClassPath() throws IOException {
+        try (var jar = new JarFile(installDirectory.resolve("faultline.jar").toFile());
+                var libraries = Files.list(installDirectory.resolve("lib"))) {
+            var classPath = jar.getManifest().getMainAttributes().getValue("Class-Path");
+            assertThat(libraries.map(it -> "lib/" + it.getFileName()))
+                    .containsExactlyInAnyOrder(classPath.split(" "));
+        }
     }
 
     @Test
