@@ -63,7 +63,7 @@ final class ServiceKeys {
                     noteRule("read_only", "the root file system is writable"),
                     noteRule("tmpfs", "its files survive a restart"),
                     noteRule("stdin_open tty", "a program has no terminal and no input"),
-                    noteRule("stop_grace_period", "each fault has its own grace period"),
+                    noteRule("stop_grace_period", "the grace period is always 10 s"),
                     noteRule(
                             "dns dns_opt dns_search external_links extra_hosts",
                             "only the names of programs and their aliases resolve"),
