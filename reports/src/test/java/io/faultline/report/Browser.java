@@ -1,6 +1,6 @@
 package io.faultline.report;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -63,12 +63,17 @@ public final class Browser implements AutoCloseable {
                         .join();
     }
 
-    /// Starts a browser, or skips the test that asks for it where there is none.
+    /// Starts a browser, or skips the test if there is none. With `-Dservers.required`, it fails.
     public static Browser start() {
         var program = findExecutable();
-        assumeTrue(
-                program.isPresent(),
-                "There is no Chromium on the PATH; -Dchromium=FILE names one that is elsewhere");
+        if (program.isEmpty()) {
+            var reason = "Chromium is not on the PATH; -Dchromium=FILE names one that is elsewhere";
+            if (Boolean.getBoolean("servers.required")) {
+                throw new AssertionError(reason);
+            }
+            System.out.println("SKIPPED a test in a browser: " + reason);
+            abort(reason);
+        }
         try {
             return new Browser(program.get());
         } catch (IOException e) {
