@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The replayable steps of a manual page: files that it shows under their names, and `console`
 /// blocks with a command and its output.
@@ -21,21 +22,24 @@ final class ConsolePage {
 
     record ShownFile(String name, String content) implements Step {}
 
-    /// @param output a line `…` stands for any lines
+    /// @param output a line `…` stands for any lines, and `1.2…s` for a time with more digits
     record Command(String line, int exitCode, String output) implements Step {
 
         boolean matchesOutput(String printed) {
             var pattern =
                     output.lines()
-                            .map(it ->
-                                    it.equals("…")
-                                            ? "(?s:.*\\n)??"
-                                            : Pattern.quote(it.stripTrailing()) + "\\n")
+                            .map(it -> it.equals("…") ? "(?s:.*\\n)??" : linePattern(it))
                             .collect(Collectors.joining());
             return printed.lines()
                     .map(it -> it.stripTrailing() + "\n")
                     .collect(Collectors.joining())
                     .matches(pattern);
+        }
+
+        private static String linePattern(String line) {
+            return Stream.of(line.stripTrailing().split("(?<=\\d)…(?=s)", -1))
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining("\\d+", "", "\\n"));
         }
     }
 
