@@ -89,7 +89,9 @@ plans:
     seed: 1
     faults: |
       - { during: 1s..20s, slow-disk: { nodes: [etcd], factor: 30 } }
-      - { every: 2300ms, for: 100ms, within: 2s..20s, crash: { nodes: [etcd] } }
+      - { after: { fsync-started: { node: etcd, file: /wal/ }, delay: 5ms }, within: 2s..6s, times: 1, for: 100ms, crash: { nodes: [etcd] } }
+      - { after: { fsync-started: { node: etcd, file: /wal/ }, delay: 5ms }, within: 8s..12s, times: 1, for: 100ms, crash: { nodes: [etcd] } }
+      - { after: { fsync-started: { node: etcd, file: /wal/ }, delay: 5ms }, within: 14s..18s, times: 1, for: 100ms, crash: { nodes: [etcd] } }
 
   # The isolated primary acknowledges writes until it demotes itself, and is rewound afterwards.
   postgres-failover:
