@@ -35,7 +35,11 @@ class ShellWordsTest {
 
     @Test
     void aRealShellSplitsAQuotedCommandIntoTheSameWords() throws IOException {
-        var shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + quotedCommand).start();
+        var shell = new ProcessBuilder("sh").start();
+        // The JVM would encode an argument in the locale's charset, which may be ASCII.
+        try (var script = shell.outputWriter(StandardCharsets.UTF_8)) {
+            script.write("printf '%s\\0' " + quotedCommand);
+        }
         try (var out = shell.getInputStream()) {
             assertThat(new String(out.readAllBytes(), StandardCharsets.UTF_8))
                     .isEqualTo(String.join("\0", WORDS) + "\0");
