@@ -49,8 +49,9 @@
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
     <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. -->
     <test.jit.long>-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:Tier3BackEdgeThreshold=10000 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5 -XX:-UseSuperWord</test.jit.long>
-    <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.pages}</test.memory>
-    <test.pages/>
+    <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${jvm.pages}</test.memory>
+    <!-- The default of the JVM, since an argument cannot be empty. The profile huge-pages changes it. -->
+    <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <!-- The profile maven-on-jdk-25 changes these two. -->
     <toolchain.useJdk>Never</toolchain.useJdk>
     <java.executable>java</java.executable>
@@ -235,6 +236,7 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms512m</arg>
+            <arg>-J${jvm.pages}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -280,14 +282,14 @@
         <java.executable>${java.home}/bin/java</java.executable>
       </properties>
     </profile>
-    <!-- Huge pages spare the test JVMs most of their page faults. -->
+    <!-- Huge pages spare the JVMs of the build most of their page faults. -->
     <profile>
       <id>huge-pages</id>
       <activation>
         <file><exists>/sys/kernel/mm/transparent_hugepage</exists></file>
       </activation>
       <properties>
-        <test.pages>-XX:+UseTransparentHugePages</test.pages>
+        <jvm.pages>-XX:+UseTransparentHugePages</jvm.pages>
       </properties>
     </profile>
     <!-- ./mvnw -Pformat rewrites the sources that verify complains about. -->

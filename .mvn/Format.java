@@ -27,6 +27,7 @@ class Format {
             // Twice: a long string in an annotation is where it belongs only after two passes.
             System.exit(run(sources, "--replace") == 0 ? run(sources, "--replace") : 1);
         }
+        Priority.lower();
         int code = 0;
         for (String source : sources) { // One by one on one thread, as Maven compiles meanwhile.
             code = Math.max(code, run(List.of(source), "--dry-run", "--set-exit-if-changed"));

@@ -30,6 +30,7 @@ class Lint {
                             + " here");
             return;
         }
+        Priority.lower();
         var mistakes = mistakes(check(added()));
         mistakes.forEach(System.err::println);
         System.exit(mistakes.isEmpty() ? 0 : 1);

@@ -47,6 +47,8 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xms768m</argument>
+                <argument>${jvm.pages}</argument>
+                <argument>--enable-native-access=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
@@ -71,6 +73,8 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xms768m</argument>
+                <argument>${jvm.pages}</argument>
+                <argument>--enable-native-access=ALL-UNNAMED</argument>
                 <argument>--class-path</argument>
                 <classpath/>
                 <argument>.mvn/Lint.java</argument>
