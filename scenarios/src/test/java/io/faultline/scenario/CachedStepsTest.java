@@ -67,6 +67,8 @@ class CachedStepsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("languages")
     void aWipedHostRunsTheStepOnItsOriginalFiles() throws IOException {
         var printed =
                 runAndReadOutput(
@@ -77,11 +79,15 @@ class CachedStepsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("languages")
     void aStepThatAFaultCanReachRunsInEachSeed() throws IOException {
         assertThatEachSeedRunsTheStep(sketchWithStep(STEP + "sleep 3"));
     }
 
     @Test
+    @Tag("slow")
+    @Tag("languages")
     void aStepThatNeedsAnotherProgramRunsInEachSeed() throws IOException {
         assertThatEachSeedRunsTheStep(
                 sketchWithStep(STEP + "bash -c ': </dev/tcp/other/80'; true")

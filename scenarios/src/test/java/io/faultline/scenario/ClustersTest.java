@@ -39,7 +39,6 @@ class ClustersTest {
     }
 
     @Test
-    @Tag("quick")
     void aSentinelFailoverLosesTheWritesThatTheIsolatedMasterAcknowledged() {
         var run = example("redis", "sentinel.yaml").run();
 

@@ -130,7 +130,6 @@ class NativeLibrariesTest {
 
     /// Each line has the time and random bytes that SQLite obtained from the C library.
     @Test
-    @Tag("quick")
     void sqliteSeesTheSimulatedClockAndRandomness() {
         var scenario = sqliteBankSketch("wal", "full", "crash");
         var lines = printedLines(scenario.run(1));

@@ -2,9 +2,12 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The one run of a real server in the default build.
+/// A JDBC client writes to the real PostgreSQL across a power failure.
+@Tag("slow")
+@Tag("servers")
 class RealPostgresTest {
     @Test
     void postgresAcceptsAnyUserAndRecoversItsCommitsAfterAPowerFailure() {

@@ -21,7 +21,6 @@ class WriteTrailTest {
     }
 
     @Test
-    @Tag("quick")
     void aDuplicateAfterARetryNamesBothRequestsAndBothCommits() {
         var run = ordersScenario().run();
 

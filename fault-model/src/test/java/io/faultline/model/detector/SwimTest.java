@@ -131,6 +131,7 @@ class SwimTest {
     /// ten of 128. Until the first question it takes 0.99671 periods on average, and another one
     /// until that is found to be unanswered. Negative control: four periods.
     @Test
+    @Tag("slow")
     void crashConfirmationTimeMatchesThePublishedFigure() {
         var five = RecordCopier.in(SWIM_WITHOUT_GOSSIP, "suspicion", 5);
         var four = RecordCopier.in(SWIM_WITHOUT_GOSSIP, "suspicion", 4);

@@ -30,6 +30,7 @@ import io.faultline.model.observation.Observed.NodeResumed;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.model.observation.Observed.PartitionDown;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -418,6 +419,8 @@ class FaultContractTest {
 
     @ParameterizedTest
     @MethodSource("overlaps")
+    @Tag("slow")
+    @Tag("swarm")
     void healingOneOfTwoLeavesTheOtherInForce(
             Class<?> one, Class<?> other, long from, long to, long otherFrom, long otherTo) {
         var first = sample(one);

@@ -25,6 +25,8 @@ import java.util.function.Predicate;
 ///
 /// Each of four phases takes 600 ms and fails with a chance of 10 %, so an attempt succeeds with
 /// 0.9⁴ = 0.6561, and one of three attempts does with 1 − (1 − 0.6561)³ = 0.9593.
+@Tag("slow")
+@Tag("precision")
 class FailingPhasesTest {
 
     private static final int RUNS = 4000;
@@ -158,8 +160,6 @@ class FailingPhasesTest {
 
     /// A step consists of one phase, whatever the phases are that it has no use for.
     @Test
-    @Tag("slow")
-    @Tag("precision")
     void aStepFailsWithItsOwnChanceOnce() {
         var sync = new Step(Settings.millis(40), new Probability(0.1));
         var settings = SETTINGS.recovery("strategy", new BarrierSync(sync), "attempts", 1);

@@ -38,6 +38,8 @@ import java.util.stream.IntStream;
 /// number, whose mean over a Poisson number is Ein(ρ) = γ + ln ρ + E₁(ρ), here 1.967. The phases
 /// take 225 ms more, and all who ask in the meantime are refused; in the last 75 ms of it they
 /// include the clients of the fifth partition, whose entities have moved by then.
+@Tag("slow")
+@Tag("precision")
 class RecoveryUnderLoadTest {
 
     private static final int RUNS = 400;

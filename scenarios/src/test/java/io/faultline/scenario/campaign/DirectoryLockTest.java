@@ -2,6 +2,7 @@ package io.faultline.scenario.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,8 @@ class DirectoryLockTest {
 
     /// A search that came to its end goes on with more seeds, in a process of its own.
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void aSecondSearchIsRefusedAndTheFirstLosesNothing() throws Exception {
         var file = Files.writeString(folder.resolve("lossy.yaml"), Lossy.TEXT).toString();
         var both = folder.resolve("both");

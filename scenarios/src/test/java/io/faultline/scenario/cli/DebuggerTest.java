@@ -107,6 +107,8 @@ class DebuggerTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void breakpointsAndDumpsShowTheProgramAndKeepTheFingerprint() throws Exception {
         var replay = new DebuggedReplay("--at", "1500ms", "--dump-at", "1500ms");
         var vm = replay.attach();

@@ -82,6 +82,8 @@ class GuidedSearchTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void guidanceFindsAFailureThatRandomSearchMissesAndWritesItsScenario() throws IOException {
         assertThat(search("--seeds=1..12 --jobs=1 --out @chance").code()).isZero();
 

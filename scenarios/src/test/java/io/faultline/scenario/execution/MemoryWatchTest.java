@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs more than a small heap can remember, in a program of its own.
+@Tag("slow")
+@Tag("programs")
 class MemoryWatchTest {
 
     private static final int EXIT_INCONCLUSIVE = 2;
@@ -50,8 +52,6 @@ class MemoryWatchTest {
         assertThat(folder.resolve("out/events.ndjson.gz")).isNotEmptyFile();
     }
 
-    @Tag("slow")
-    @Tag("programs")
     @Test
     void aParallelSearchContinuesWhenItsRunsExhaustMemory() throws Exception {
         assertThat(runInSmallHeap("search", "--seeds", "1..2"))

@@ -84,6 +84,7 @@ class QueueingTest {
 
     @ParameterizedTest
     @FieldSource("CHECKS")
+    @Tag("slow")
     void aQueueBehavesAsItsClosedFormSays(Check check) {
         judge(PRECISE ? check.withinOnePercent() : check, Verdict.AGREES);
     }
@@ -99,6 +100,7 @@ class QueueingTest {
     /// Negative control, as above.
     @ParameterizedTest
     @FieldSource("CHECKS_WITH_SEVERAL_SERVERS")
+    @Tag("slow")
     void oneServerMoreIsNoticed(Check check) {
         judge(check.withHalf().of(check.queue().withOneServerMore()), Verdict.DISAGREES);
     }

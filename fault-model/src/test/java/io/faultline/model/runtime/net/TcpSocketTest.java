@@ -31,6 +31,7 @@ import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.model.observation.SocketObserved;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -404,6 +405,8 @@ class TcpSocketTest {
     /// algorithm*, 1997: a segment in each round trip, times 1.22, over the root of the loss. An
     /// acknowledgement for every other segment makes the factor 0.87.
     @Test
+    @Tag("slow")
+    @Tag("programs")
     void throughputFallsWithTheSquareRootOfTheLossRate() {
         double one = measureBytesPerSecond(0.01);
         double four = measureBytesPerSecond(0.04);

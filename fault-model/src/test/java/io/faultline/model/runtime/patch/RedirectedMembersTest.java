@@ -10,6 +10,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.runtime.ProcessSpec;
 
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,8 @@ import javax.tools.ToolProvider;
 /// Each public member of the JDK that is redirected in programs does the same through a lambda, a
 /// method reference, a method handle and reflection as in a direct call, and each of those still
 /// names the original member. The members come from the patch's own list.
+@Tag("slow")
+@Tag("programs")
 class RedirectedMembersTest {
 
     private static final Path TEST_CLASSES_DIRECTORY =

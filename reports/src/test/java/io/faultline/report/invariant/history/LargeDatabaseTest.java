@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 /// Long histories of transactions get their verdict. `-Dtransactions` sets their length, and
 /// `-Druns` repeats each check and prints its median time.
 @Tag("mutants")
+@Tag("slow")
 class LargeDatabaseTest {
 
-    private static final int TRANSACTION_COUNT =
-            Integer.getInteger("transactions", Boolean.getBoolean("validation") ? 100_000 : 10_000);
+    private static final int TRANSACTION_COUNT = Integer.getInteger("transactions", 100_000);
     private static final int TIMED_RUNS = Integer.getInteger("runs", 1);
 
     enum Shape {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Random;
 
 /// Histories of 20 clients and 10,000 calls, of which 1% time out, get a verdict.
+@Tag("slow")
+@Tag("mutants")
 class LargeHistoryTest {
 
     private static final Size LARGE = new Size(20, 10_000, 5, 0.01);
@@ -28,16 +30,12 @@ class LargeHistoryTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"LISTED_QUEUE", "UNIQUE_APPENDS", "REPEATED_APPENDS", "OVERWRITTEN_LIST"})
-    @Tag("slow")
-    @Tag("mutants")
     void correctAndAnomalousHistoriesOfHarderWorkloadsAreDecided(Workload workload) {
         assertDecided(workload, 2);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"UNIQUE_APPENDS", "REPEATED_APPENDS"})
-    @Tag("slow")
-    @Tag("mutants")
     void correctAndAnomalousListHistoriesAreDecided(Workload workload) {
         assertDecided(workload, 1);
     }
