@@ -13,6 +13,8 @@ import java.util.stream.LongStream;
 
 /// The example of the manual: three ZooKeeper servers as they are, whose leader crashes again and
 /// again.
+@Tag("slow")
+@Tag("systems")
 class ZooKeeperTest {
 
     private final Scenario example = example();
@@ -24,9 +26,8 @@ class ZooKeeperTest {
     }
 
     @Test
-    @Tag("systems")
     void clientsMakeProgressAndNoEntryIsCreatedTwiceForEachSeed() {
-        LongStream.rangeClosed(1, Boolean.getBoolean("validation") ? 4 : 1)
+        LongStream.rangeClosed(1, 4)
                 .mapToObj(seed -> Run.of(example.withSeed(seed), "", ""))
                 .forEach(run -> {
                     assertThat(run.held()).as(run::summary).isTrue();
@@ -38,8 +39,6 @@ class ZooKeeperTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("systems")
     void theSameSeedGivesTheSameRun() {
         assertThat(Run.of(example, "", "").remains().eventHash())
                 .isEqualTo(Run.of(example, "", "").remains().eventHash());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.kernel.random.RandomStreams;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -80,6 +81,7 @@ class EventListTest {
 
     @ParameterizedTest(name = "{0} {1} {2}")
     @MethodSource("listsAndWorkloads")
+    @Tag("precision")
     void eventsComeInOrderOfTimePriorityAndSequence(
             EventList list, Increments increments, int pending) {
         var random = new RandomStreams(7).stream(increments.name());
@@ -90,7 +92,8 @@ class EventListTest {
         for (int i = 0; i < pending; i++) {
             post(list, reference, event(increments.draw(random), random, sequence++));
         }
-        for (int step = 0; step < 20_000; step++) {
+        int steps = Boolean.getBoolean("validation") ? 20_000 : 5_000;
+        for (int step = 0; step < steps; step++) {
             var expected = reference.poll();
             var taken = list.poll(Long.MAX_VALUE);
             assertThat(taken).isSameAs(expected);

@@ -156,6 +156,7 @@ class RealCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void startingASubprocessEndsTheRunAndReportsTheSourceLine() throws IOException {
         var file = folder.resolve("starts.yaml");
         Files.writeString(

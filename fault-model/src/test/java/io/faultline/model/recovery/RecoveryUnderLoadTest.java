@@ -110,8 +110,6 @@ class RecoveryUnderLoadTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("precision")
     void withLongerOperationsNoneOfTheseNumbersComesOut() {
         var runs = runs(30, new Skip());
         assertThat(mean(runs, Measured::inFlight)).isNotCloseTo(4, withPercentage(10));
@@ -122,8 +120,6 @@ class RecoveryUnderLoadTest {
     /// Who asks again every 50 ms is refused as often as 50 ms fit into the rest of the pause, and
     /// once more, and waits for the end of the pause and 25 ms longer on average.
     @Test
-    @Tag("slow")
-    @Tag("precision")
     void clientsThatComeBackAreRefusedThreeTimesAsOftenAndServedInTheEnd() {
         var runs = runs(20, new Retry(Duration.ofMillis(50)));
         assertThat(mean(runs, Measured::waited)).isCloseTo(WAIT, withPercentage(5));

@@ -50,13 +50,19 @@ class DocumentedCommandsTest {
         assertThat(tar.directory(installed.toFile()).start().waitFor()).isZero();
     }
 
+    /// The default build leaves the commands after a prompt to `TranscriptTest`.
     @Test
+    @Tag("commands")
     void everyCommandOfTheReadmeEndsWithItsExitCode(@TempDir Path checkout) throws Exception {
         linkLauncherAndDocs(checkout);
+        var readme = Files.readString(CHECKOUT_ROOT.resolve("README.md"));
         var commands =
                 COMMAND_PATTERN
-                        .matcher(Files.readString(CHECKOUT_ROOT.resolve("README.md")))
+                        .matcher(readme)
                         .results()
+                        .filter(command ->
+                                Boolean.getBoolean("validation")
+                                        || !readme.startsWith("$ ", command.start() - 2))
                         .map(MatchResult::group)
                         .map(command -> command.replace('\n', ' '))
                         .toList();

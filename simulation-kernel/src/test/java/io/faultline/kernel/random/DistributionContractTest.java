@@ -242,6 +242,7 @@ class DistributionContractTest {
 
     @ParameterizedTest
     @FieldSource("SAMPLES")
+    @Tag("slow")
     void variatesFollowTheirDistributionFunction(Sample sample) {
         assertThat(kolmogorovDistance(sample.variates(), sample.cdf()))
                 .isLessThan(sample.widestDistance());

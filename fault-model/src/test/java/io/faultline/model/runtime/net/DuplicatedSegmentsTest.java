@@ -11,12 +11,15 @@ import io.faultline.model.fault.MessageDuplication;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /// Duplicates cost work in proportion to the traffic: no response feeds a loop. Every packet here
 /// arrives four times, the copies 1.6 s late on average.
+@Tag("slow")
+@Tag("programs")
 class DuplicatedSegmentsTest {
 
     private final Lan lan =

@@ -22,7 +22,7 @@ class IsolationOracleTest {
 
     private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
     private static final int HISTORY_COUNT =
-            Integer.getInteger("histories", IS_VALIDATION_RUN ? 30_000 : 2_000);
+            Integer.getInteger("histories", IS_VALIDATION_RUN ? 30_000 : 500);
 
     /// The behaviours take turns, and one history in three has a mutated read.
     private static TransactionHistory randomHistory(int seed) {
