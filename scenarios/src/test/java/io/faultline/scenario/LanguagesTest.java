@@ -79,7 +79,6 @@ class LanguagesTest {
     }
 
     @ParameterizedTest
-    @Tag("quick")
     @ValueSource(strings = {"node/journal.yaml", "python/payments.yaml", "go/members.yaml"})
     void aFixedExamplePassesWithOneSeed(String file) {
         assertThat(example(file, true).run(1).result().verdict().answer()).isEqualTo(Answer.HELD);

@@ -230,7 +230,6 @@ class SubstituteLimitsTest {
     }
 
     @Test
-    @Tag("quick")
     void aTransactionContinuesAfterACommandFails() throws IOException {
         replay(
                         """

@@ -3,6 +3,7 @@ package io.faultline.scenario.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -71,6 +72,8 @@ class ScenarioExtensionTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
     void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt(@TempDir Path elsewhere)
             throws Exception {
         var message = failureMessages(testKitFor("violated").execute().testEvents()).getFirst();
