@@ -2,6 +2,8 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.ServerScenarios;
+import io.faultline.scenario.service.ServiceKind;
 import io.faultline.supervisor.arch.Abi;
 
 import org.junit.jupiter.api.Tag;
@@ -50,6 +52,8 @@ class NativeServerCommandsTest {
     @Test
     @Tag("quick")
     void doctorReportsTheSupervisorAndEveryServer() {
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+
         assertThat(Cli.run("doctor").out())
                 .containsPattern("(?m)^supervisor +available")
                 .containsPattern("(?m)^postgres +PostgreSQL \\d")
