@@ -16,11 +16,15 @@ import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,6 +36,9 @@ import javax.tools.ToolProvider;
 /// They are compiled against copies of the JDK's classes with `private` and `final` removed, and
 /// written to `classes/java.base` with a list of their names. The step then builds a patched JDK
 /// for the tests, which fails if a replacement matches nothing in the installed JDK.
+///
+/// It does nothing if neither its inputs nor its outputs have changed, because Maven recompiles
+/// every module that depends on a class file with a new modification time.
 class Compile {
 
     /// The packages through which the added classes talk to the rest of Faultline.
@@ -39,8 +46,42 @@ class Compile {
 
     private static final String LINUX = "io/faultline/linux";
 
-    public static void main(String[] args) throws IOException, URISyntaxException {
-        var target = Path.of(args[0]);
+    public static void main(String[] args)
+            throws IOException, NoSuchAlgorithmException, URISyntaxException {
+        var target = Path.of(args[0]).toAbsolutePath();
+        var linux =
+                Path.of(Errno.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var stamp = target.resolve("jdk.sha256");
+        if (!Files.exists(stamp) || !Files.readString(stamp).equals(digest(target, linux))) {
+            build(target, linux);
+            Files.writeString(stamp, digest(target, linux));
+        }
+    }
+
+    /// Hashes the identity of the JDK, and the path and content of each input and output.
+    private static String digest(Path target, Path linux)
+            throws IOException, NoSuchAlgorithmException {
+        var sha = MessageDigest.getInstance("SHA-256");
+        var modules = Path.of(System.getProperty("java.home"), "lib", "modules");
+        var jdk = List.of(modules, Runtime.version(), Files.getLastModifiedTime(modules));
+        sha.update(jdk.toString().getBytes(StandardCharsets.UTF_8));
+        var roots =
+                Stream.of(
+                        Path.of("src/jdk"),
+                        linux,
+                        target.resolve("classes"),
+                        target.resolve("jdk"));
+        for (var root : roots.filter(Files::exists).toList()) {
+            for (var file : files(root, "").stream().filter(Files::isRegularFile).toList()) {
+                var content = Files.readAllBytes(file);
+                sha.update((file + "\n" + content.length + "\n").getBytes(StandardCharsets.UTF_8));
+                sha.update(content);
+            }
+        }
+        return HexFormat.of().formatHex(sha.digest());
+    }
+
+    private static void build(Path target, Path linux) throws IOException {
         var sources = Path.of("src/jdk/java");
         var classes = target.resolve("classes");
         var opened = target.resolve("opened");
@@ -50,8 +91,6 @@ class Compile {
             open(sources.relativize(folder).toString(), opened);
         }
         var to = classes.resolve("java.base");
-        var linux =
-                Path.of(Errno.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         var options =
                 new ArrayList<>(
                         List.of(
