@@ -50,6 +50,9 @@ final class HelpCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    /// Generated on first use, and only once: that takes most of the command's time.
+    private List<ReferenceSection> searchableSections;
+
     @Override
     public Integer call() {
         var commands = Main.commands();
@@ -72,7 +75,7 @@ final class HelpCommand implements Callable<Integer> {
         command.ifPresent(it -> it.usage(out));
         var name = String.join(" ", words);
         var found = new ArrayList<>(findTopic(name));
-        FormerTopics.currentName(name).map(HelpCommand::findTopic).ifPresent(found::addAll);
+        FormerTopics.currentName(name).map(this::findTopic).ifPresent(found::addAll);
         if (command.isEmpty() && found.isEmpty()) {
             throw new UsageException(unknownTopicMessage(name, commands));
         }
@@ -96,10 +99,10 @@ final class HelpCommand implements Callable<Integer> {
 
     /// The other entries that have a word in their names, then those that have it in their
     /// descriptions.
-    private static List<String> relatedTopics(String word) {
+    private List<String> relatedTopics(String word) {
         var named = new ArrayList<String>();
         var described = new ArrayList<String>();
-        for (var section : searchableSections().toList()) {
+        for (var section : searchableSections()) {
             for (var row : section.rows()) {
                 if (Names.hasWord(rowName(row), word)) {
                     named.add(qualifiedRowName(section, row));
@@ -117,10 +120,15 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     /// The sections whose entries can be looked up by name.
-    private static Stream<ReferenceSection> searchableSections() {
-        return ReferencePages.all().stream()
-                .filter(page -> !LISTING_PAGES.contains(page.name()))
-                .flatMap(page -> page.sections().stream());
+    private List<ReferenceSection> searchableSections() {
+        if (searchableSections == null) {
+            searchableSections =
+                    ReferencePages.all().stream()
+                            .filter(page -> !LISTING_PAGES.contains(page.name()))
+                            .flatMap(page -> page.sections().stream())
+                            .toList();
+        }
+        return searchableSections;
     }
 
     /// The command that the words name, if they name one.
@@ -133,11 +141,11 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     /// A page, or else whatever is called so: sections, and rows of others.
-    private static List<ReferenceSection> findTopic(String name) {
+    private List<ReferenceSection> findTopic(String name) {
         return findPage(name)
                 .map(ReferencePage::sections)
                 .orElseGet(() ->
-                        searchableSections()
+                        searchableSections().stream()
                                 .flatMap(section -> matchingParts(section, name))
                                 .toList());
     }
@@ -164,7 +172,7 @@ final class HelpCommand implements Callable<Integer> {
         return ("." + path).toLowerCase(Locale.ROOT).endsWith("." + asked.toLowerCase(Locale.ROOT));
     }
 
-    private static String unknownTopicMessage(String name, CommandLine commands) {
+    private String unknownTopicMessage(String name, CommandLine commands) {
         var related = relatedTopics(name);
         if (!related.isEmpty()) {
             return "no help for '%s'; related topics: %s".formatted(name, Names.listed(related));
@@ -172,7 +180,7 @@ final class HelpCommand implements Callable<Integer> {
         var known = new ArrayList<>(commands.getSubcommands().keySet());
         ReferencePages.all().forEach(page -> known.add(page.name()));
         int parts = name.split("\\.", -1).length;
-        for (var section : searchableSections().toList()) {
+        for (var section : searchableSections()) {
             known.add(section.title());
             section.rows()
                     .forEach(row -> known.add(pathSuffix(qualifiedRowName(section, row), parts)));
