@@ -40,6 +40,7 @@
 
   <properties>
     <jdk>[25.0.3,26)</jdk>
+    <!-- check skips the files that equal those of origin/HEAD; check-all does not. -->
     <format>check</format>
     <format.phase>verify</format.phase>
     <lint.phase>verify</lint.phase>

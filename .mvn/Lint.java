@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Build step that runs PMD on every Java file added since the first release, committed or not.
@@ -22,7 +21,7 @@ class Lint {
     private static final String RELEASE = "2e2f852";
 
     public static void main(String[] args) throws Exception {
-        if (git(Map.of(), "cat-file", "-e", RELEASE + "^{commit}").isEmpty()) {
+        if (Git.run(Map.of(), "cat-file", "-e", RELEASE + "^{commit}").isEmpty()) {
             System.out.println(
                     "lint: no file is checked, since new files cannot be told from old ones: Git"
                             + " has no commit "
@@ -77,14 +76,14 @@ class Lint {
         try {
             Files.copy(
                     Path.of(
-                            git(Map.of(), "rev-parse", "--git-path", "index")
+                            Git.run(Map.of(), "rev-parse", "--git-path", "index")
                                     .orElseThrow()
                                     .strip()),
                     index,
                     StandardCopyOption.REPLACE_EXISTING);
             var copy = Map.of("GIT_INDEX_FILE", index.toString());
-            git(copy, "add", "--intent-to-add", "*.java").orElseThrow();
-            return git(
+            Git.run(copy, "add", "--intent-to-add", "*.java").orElseThrow();
+            return Git.paths(
                             copy,
                             "diff",
                             "--name-only",
@@ -96,30 +95,9 @@ class Lint {
                             RELEASE,
                             "--",
                             "*.java")
-                    .stream()
-                    .flatMap(names -> Stream.of(names.split("\0")))
-                    .filter(name -> !name.isEmpty())
-                    .map(Path::of)
-                    .toList();
+                    .orElseThrow();
         } finally {
             Files.delete(index);
         }
-    }
-
-    /// Returns Git's output, or empty if Git fails or is not installed.
-    private static Optional<String> git(Map<String, String> environment, String... arguments)
-            throws IOException, InterruptedException {
-        var builder =
-                new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().putAll(environment);
-        Process git;
-        try {
-            git = builder.start();
-        } catch (IOException _) {
-            return Optional.empty(); // There is no Git.
-        }
-        var printed = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return git.waitFor() == 0 ? Optional.of(printed) : Optional.empty();
     }
 }
