@@ -45,7 +45,8 @@
     <format.phase>verify</format.phase>
     <lint.phase>verify</lint.phase>
     <!-- Tests tagged slow run only in a validation part, except for a slow class's quick cases. -->
-    <excludedGroups>slow &amp; !quick</excludedGroups>
+    <slow.tests>slow &amp; !quick</slow.tests>
+    <excludedGroups>extended | (${slow.tests})</excludedGroups>
     <!-- Short test runs finish before C2 compilation pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
     <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. -->
@@ -303,6 +304,16 @@
       <build>
         <defaultGoal>process-sources</defaultGoal>
       </build>
+    </profile>
+    <!-- ./mvnw -Pextended verify adds the tests that take a few seconds each. Some of them write golden files. -->
+    <profile>
+      <id>extended</id>
+      <activation>
+        <property><name>golden</name><value>write</value></property>
+      </activation>
+      <properties>
+        <excludedGroups>${slow.tests}</excludedGroups>
+      </properties>
     </profile>
     <!-- ./mvnw -Pvalidation verify adds the slow tests, and raises seed counts and precision. .ci/validate runs it in parts. -->
     <profile>

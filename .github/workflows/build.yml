@@ -21,7 +21,7 @@ jobs:
           java-version: 25
           check-latest: true # Faultline patches JDK internals, so test each update
           cache: maven
-      - run: .ci/run
+      - run: .ci/run -Pextended
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -24,6 +24,7 @@ import io.faultline.toolchain.Libraries;
 import io.faultline.toolchain.ProjectModules;
 import io.faultline.toolchain.SourceFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -210,6 +211,7 @@ class ArrowsTest {
 
     /// The rule is one that can be broken.
     @Test
+    @Tag("extended")
     void theCycleRuleDetectsAnUnlistedCycle() {
         var others = KNOWN_CYCLE_ARROWS.subList(1, KNOWN_CYCLE_ARROWS.size());
         assertThatExceptionOfType(AssertionError.class)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.verdict.Answer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +50,7 @@ class ClientLoginTest {
                     letters | "[a-z]+"                                    | FROM_ONE_ERROR
                     uuid    | "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}" | FROM_ONE_NEAREST
                     """)
+    @Tag("extended")
     void writesAreVerifiedAcrossLoginsAndPaginationAndALossIsDetected(
             String id, String pattern, String paging) {
         var healthy = run(id, pattern, paging, NO_DROPPED_WRITE, LOGIN_SETTINGS).mustHold();

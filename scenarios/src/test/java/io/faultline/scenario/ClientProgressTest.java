@@ -160,6 +160,7 @@ class ClientProgressTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("quick")
+    @Tag("extended")
     void variedLoadMovesCallsFromIdlePeriodsToBursts(boolean isDeclared) {
         long seed =
                 LongStream.range(1, 1000)

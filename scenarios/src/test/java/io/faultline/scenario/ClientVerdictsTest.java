@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.scenario.ItemService.Behaviour;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class ClientVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"UNAVAILABLE_FOR_WRITES, 3", "REJECTS_WRITES, 3", "READ_ONLY_FOR_A_WHILE, 0"})
+    @Tag("extended")
     void aServiceMustAcceptWritesAgainAfterTheLastFault(Behaviour behaviour, int exitCode) {
         var run =
                 runItemOperations(

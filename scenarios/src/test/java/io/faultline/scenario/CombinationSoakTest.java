@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 /// the seeds, such as `1..20000`; each seed is one run, and consecutive seeds take the combinations
 /// in turn.
 @Tag("soak")
+@Tag("extended")
 class CombinationSoakTest {
 
     private static final String SEED_RANGE =

@@ -99,6 +99,7 @@ class CommandCrashTest {
     }
 
     @Test
+    @Tag("extended")
     void theCrashesOfPythonAreRecognisedAndItsLoggedErrorsAreNot() {
         InstalledPrograms.assumeInstalled("python3");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ class CommandTest {
     }
 
     @Test
+    @Tag("extended")
     void aProjectBinaryHasTheSameMemoryMapInAFreshJvm() throws IOException {
         Files.copy(Path.of("/bin/cat"), project.resolve("own"));
         var scenario = sketch("{ command: [./own, /proc/self/maps] }").scenario();
@@ -120,6 +122,7 @@ class CommandTest {
     }
 
     @Test
+    @Tag("extended")
     void aStepRunsOnceBeforeAllReplicas() throws IOException {
         var run =
                 sketch(

@@ -9,6 +9,7 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.lint.LintRule;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -94,6 +95,7 @@ class DocumentationTest {
     }
 
     @Test
+    @Tag("extended")
     void everyScenarioIsCalledLikeItsFile() {
         for (var source : Catalogue.load().all()) {
             var scenario = new ScenarioParser().parse(source, Map.of());

@@ -98,6 +98,7 @@ class EmergentTest {
     }
 
     @Test
+    @Tag("extended")
     void withALargerSpreadTheyDoNotOnAny() {
         assertThat(seedsOf("livelock-control", EmergentTest::isRecoveredFrom)).isEqualTo(SEEDS);
     }

@@ -177,6 +177,7 @@ class FailureLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"00:00:05", "0:05", "soon", "21 Juin 2005"})
+    @Tag("extended")
     void aRepeatedTimeFormatErrorIsReportedOnce(String time) throws IOException {
         var log = "node,down,up\n" + "n3,%s,\n".formatted(time).repeat(3_000);
         assertThat(errorMessages(log, "log.csv"))
@@ -265,6 +266,7 @@ class FailureLogTest {
     }
 
     @Test
+    @Tag("extended")
     void onlyTheFirstTwentyErrorsAreListedAndTheRestAreCounted() throws IOException {
         var rows = new StringBuilder("node,down,up\n");
         for (int i = 0; i < 7_000; i++) {

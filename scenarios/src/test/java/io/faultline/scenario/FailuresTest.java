@@ -121,6 +121,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("extended")
     void itsTwinHolds(Row row) {
         assertThat(verdicts(twin(row)))
                 .allSatisfy(verdict ->
@@ -131,6 +132,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("extended")
     void theTwinIsTheSameButForTheSettingsInItsRow(Row row) {
         assertThat(row.changes).hasSizeBetween(1, 2);
         var changed = parse(row.name, row.changes);

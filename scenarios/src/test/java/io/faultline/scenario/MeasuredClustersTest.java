@@ -13,6 +13,7 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -27,6 +28,7 @@ import java.util.SequencedMap;
 
 /// Presets predict what was measured in real clusters: the whole distribution, and not only its
 /// middle. `-Dgolden=write` writes the table and the pictures of the page.
+@Tag("extended")
 class MeasuredClustersTest {
 
     private static final Path FOLDER = Path.of("../docs/examples/calibration");

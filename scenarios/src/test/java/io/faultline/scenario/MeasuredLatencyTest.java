@@ -12,6 +12,7 @@ import io.faultline.scenario.format.YamlReader;
 
 import org.HdrHistogram.DoubleHistogram;
 import org.HdrHistogram.HistogramLogWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
+    @Tag("extended")
     void repeatedValuesAreStoredOnceWithACount() throws IOException {
         write("rtt.csv", "latency_ms\n" + "1\n".repeat(90_000) + "3\n".repeat(10_000));
         var latency = parseLatency("empirical(rtt.csv)");

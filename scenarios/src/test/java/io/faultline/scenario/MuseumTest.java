@@ -58,6 +58,7 @@ class MuseumTest {
 
     @ParameterizedTest
     @MethodSource("tried")
+    @Tag("extended")
     void anIncidentReproducesAsDescribedAndItsFixedVersionPasses(IncidentReproduction exhibit) {
         assertThat(exhibit.findDeviations(SEED_COUNT)).isEmpty();
     }
@@ -116,6 +117,7 @@ class MuseumTest {
     /// `-Dgolden=write` writes the pages.
     @ParameterizedTest
     @MethodSource("exhibits")
+    @Tag("extended")
     void thePageOfAnIncidentMatchesTheResultsOfItsRuns(IncidentReproduction exhibit) {
         assertMatchesGolden(
                 INCIDENT_PAGES_DIRECTORY.resolve(exhibit.name() + ".md"),

@@ -18,6 +18,7 @@ class MutationTest {
     private final ScenarioParser parser = new ScenarioParser();
 
     @Test
+    @Tag("extended")
     void damagedFilesAreRefusedOrReadButNeverBreakTheParser() {
         var files = Damage.files();
         var random = new Random(20_260_101);

@@ -7,6 +7,8 @@ import io.faultline.report.program.EvidenceText;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.service.ServiceKind;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +28,7 @@ class PinnedProgramsTest {
 
     private static final Path PINNED_DIRECTORY = Path.of("src/test/resources/pinned");
     private static final Path PINNED_NATIVE_DIRECTORY = PINNED_DIRECTORY.resolve("native");
+    private static final String POSTGRES_SCENARIO = "postgres-power-failure";
     private static final String YAML_SUFFIX = ".yaml";
     private static final int MAX_EVIDENCE_LINES = 4;
 
@@ -34,7 +37,9 @@ class PinnedProgramsTest {
     }
 
     static List<String> nativeNames() throws IOException {
-        return scenarioNamesIn(PINNED_NATIVE_DIRECTORY);
+        return scenarioNamesIn(PINNED_NATIVE_DIRECTORY).stream()
+                .filter(name -> !name.equals(POSTGRES_SCENARIO))
+                .toList();
     }
 
     private static List<String> scenarioNamesIn(Path directory) throws IOException {
@@ -56,6 +61,17 @@ class PinnedProgramsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("nativeNames")
     void aRunOfNativeProgramsMatchesItsPinnedVerdict(String name) {
+        assertPinnedVerdict(name);
+    }
+
+    /// With an empty cache, this test first initialises a database.
+    @Test
+    @Tag("extended")
+    void aRunOfPostgresMatchesItsPinnedVerdict() {
+        assertPinnedVerdict(POSTGRES_SCENARIO);
+    }
+
+    private static void assertPinnedVerdict(String name) {
         ServerScenarios.assumeSupervisorAvailable();
         InstalledPrograms.assumeInstalled("python3");
         Stream.of(ServiceKind.POSTGRES, ServiceKind.REDIS)

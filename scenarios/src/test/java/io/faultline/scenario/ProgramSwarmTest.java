@@ -10,6 +10,7 @@ import io.faultline.model.fault.ProgramFault;
 import io.faultline.model.fault.SlowNode;
 import io.faultline.scenario.format.Span;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -81,6 +82,7 @@ class ProgramSwarmTest {
     }
 
     @Test
+    @Tag("extended")
     void programsWithoutDeclaredClientsGetTheCommonDefaultKinds() {
         assertThat(generatedFaultKinds(BASE_SCENARIO, Map.of()))
                 .contains("kill")
@@ -91,6 +93,7 @@ class ProgramSwarmTest {
     }
 
     @Test
+    @Tag("extended")
     void kindsThatCannotAffectTheProgramsAreSkipped() {
         var asked = "[bridge, failing-recovery, region-split, zone-split, thread-starvation]";
 

@@ -90,6 +90,7 @@ class ProgramUpgradeTest {
     }
 
     @Test
+    @Tag("extended")
     void aVersionThatIsUnknownOrCannotStartIsRefused() {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(upgradeSketch.with("faults[0].restart.version", "nxt")::scenario)

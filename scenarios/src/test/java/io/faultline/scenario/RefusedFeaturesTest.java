@@ -9,6 +9,7 @@ import io.faultline.linux.abi.Support;
 import io.faultline.report.verdict.Answer;
 import io.faultline.supervisor.SupportTables;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
+    @Tag("extended")
     void aRefusedOptionalSystemCallDoesNotExcuseAViolation() {
         var run = run(PERF_EVENT_OPEN, "");
 

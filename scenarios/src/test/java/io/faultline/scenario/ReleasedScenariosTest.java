@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /// Only a corrected wrong result may change an answer. `-Dgolden=write` writes those anew that are
 /// run.
 @Tag("compatibility")
+@Tag("extended")
 class ReleasedScenariosTest {
 
     private static final Path RELEASES_DIRECTORY = Path.of("src/test/resources/released");

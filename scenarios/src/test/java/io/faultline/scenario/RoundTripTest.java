@@ -199,6 +199,7 @@ class RoundTripTest {
     }
 
     @Test
+    @Tag("extended")
     void catalogueScenariosSurviveARoundTripWithAndWithoutGeneratedFaults() {
         var all = Catalogue.load().all();
         for (int i = 0; i < all.size(); i += SAMPLING_STRIDE) {
@@ -214,6 +215,7 @@ class RoundTripTest {
     }
 
     @Test
+    @Tag("extended")
     void theValueOfAParameterCannotBreakItsComment() {
         var source = PROGRAMS_TEMPLATE.replace("[TEXT]", "[$p]") + "params: { p: VALUE }\n";
         TEXT_FRAGMENTS.stream()

@@ -10,6 +10,7 @@ import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
 /// What is true of all sources that are part of the product.
+@Tag("extended")
 class SourcesTest {
 
     /// What a format writes otherwise in other locales.

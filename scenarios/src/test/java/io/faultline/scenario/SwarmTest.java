@@ -10,6 +10,7 @@ import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.ProgramFault;
 import io.faultline.scenario.format.Names;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -116,6 +117,7 @@ class SwarmTest {
     }
 
     @Test
+    @Tag("extended")
     void whatIsDrawnIsAnOrdinaryScenarioThatReadsAsTheSame() {
         for (var drawn : drawn("{}", 300).toList()) {
             var written = new Source("drawn.yaml", ScenarioWriter.write(drawn));

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.cli.Main;
 
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 
 import java.io.File;
 import java.io.IOException;
@@ -55,9 +52,10 @@ class TranscriptTest {
     private static final Pattern SEED_COUNT_ARGUMENT = Pattern.compile("(?<=--seeds 1\\.\\.)\\d+");
     private static final Pattern REPEAT_COUNT_ARGUMENT = Pattern.compile("(?<=--repeat )\\d+");
     private static final Path ROOT = Path.of("..");
+    private static final String README = "README.md";
     private static final Set<String> TRANSCRIPTS =
             Set.of(
-                    "README.md",
+                    README,
                     "docs/guide/getting-started.md",
                     "docs/guide/impact.md",
                     "docs/guide/measured-data.md",
@@ -69,14 +67,24 @@ class TranscriptTest {
 
     @TempDir private static Path folder;
 
-    /// One JVM for all pages, since a warm one is faster.
-    @BeforeAll
-    static void runTranscripts() throws Exception {
+    @Test
+    void theCommandsOfTheReadmePrintWhatItShows() throws Exception {
+        assertTranscripts(List.of(README));
+    }
+
+    @Test
+    @Tag("extended")
+    void theCommandsOfTheGuidePrintWhatItsPagesShow() throws Exception {
+        assertTranscripts(TRANSCRIPTS.stream().filter(it -> !it.equals(README)).sorted().toList());
+    }
+
+    /// One JVM runs all these pages, since a warm one is faster.
+    private static void assertTranscripts(List<String> names) throws Exception {
         runPages(
-                TRANSCRIPTS.stream()
-                        .sorted()
+                names.stream()
                         .map(name -> TRANSCRIPT_PREFIX + ROOT.resolve(name).toAbsolutePath())
                         .toList());
+        assertThat(names).isNotEmpty().allSatisfy(TranscriptTest::assertShowsActualOutput);
     }
 
     private static void runPages(List<String> pages) throws Exception {
@@ -115,9 +123,7 @@ class TranscriptTest {
                 && Golden.read(page).contains("docs/examples/applications/");
     }
 
-    @ParameterizedTest
-    @FieldSource("TRANSCRIPTS")
-    void commandsPrintWhatThePageShows(String name) {
+    private static void assertShowsActualOutput(String name) {
         var file = ROOT.resolve(name);
         var actual = Golden.read(folder.resolve(file.getFileName()));
         if (Golden.isWriting()) {

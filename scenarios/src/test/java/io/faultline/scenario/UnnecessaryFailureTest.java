@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.Result;
 import io.faultline.report.metric.Tally;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ class UnnecessaryFailureTest {
 
     /// P1 and P4 share a node. The recovery of the one, which goes first, starts it for both.
     @Test
+    @Tag("extended")
     void aShardRestoredByTheRecoveryOfAColocatedShardIsNotAnUnnecessaryFailure() {
         var result =
                 run(

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 /// Whatever the network does to messages of whatever kind, no law is broken: messages that come
 /// twice, late, in another order or not at all, while partitions fail and are recovered.
 @Tag("incidents")
+@Tag("extended")
 class UnreliableNetworkTest {
 
     private static final int SYSTEMS = Boolean.getBoolean("validation") ? 60 : 8;

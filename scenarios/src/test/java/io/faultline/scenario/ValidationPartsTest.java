@@ -17,6 +17,11 @@ class ValidationPartsTest {
     private static final Path ROOT = Path.of("..");
     private static final List<String> PARTS =
             Golden.read(ROOT.resolve(".ci/parts")).lines().toList();
+
+    /// The `extended` part excludes slow tests, and does not set the validation property.
+    private static final List<String> FULL_SIZE_PARTS =
+            PARTS.stream().filter(part -> !part.equals("extended")).toList();
+
     private static final List<String> MODULES =
             List.of(
                     "simulation-kernel",
@@ -47,7 +52,7 @@ class ValidationPartsTest {
                 .as(
                         "a test that is tagged slow or reads the validation property must have one"
                                 + " of the tags %s",
-                        PARTS)
+                        FULL_SIZE_PARTS)
                 .isEmpty();
     }
 
@@ -59,6 +64,7 @@ class ValidationPartsTest {
         assertThat(isOutsideAllParts("class A {\n\n    " + part + "    void other() {}\n\n" + slow))
                 .isTrue();
         assertThat(isOutsideAllParts("class A {\n\n    " + part + slow)).isFalse();
+        assertThat(isOutsideAllParts("@Tag(\"extended\")\nclass A {\n\n" + slow)).isTrue();
         assertThat(isOutsideAllParts(part + "class A {\n\n" + slow)).isFalse();
     }
 
@@ -79,6 +85,6 @@ class ValidationPartsTest {
     }
 
     private static boolean namesPart(String source) {
-        return PARTS.stream().anyMatch(part -> source.contains("Tag(\"" + part + "\")"));
+        return FULL_SIZE_PARTS.stream().anyMatch(part -> source.contains("Tag(\"" + part + "\")"));
     }
 }

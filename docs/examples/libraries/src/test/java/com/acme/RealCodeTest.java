@@ -86,6 +86,7 @@ class RealCodeTest {
                 "isolation: { nodes: [n0], direction: out }",
                 "pause: { nodes: [n0] }"
             })
+    @Tag("extended")
     void aGrpcClientGetsDeadlineExceededDuringAFault(String fault) {
         var run = sketch("grpc").fault("{ during: 5s..10s, " + fault + " }").run();
         assertThat(observed(run, "Ignored"))

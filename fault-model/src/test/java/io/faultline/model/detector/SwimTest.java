@@ -104,6 +104,7 @@ class SwimTest {
     /// so does it after 1 / (1 - (1 - 1 / (n - 1))^(n - 1)) periods on average: SWIM, section 3.1.
     /// Negative control: a group of another size.
     @Test
+    @Tag("extended")
     void crashDetectionTimeMatchesTheClosedForm() {
         double expected = 1 / (1 - Math.pow(1 - 1 / 31.0, 31));
         assertThat(expected).isCloseTo(1.56707, within(1e-5));

@@ -103,6 +103,7 @@ class ElectionTest {
 
     /// Two time-outs that end within 20 ms are a split vote, which has the chance 1 - 0.998³.
     @Test
+    @Tag("extended")
     void aLatencyOf20MillisecondsCausesSplitVotesInAboutSixOfAThousandElections() {
         var all =
                 Replications.run(

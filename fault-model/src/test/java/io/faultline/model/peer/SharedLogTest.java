@@ -27,6 +27,7 @@ import io.faultline.model.observation.PeerObserved.Trouble;
 import io.faultline.model.quorum.Fixed;
 import io.faultline.model.script.Incident;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,6 +157,7 @@ class SharedLogTest {
     /// Splits, crashes and lost messages of half a minute leave their marks, and half a minute
     /// later all work on together.
     @Test
+    @Tag("extended")
     void allLogsConvergeAfterRandomFaults() {
         var hasty =
                 RecordCopier.in(

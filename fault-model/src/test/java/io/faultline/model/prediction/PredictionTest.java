@@ -176,6 +176,7 @@ class PredictionTest {
     /// A move costs c requests and a failure f. With precision p there are r / p moves for each
     /// failure, r being the recall, and r failures are avoided: that pays if p is more than c / f.
     @Test
+    @Tag("extended")
     void predictionPaysOffAboveTheClosedFormBreakEvenPrecision() {
         int takes = 3;
         double move = takes * REQUESTS_PER_SECOND;

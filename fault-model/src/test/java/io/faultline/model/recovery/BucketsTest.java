@@ -41,6 +41,7 @@ import io.faultline.model.observation.Observed.TransferCompleted;
 import io.faultline.model.quorum.Fixed;
 import io.faultline.model.script.Confirm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -312,6 +313,7 @@ class BucketsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 163, 238, 239, 309, 444, 568})
+    @Tag("extended")
     void everySurvivingBucketEndsUpWithExactlyOneOwnerAfterRandomFaults(long seed) {
         var run = runWithRandomFaults(seed);
         var served = new TreeMap<Integer, List<PartitionId>>();

@@ -112,6 +112,7 @@ class ReplicaPlacerTest {
 
     /// Each partition shares keys with up to ten others, and five times as many sets can be lost.
     @Test
+    @Tag("extended")
     void aLargerScatterWidthSpreadsReplicasAndRaisesTheLossProbability() {
         assertThat(lossProbability(120, 8, 1)).isCloseTo(0.00797009, within(1e-8));
         int drawn = IS_VALIDATION_RUN ? 4000 : 400;

@@ -62,6 +62,7 @@ class SameSeedTest {
     }
 
     @Test
+    @Tag("extended")
     void identityHashCodesDoNotDependOnWhenGarbageIsCollected() throws Exception {
         assertThat(runInAnotherJvm(HashingChild.class, "-Xmn2m"))
                 .isEqualTo(fingerprint(Hashing.class, 7));

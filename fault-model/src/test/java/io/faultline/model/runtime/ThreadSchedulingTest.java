@@ -87,6 +87,7 @@ class ThreadSchedulingTest {
 
     @ParameterizedTest
     @FieldSource("BUGS")
+    @Tag("extended")
     void preemptionFindsEachBugWithin200Seeds(String bug) {
         var outputs =
                 LongStream.rangeClosed(1, 200)

@@ -61,6 +61,7 @@ class BarrierTest {
 
     @ParameterizedTest
     @FieldSource("CASES")
+    @Tag("extended")
     void aRoundLastsAsLongAsTheLongestOfAllWork(Case c) {
         assertThat(length(c.partitions(), 1e9)).isCloseTo(c.published(), within(1e-6));
         double precision = PRECISE ? 0.005 : c.precision();
@@ -120,6 +121,7 @@ class BarrierTest {
     /// A time-out that is 5 % longer in the closed form must be noticed.
     @ParameterizedTest
     @FieldSource("WINDOWS")
+    @Tag("extended")
     void roundsBreakAsOftenAsTheClosedFormSays(Window window) {
         int rounds = PRECISE ? 4000 : 500;
         var system = system(8, window.opens(), window.timeout()).suspicion("strikes", 1_000_000);

@@ -271,6 +271,7 @@ class BatchTest {
     /// The limit is 30 s. A limit that is 5 % longer in the closed form must be noticed.
     @ParameterizedTest
     @CsvSource({"5, 0.151204", "6, 0.265026"})
+    @Tag("extended")
     void attemptsTakeTooLongAsOftenAsTheClosedFormSays(double phase, double published) {
         assertThat(timesOut(30 / phase)).isCloseTo(published, within(1e-6));
         var once = timedOut(phase, 1);

@@ -91,6 +91,7 @@ class CheckpointIntervalTest {
     /// Negative control: a restart that takes a quarter of the time between failures longer.
     @ParameterizedTest
     @CsvSource({"20, 1, 2, 50, 1.358158", "10, 2, 5, 30, 1.743067"})
+    @Tag("extended")
     void workTakesAsLongAsTheClosedFormSays(
             double interval, double write, double restart, double failures, double slowdown) {
         var costs = new Costs(write, restart, failures);

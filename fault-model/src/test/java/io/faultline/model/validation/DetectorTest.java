@@ -186,6 +186,7 @@ class DetectorTest {
     /// p^misses. Negative control: one more miss is borne.
     @ParameterizedTest
     @CsvSource({"0.1, 3, 1111.1", "0.1, 2, 111.11", "0.3, 3, 52.910"})
+    @Tag("extended")
     void timeBetweenFalseSuspicionsFromMissedHeartbeatsMatchesTheClosedForm(
             double loss, int misses, double published) {
         assertThat(1 / (Math.pow(loss, misses) * (1 - loss)))

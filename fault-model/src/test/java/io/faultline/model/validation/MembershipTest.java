@@ -138,6 +138,7 @@ class MembershipTest {
         "8, 1, 0.00071", "8, 2, 0.00548", "8, 3, 0.02301", "8, 4, 0.06978",
         "9, 1, 0.00012", "9, 2, 0.00109", "9, 3, 0.00548", "9, 4, 0.01977"
     })
+    @Tag("extended")
     void theConflictRateOfCutDetectionMatchesTheClosedForm(int high, int low, double published) {
         double expected = conflictProbability(high, low);
         assertThat(expected).isCloseTo(published, within(6e-5));

@@ -112,6 +112,7 @@ class QuorumLossTest {
     /// Negative control: partitions that fail two by two.
     @ParameterizedTest
     @FieldSource("TRIED")
+    @Tag("extended")
     void failuresThatAreNotIndependentAreNoticed(Case c) {
         var lasted = Replications.of(100, 2, seed -> until(c, c.crew(), seed, 2, LOST));
         assertThat(lasted.judge(c.published(), 1)).isEqualTo(Verdict.DISAGREES);

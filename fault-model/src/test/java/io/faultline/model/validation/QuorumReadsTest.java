@@ -88,6 +88,7 @@ class QuorumReadsTest {
     /// distribution. Negative control: all of them have to be.
     @ParameterizedTest
     @CsvSource({"3, 0.972", "5, 0.99144"})
+    @Tag("extended")
     void quorumReadAvailabilityMatchesTheClosedForm(int factor, double available) {
         assertThat(
                         measureReadAvailability(factor, Consistency.QUORUM)

@@ -101,6 +101,7 @@ class RepairmanTest {
     /// Negative control: one permit more than there should be.
     @ParameterizedTest
     @CsvSource({"1", "2", "3"})
+    @Tag("extended")
     void onePermitMoreIsNoticed(int permits) {
         var crew = TWELVE.withPermits(permits);
         var seen = runs(crew.withPermits(permits + 1), 0.5);

@@ -150,6 +150,7 @@ class RetriesTest {
 
     /// Load that is 5 % higher in the closed form must be noticed.
     @Test
+    @Tag("extended")
     void attemptCountsAndRejectionRatesMatchTheClosedForm() {
         var expected = CASES.getFirst();
         var runs =
@@ -172,6 +173,7 @@ class RetriesTest {
 
     /// Negative control: clients that ask again soon find the same workers busy.
     @Test
+    @Tag("extended")
     void closelySpacedRetriesDeviateFromTheClosedForm() {
         var runs = Replications.run(REPLICATIONS, 28, seed -> measureSteadyState(8, 3, 1, seed));
         assertDisagrees(

@@ -159,6 +159,7 @@ class RetryStormTest {
 
     @ParameterizedTest
     @CsvSource({"140, 1", "280, 0", "100, 1"})
+    @Tag("extended")
     void underLowerLoadTheServerRecoversOnceTheBacklogIsDrained(int perSecond, int retries) {
         double expected = backlogDrainSeconds(perSecond, retries);
         int runs = IS_HIGH_PRECISION ? 40 : 2;

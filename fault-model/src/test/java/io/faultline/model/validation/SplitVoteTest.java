@@ -66,6 +66,7 @@ class SplitVoteTest {
     /// precise.
     @ParameterizedTest
     @CsvSource({"4, 0.1, 0.60, 60000", "4, 0.2, 0.30, 20000", "3, 0.2, 0.15, 20000"})
+    @Tag("extended")
     void theFirstTermHasNoWinnerAsOftenAsTheClosedFormSays(
             int up, double latency, double precision, int precise) {
         int runs = IS_HIGH_PRECISION ? precise : 600;

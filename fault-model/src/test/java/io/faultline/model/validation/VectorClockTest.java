@@ -17,6 +17,7 @@ import io.faultline.model.network.Message;
 import io.faultline.model.network.Message.OwnMessage;
 import io.faultline.model.observation.Observed.OwnObservation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.function.BiPredicate;
 /// Vector clocks say exactly what happened before what, and Lamport clocks only half of it:
 /// compared with the graph of events that the simulation itself keeps (Lamport, *Time, clocks, and
 /// the ordering of events in a distributed system*, CACM 1978).
+@Tag("extended")
 class VectorClockTest {
 
     private static final int ACTOR_COUNT = 8;

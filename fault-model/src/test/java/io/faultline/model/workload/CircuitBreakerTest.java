@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.model.observation.RequestObserved.BreakerState;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class CircuitBreakerTest {
     /// part of it.
     @ParameterizedTest
     @CsvSource({"0.5, 62, 0.984413", "0.3, 586.461, 0.746876"})
+    @Tag("extended")
     void requestsUntilOpeningAndTheOpenFractionMatchTheClosedForm(
             double failing, double requests, double share) {
         var measured = Cycles.of(failing, 5, 20_000);

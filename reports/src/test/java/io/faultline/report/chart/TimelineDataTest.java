@@ -23,6 +23,7 @@ import io.faultline.report.Result;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.TraceBuilder.Moment;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
@@ -92,6 +93,7 @@ class TimelineDataTest {
     }
 
     @Test
+    @Tag("extended")
     void frequentEventsBeyondTheLimitAreOmittedAndCountedButRareEventsAreKept() {
         for (int i = 0; i < 100_010; i++) {
             trace.at(

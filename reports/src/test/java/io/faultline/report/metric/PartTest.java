@@ -164,6 +164,7 @@ class PartTest {
 
     @ParameterizedTest
     @MethodSource("metrics")
+    @org.junit.jupiter.api.Tag("extended")
     void thePartsOfTheRunMakeTheWhole(Metric metric) {
         var result = ThreeRegions.result();
         var parts =
@@ -189,6 +190,7 @@ class PartTest {
 
     @ParameterizedTest
     @MethodSource("metrics")
+    @org.junit.jupiter.api.Tag("extended")
     void aValueThatDoesNotOccurHasNothingInItsPart(Metric metric) {
         var result = ThreeRegions.result();
         for (var tag : metric.tags()) {

@@ -50,9 +50,10 @@ class DocumentedCommandsTest {
         assertThat(tar.directory(installed.toFile()).start().waitFor()).isZero();
     }
 
-    /// The default build leaves the commands after a prompt to `TranscriptTest`.
+    /// Only the `commands` part runs those after a prompt here; `TranscriptTest` runs them too.
     @Test
     @Tag("commands")
+    @Tag("extended")
     void everyCommandOfTheReadmeEndsWithItsExitCode(@TempDir Path checkout) throws Exception {
         linkLauncherAndDocs(checkout);
         var readme = Files.readString(CHECKOUT_ROOT.resolve("README.md"));

@@ -84,6 +84,7 @@ class CampaignTest {
     }
 
     @Test
+    @Tag("extended")
     void aPlannerDropsHopelessCellsAndSchedulesMoreRunsForTheRest() throws IOException {
         var planner = new Halving();
         assertThat(run(planner, "one", new LocalEngine(1))).isEqualTo(Ending.ALL);

@@ -8,6 +8,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.cli.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class LatencyLogTest {
     }
 
     @Test
+    @Tag("extended")
     void aSweepLogsLatenciesPerCell() throws IOException {
         run(
                 "sweep",

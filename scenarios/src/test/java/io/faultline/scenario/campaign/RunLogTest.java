@@ -31,6 +31,7 @@ class RunLogTest {
 
     @Test
     @Tag("inputs")
+    @Tag("extended")
     void aSearchThatWasCutOffAtAnyByteOfItsLastTwoLinesGoesOnToTheSameSummary() throws IOException {
         var whole = folder.resolve("whole.ndjson");
         var expected = search(whole, "1..6");

@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class CalibrateCommandTest {
 
     /// The scenario has a time-out of its own, and another one would explain the times.
     @Test
+    @Tag("extended")
     void theSuggestedChangeNamesTheTimeoutThatTheScenarioSets() throws IOException {
         var answer =
                 calibrate(

@@ -192,6 +192,7 @@ class CampaignCommandsTest {
 
     /// Nothing is run again, and the order of the shards does not matter.
     @Test
+    @Tag("extended")
     void aSearchInShardsIsTheSameAsInOneGo() throws IOException {
         Cli.run("search", file, "--seeds", "1..50", "--out", out("whole"));
         for (var shard : List.of("1/3", "2/3", "3/3")) {
@@ -281,6 +282,7 @@ class CampaignCommandsTest {
 
     /// More shards than seeds: a cell is spread over several of them.
     @Test
+    @Tag("extended")
     void aSweepInShardsIsTheSameAsInOneGo() throws IOException {
         var arguments = List.of("sweep", file, "--vary", "suspect=1s,2s,4s", "--repeat", "3");
         Cli.run(with(arguments, "--out", out("whole")));
@@ -448,6 +450,7 @@ class CampaignCommandsTest {
     }
 
     @Test
+    @Tag("extended")
     void theFirstFailureOfEachKindIsShrunkIfThatIsAskedFor() throws IOException {
         var plain = Cli.run("search", file, "--seeds", "1..20", "--out", out("plain"));
         assertThat(plain.out()).doesNotContain("shrunk");

@@ -88,6 +88,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("extended")
     void theMainDifferenceComesFirst() {
         var compared = compare("slow", "base");
         assertThat(compared.err()).isEmpty();
@@ -213,6 +214,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("extended")
     void theFailIfOptionDefinesWhatCountsAsARegression() {
         assertThat(compare("base", "slow", "--fail-if", "new.signatures > 0").code()).isZero();
         var slower = compare("base", "slow", "--fail-if", "suspicion.latency p95 > +10%");
@@ -280,6 +282,7 @@ class CompareCommandTest {
                     compare DIR/base DIR/slow --figure x   | 64 | has the metric 'x'; available: failing.runs, alerts
                     compare DIR/base DIR/slow --figure detection.latency | 64 | you must name a statistic, as in 'detection.latency mean'
                     """)
+    @Tag("extended")
     void invalidArgumentsGetAnErrorMessageAndTheMatchingExitCode(
             String line, int code, String sentence) {
         var mistake = run(line);

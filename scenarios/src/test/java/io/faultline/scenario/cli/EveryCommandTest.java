@@ -81,6 +81,7 @@ class EveryCommandTest {
     }
 
     @TestFactory
+    @Tag("extended")
     Stream<DynamicTest> aCommandWorksOrSaysWhyItDoesNotApply() {
         var rows =
                 rows().takeWhile(row ->

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// From the failures of a search to their causes: groups, reports, `logs` and `compare`.
+@Tag("extended")
 class FailureCausesTest {
 
     /// Fails in about a fifth of the runs, for one of two reasons, and logs harmless errors too.

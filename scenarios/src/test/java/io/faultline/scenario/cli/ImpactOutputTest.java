@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.campaign.Fields;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class ImpactOutputTest {
     }
 
     @Test
+    @Tag("extended")
     void aRunShowsTheImpactDirectlyBelowTheVerdict() throws IOException {
         assertThat(run("run DIR/dark.yaml --out DIR/run").lines().skip(3).findFirst())
                 .contains("  zone-outage z1 for 20s  no        when fault ends  2 of 6  20s");

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /// A program that was started in the background of a script ignores that signal, and so does every
 /// program that it starts. The tests send the signal of `kill` then.
 @Tag("commands")
+@Tag("extended")
 class InterruptTest {
 
     private static final int INTERRUPTED = 130;

@@ -106,6 +106,7 @@ class ProgramSearchTest {
     }
 
     @Test
+    @Tag("extended")
     void aFailureThatAFreshJvmDoesNotReproduceIsReportedAsSuch() throws IOException {
         writeScenario(1000, "1s", roleYaml(Warm.class));
         // Of so many runs, two share one of the few JVMs that the tests have.
@@ -124,6 +125,7 @@ class ProgramSearchTest {
     }
 
     @Test
+    @Tag("extended")
     void aSeedThatTakesTooLongIsInconclusiveAndRunsAgainOnResume() throws IOException {
         writeScenario(1, "1000d", "{ role: coordinator }");
         var search = search("--out", "--seeds", "1", "--run-timeout", "200ms");

@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 
 /// Whoever is killed while it writes leaves the old file or the new one, and not half of it: no
 /// file of results is written to where it stands.
+@Tag("extended")
 class ReplacedFilesTest {
 
     @TempDir private Path folder;

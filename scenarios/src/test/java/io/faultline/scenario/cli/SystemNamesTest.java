@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class SystemNamesTest {
                 "{ kind: kafka-brokers, sessionTimeout: 9s }",
                 "\n    kind: kafka-brokers"
             })
+    @Tag("extended")
     void tuneVariesTheSystemsSettingsAndWritesThemIntoThePreset(String preset) throws IOException {
         var tune = runCampaign("tune", writeScenario(preset));
         assertThat(tune.out())

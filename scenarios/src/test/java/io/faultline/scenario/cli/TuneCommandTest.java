@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class TuneCommandTest {
     /// One of the first five runs fails with today's settings only. Of the further ones, as many do
     /// with both.
     @Test
+    @Tag("extended")
     void aWinnerThatIsNoBetterOnFreshSeedsIsReportedAsUnsure() throws IOException {
         var tune =
                 run(

@@ -6,6 +6,7 @@ import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.VersionStamp;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class VersionGuardTest {
                     tune DIR/crash.yaml --vary protocol.detector.suspect=1s,2s --confirm 2 --repeat | plan.ndjson | tune.json
                     estimate DIR/crash.yaml --event 1-down --runs 2 --repeat | ascents.ndjson |
                     """)
+    @Tag("extended")
     void runsOfTwoVersionsAreMixedOnlyOnRequest(String command, String plan, String results)
             throws IOException {
         var line = command.endsWith("..") ? command : command + " ";
@@ -120,6 +122,7 @@ class VersionGuardTest {
     /// A run that this version made has to go as it did; one of another version is explained as it
     /// runs today.
     @Test
+    @Tag("extended")
     void explainRerunsAnOldRunInTheCurrentVersionAndReportsTheDivergence() throws IOException {
         run("run DIR/crash.yaml --out DIR/run");
         var result = folder.resolve("run/result.json");

@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class VersionTest {
     }
 
     @Test
+    @Tag("extended")
     void anEditOfAnySourceButNotOfATestChangesTheVersion() throws Exception {
         runGit("init", "--quiet");
         runGit("add", "--all");

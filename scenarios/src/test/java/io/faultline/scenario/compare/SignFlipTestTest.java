@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.scenario.campaign.Confidence;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,7 @@ class SignFlipTestTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
+    @Tag("extended")
     void theFalsePositiveRateDoesNotExceedTheSignificanceLevel(double... sizes) {
         for (double level : SIGNIFICANCE_LEVELS) {
             assertThat(alarmRate(sizes, it -> SignFlipTest.pValue(it) <= level))

@@ -12,6 +12,7 @@ import io.faultline.scenario.worker.SimulationHandle;
 import io.faultline.scenario.worker.WorkerJob;
 import io.faultline.scenario.worker.WorkerJvmPool;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// A run that is made in another JVM.
+@Tag("extended")
 class RunJobTest {
 
     private static final WorkerJvmPool WORKER_JVMS =

@@ -8,6 +8,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.scenario.explain.CausalChain.Link;
 import io.faultline.scenario.explain.CausalChain.Step;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class CausalChainTest {
     }
 
     @Test
+    @Tag("extended")
     void causesComeBeforeTheirEffects() {
         var steps = Explained.of("emergent/recovery-livelock", Map.of()).chain().steps();
         for (int i = 1; i < steps.size(); i++) {

@@ -211,6 +211,7 @@ class CounterfactualsTest {
     }
 
     @Test
+    @Tag("extended")
     void pairsAreTriedAsFarAsIsAllowedAndCounted() {
         var explained = Explained.of("failures/clogged-coordinator", Map.of());
         assertThat(explained.consequences().pairs()).isEqualTo(new Consequences.Pairs(66, 66));
@@ -241,6 +242,7 @@ class CounterfactualsTest {
                 "parked-recoveries",
                 "rounded-majority"
             })
+    @Tag("extended")
     void nothingComesBeforeItsCauses(String name) {
         var nodes = consequences("failures/" + name).nodes();
         for (var node : nodes) {

@@ -113,6 +113,7 @@ class NoReturnTest {
 
     /// Negative control: the same recovery where nothing is left to chance.
     @Test
+    @Tag("extended")
     void whereNothingIsLeftToChanceItIsCertainFromTheStart() {
         var explained = Explained.text(SCENARIO.formatted(1, "0%", "recovery-completed"));
         var noReturn = of(explained);

@@ -353,6 +353,7 @@ class LintRuleTest {
 
     @ParameterizedTest
     @MethodSource("twins")
+    @Tag("extended")
     void eachRuleFlagsAHarmfulScenarioButNotItsCorrectedVariant(Twins twins) {
         var ill = parse(twins.settings, twins.faultySettings);
         var well = parse(twins.settings, twins.healthySettings);
@@ -391,6 +392,7 @@ class LintRuleTest {
     }
 
     @Test
+    @Tag("extended")
     void everyScenarioOfTheCatalogueCanBeRepaired() {
         BROKEN_RULES_BY_SCENARIO.forEach((source, rules) -> {
             if (!rules.isEmpty()) {
@@ -549,6 +551,7 @@ class LintRuleTest {
                     false | 10/s  | { retries: 4, bulkhead: 4 }
                     true  | 10/s  | { retries: 4, bulkhead: 80 }
                     """)
+    @Tag("extended")
     void aRetryStormIsReportedExactlyIfTheSystemDoesNotRecover(
             boolean isFound, String rate, String clients) {
         var written =

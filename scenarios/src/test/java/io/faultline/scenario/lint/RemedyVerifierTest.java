@@ -158,6 +158,7 @@ class RemedyVerifierTest {
     }
 
     @Test
+    @Tag("extended")
     void remediesForPresetsWorkAndUseOnlyTheSystemsOwnNames() {
         var advised = new TreeSet<String>();
         for (var preset : Presets.names()) {
@@ -197,6 +198,7 @@ class RemedyVerifierTest {
                 "leadership: { kind: lease, lasts: 6s, valid: 5s, renew: 2s, ask: 1s }",
                 "leadership: lowest-id"
             })
+    @Tag("extended")
     void remediesWorkForEachKindOfDetectorAndLeadership(String part) {
         assertThat(followAllRemedies("{ " + part + " }", Duration.ofSeconds(7))).isNotEmpty();
     }

@@ -223,6 +223,7 @@ class SettingsFileTest {
 
     @Test
     @Tag("inputs")
+    @Tag("extended")
     void aDamagedFileGivesValuesOrAnError() throws IOException {
         var random = new Random(1);
         var noise = "{}[]()<>\"'\\$#=:;,.¶ ";

@@ -162,6 +162,7 @@ class SearchTest {
 
     /// Of the others the first is shrunk all the same.
     @Test
+    @Tag("extended")
     void aRunOfWhichNothingIsLeftIsNotShrunk() throws IOException {
         var sketch =
                 Sketch.of(new Source("lossy", Lossy.TEXT))

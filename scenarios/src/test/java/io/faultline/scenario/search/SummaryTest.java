@@ -22,6 +22,7 @@ import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.campaign.Task;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ class SummaryTest {
     private static final List<Integer> CODES = List.of(0, 0, 0, 1, 2, 3, 4, 5, 70);
 
     @Test
+    @Tag("extended")
     void mergingMindsNeitherOrderNorGrouping() {
         for (int round = 0; round < 30; round++) {
             var random = new Random(round);
@@ -57,6 +59,7 @@ class SummaryTest {
     }
 
     @Test
+    @Tag("extended")
     void aRecordIsTheSameAfterAJourneyAsJson() {
         for (int i = 0; i < 200; i++) {
             var record = record(i, new Random(i));

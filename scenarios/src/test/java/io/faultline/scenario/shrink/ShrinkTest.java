@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.tools.ToolProvider;
 
+@Tag("extended")
 class ShrinkTest {
 
     /// Of all this, the second fault is all that has a partition suspected in vain.

@@ -235,6 +235,7 @@ class DistributionContractTest {
 
     @ParameterizedTest
     @FieldSource("SAMPLES")
+    @Tag("extended")
     void meanOfManyVariatesIsTheMean(Sample sample) {
         assertThat(standardErrorsOff(sample.variates(), sample.distribution().mean()))
                 .isLessThan(STANDARD_ERRORS);

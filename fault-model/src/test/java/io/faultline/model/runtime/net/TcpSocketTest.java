@@ -112,6 +112,7 @@ class TcpSocketTest {
     /// Lost are, among others, whole flights and acknowledgements.
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.01, 0.2})
+    @Tag("extended")
     void allBytesArriveInOrderDespitePacketLossAndDuplication(double loss) {
         var lan = new Lan(2, new Uniform(5e6, 15e6), loss);
         lan.withFaultDuring(

@@ -16,6 +16,7 @@ import io.faultline.linux.SocketCalls;
 import io.faultline.linux.UdpCalls;
 import io.faultline.linux.abi.SocketOption;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -79,6 +80,7 @@ class UdpSocketTest {
     }
 
     @Test
+    @Tag("extended")
     void datagramsAreDroppedAtTheLossRateAndNeverRetransmitted() {
         var lan = new Lan(2, new Constant(1e6), 0.2);
         var server = boundSocket(lan, 1);

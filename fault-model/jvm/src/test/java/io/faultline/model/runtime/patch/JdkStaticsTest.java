@@ -2,6 +2,7 @@ package io.faultline.model.runtime.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 class JdkStaticsTest {
 
     @Test
+    @Tag("extended")
     void everyMutableJdkStaticIsPerProcessOrListedAsShared() {
         var jdk = new InstalledJdk();
         var perProcess = new ArrayList<>(FieldList.read(PerProcessStatics.FIELD_LIST_RESOURCE));
