@@ -40,7 +40,7 @@ class Format {
         if (checked.size() < sources.size()) {
             System.out.printf(
                     "format: checking the %s of %s files that differ from %s; -Dformat=check-all"
-                        + " checks all%n",
+                            + " checks all%n",
                     checked.size(), sources.size(), BASE);
         }
         int code = 0;
