@@ -24,7 +24,7 @@ jobs:
   validation:
     needs: parts
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 120 # docs/internals/development.md has the time of each part
     strategy:
       fail-fast: false
       matrix:
