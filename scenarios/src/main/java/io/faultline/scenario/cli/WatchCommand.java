@@ -78,7 +78,6 @@ final class WatchCommand implements Callable<Integer> {
                 var watching =
                         new WatchSession(
                                 watchedScenario(), port, Version.text(), this::printLine)) {
-            printLine(watching.pageUrl().toString());
             if (!browser.open(watching.pageUrl().toString())) {
                 spec.commandLine()
                         .getErr()

@@ -27,7 +27,7 @@ public final class WatchSession implements AutoCloseable {
     ///
     /// @param port the HTTP port, or 0 for any free port
     /// @param version the Faultline version
-    /// @param said receives a line about each run
+    /// @param said receives the URL of the live page, then a line about each run
     /// @throws java.net.BindException if the port is in use
     public WatchSession(WatchedScenario subject, int port, String version, Consumer<String> said)
             throws IOException {
@@ -49,6 +49,7 @@ public final class WatchSession implements AutoCloseable {
             Files.delete(folder);
             throw e;
         }
+        said.accept(pageUrl().toString()); // before the run's thread can report anything
         runner.startRun();
     }
 

@@ -54,6 +54,7 @@ class WatchSessionTest {
     void watch() throws Exception {
         file = Files.writeString(folder.resolve("small.yaml"), SCENARIO_TEXT);
         session = session(0);
+        assertThat(nextMessage()).as("the first line").isEqualTo(session.pageUrl().toString());
         assertThat(nextMessage()).startsWith("HELD  small (");
     }
 
