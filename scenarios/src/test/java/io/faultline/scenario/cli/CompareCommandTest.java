@@ -260,7 +260,8 @@ class CompareCommandTest {
                 "2e2f852/search",
                 "2e2f852/sweep",
                 "5b83a76/run",
-                "5b83a76/search"
+                "5b83a76/search",
+                "4d6bded/search"
             })
     void resultsOfTheReleasedVersionAreRead(String name) {
         var results = RELEASED_RESULTS.resolve(name).toString();
