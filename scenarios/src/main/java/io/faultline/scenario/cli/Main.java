@@ -106,10 +106,10 @@ public final class Main implements Runnable {
         var out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         home().ifPresent(home -> System.setProperty(Launcher.HOME_PROPERTY, home.toString()));
-        int code = StartCache.isTrainingRun() ? StartCache.runTraining() : run(out, err, arguments);
+        int code = TrainingRun.isThisProcess() ? TrainingRun.run() : run(out, err, arguments);
         out.flush();
         boolean isSearch = arguments.length > 0 && arguments[0].equals("search");
-        if ((isRun || isSearch) && !StartCache.isTrainingRun()) {
+        if ((isRun || isSearch) && !TrainingRun.isThisProcess()) {
             StartCache.configured().ifPresent(StartCache::rebuildIfStale);
         }
         System.exit(out.checkError() ? Exit.OUTPUT : code);

@@ -1,92 +1,51 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.Sketch;
-import io.faultline.scenario.Source;
-import io.faultline.scenario.execution.WorkerBypass;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.faultline.scenario.execution.WorkerImage;
-import io.faultline.scenario.index.ResultsIndex;
-import io.faultline.supervisor.Supervisor;
-import io.faultline.toolchain.BundledClasses;
-import io.faultline.toolchain.CacheEntry;
-import io.faultline.training.TrainingServer;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Manages the JVM's ahead-of-time (AOT) cache, which speeds up later starts of Faultline by
 /// storing the classes that a run needs, already loaded and linked.
 ///
-/// A background process creates it with a training run after the first run or search, so that no
+/// A background process creates it with a [TrainingRun] after the first run or search, so that no
 /// run waits for it. The launcher script names the file after the build and passes it to the JVM,
 /// which ignores a cache from another JVM. After the first run of native programs it is created
 /// again, with a training run of programs that also builds the [WorkerImage].
+///
+/// A new cache replaces the old one atomically, and only after a JVM has loaded it. A training run
+/// that fails or is killed leaves the old cache in place, and the next command tries again.
 ///
 /// @param file the cache file
 /// @param jar Faultline's jar
 record StartCache(Path file, Path jar) {
 
     private static final String CACHE_FILE_PROPERTY = "faultline.cache";
-    private static final String TRAINING_PROPERTY = "faultline.rehearsal";
-    private static final String BUNDLED_SCENARIO_NAME = "three-regions";
 
-    /// Only validated, so that the training run needs no worker JVM.
-    private static final String PROGRAMS_SCENARIO =
-            """
-            apiVersion: faultline/v2
-            name: programs
-            programs: { server: { main: %s, files: { id: 1 } } }
-            roles: { leader: { listensOn: 80 } }
-            phases: { chaos: 1s }
-            swarm: { faults: 1 }
-            expect: { always: [no-acknowledged-write-lost] }
-            """
-                    .formatted(Main.class.getName());
+    /// After this many failures in a row, training is tried only once per [#RETRY_DELAY].
+    private static final int IMMEDIATE_ATTEMPTS = 3;
 
-    private static final String WITH_WORKERS_PROPERTY = "faultline.rehearsal.workers";
+    private static final Duration RETRY_DELAY = Duration.ofHours(1);
 
-    private static final String TRAINING_SCENARIO =
-            """
-            apiVersion: faultline/v2
-            name: training
-            programs:
-              server: { main: %s, classPath: classes, restartAfter: 1s }
-              %s
-            clients:
-              client:
-                http: { hosts: server, port: 8080, timeout: 1s }
-                write: { post: /, json: { id: $id } }
-                list: { get: /, ids: "$[*].id" }
-            phases: { chaos: 10s, quiet: 5s, verify: 5s }
-            faults:
-              - { at: 1s, for: 1s, crash: { nodes: [server] } }
-              - { at: 5s, for: 2s, pause: { nodes: [server] } }
-            swarm: { faults: 4 }
-            expect: { always: [at-least-once] }
-            """;
+    /// Writes a cache.
+    interface Trainer {
 
-    private static final String NATIVE_PROGRAM_YAML =
-            "shell: { command: [bash, -c, 'while sleep 1; do date | tee -a log"
-                    + " >/dev/tcp/server/8080; sync log; done'], restartAfter: 1s }";
-
-    private static final String NATIVE_TRAINING_SCENARIO =
-            """
-            apiVersion: faultline/v2
-            name: training
-            programs:
-              %s
-            phases: { chaos: 5s }
-            faults: [{ at: 2s, for: 1s, crash: { nodes: [shell] } }]
-            expect: { observed: [{ program-started: {} }] }
-            """
-                    .formatted(NATIVE_PROGRAM_YAML);
+        /// @return whether the file is a complete cache
+        boolean train(Path output) throws IOException;
+    }
 
     /// Returns the configured cache, if any. CI gets none, since it would not survive the job.
     static Optional<StartCache> configured() {
@@ -97,101 +56,93 @@ record StartCache(Path file, Path jar) {
                 : Optional.of(new StartCache(Path.of(file), Path.of(jar)));
     }
 
-    /// Whether this process only runs to fill the cache.
-    static boolean isTrainingRun() {
-        return Boolean.getBoolean(TRAINING_PROPERTY);
-    }
-
-    /// Performs the training run: runs, checks and searches a scenario in a temporary directory.
-    static int runTraining() {
-        try {
-            var folder = Files.createTempDirectory("faultline-");
-            try {
-                var scenario = Catalogue.load().find(BUNDLED_SCENARIO_NAME).text();
-                var file =
-                        Files.writeString(
-                                folder.resolve(BUNDLED_SCENARIO_NAME + ".yaml"), scenario);
-                var nowhere = new PrintWriter(new StringWriter());
-                var results = folder.resolve(BUNDLED_SCENARIO_NAME).toString();
-                int code = Main.run(nowhere, nowhere, "run", file.toString(), "--out", results);
-                Main.run(nowhere, nowhere, "check", BUNDLED_SCENARIO_NAME);
-                var search = folder.resolve("search").toString();
-                Main.run(
-                        nowhere,
-                        nowhere,
-                        "search",
-                        BUNDLED_SCENARIO_NAME,
-                        "--seeds=1..2",
-                        "--out",
-                        search);
-                var programs =
-                        Files.writeString(folder.resolve("programs.yaml"), PROGRAMS_SCENARIO);
-                Main.run(nowhere, nowhere, "check", programs.toString());
-                new ResultsIndex(folder).write();
-                if (Boolean.getBoolean(WITH_WORKERS_PROPERTY)) {
-                    trainOnPrograms(Files.createDirectory(folder.resolve("training")), nowhere);
-                }
-                return code;
-            } finally {
-                CacheEntry.deleteRecursively(folder);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void trainOnPrograms(Path folder, PrintWriter nowhere) throws IOException {
-        var server = TrainingServer.class;
-        Files.createSymbolicLink(
-                folder.resolve("classes"),
-                BundledClasses.extractPackage(server, server.getPackageName()));
-        var text =
-                TRAINING_SCENARIO.formatted(
-                        server.getName(),
-                        Supervisor.unsupportedReason().isEmpty() ? NATIVE_PROGRAM_YAML : "");
-        var file = Files.writeString(folder.resolve("training.yaml"), text);
-        WorkerImage.forCurrentBuild().orElseThrow().build(Sketch.of(Source.of(file)).scenario());
-        var out = folder.resolve("out").toString();
-        Main.run(nowhere, nowhere, "run", file.toString(), "--out", out);
-        WorkerBypass.allowNextRun();
-        Main.run(
-                nowhere,
-                nowhere,
-                "run",
-                Files.writeString(file, NATIVE_TRAINING_SCENARIO).toString(),
-                "--out",
-                out);
-    }
-
-    /// Starts creating the cache, unless that was already tried with the same JVM and jar. Errors
-    /// are ignored, because the cache is optional.
+    /// The background process. A JVM writes its cache while it exits, so another one must install it.
     ///
-    /// @return the process that creates it
-    Optional<Process> rebuildIfStale() {
+    /// @param arguments the cache file, and whether to build the [WorkerImage] too
+    static void main(String[] arguments) throws IOException {
+        var cache =
+                new StartCache(Path.of(arguments[0]), Path.of(System.getProperty("java.class.path")));
+        boolean withWorkers = Boolean.parseBoolean(arguments[1]);
+        cache.rebuild(withWorkers, output -> cache.train(output, withWorkers));
+    }
+
+    /// Starts the background process if a training run is due. Errors are ignored, because the
+    /// cache is optional.
+    void rebuildIfStale() {
+        boolean withWorkers =
+                WorkerImage.forCurrentBuild().filter(WorkerImage::isWanted).isPresent();
         try {
-            var made = file.resolveSibling(file.getFileName() + ".for");
-            var now = cacheKey();
-            boolean withWorkers =
-                    WorkerImage.forCurrentBuild()
-                            .filter(WorkerImage::tryReserveForBuild)
-                            .isPresent();
-            if (!withWorkers && Files.exists(made) && Files.readString(made).equals(now)) {
-                return Optional.empty();
+            if (isDue(withWorkers)) {
+                startJava(
+                        List.of(
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                jar.toString(),
+                                StartCache.class.getName(),
+                                file.toString(),
+                                Boolean.toString(withWorkers)));
             }
-            deleteEarlierCaches();
-            Files.writeString(made, now);
-            return Optional.of(trainingProcess(withWorkers).start());
         } catch (IOException _) {
-            return Optional.empty();
+            // The next command tries again.
         }
+    }
+
+    /// Whether something is missing or stale, unless training has just failed repeatedly.
+    boolean isDue(boolean withWorkers) throws IOException {
+        var key = sibling("for");
+        boolean isCurrent =
+                Files.exists(file) && Files.exists(key) && Files.readString(key).equals(cacheKey());
+        return (withWorkers || !isCurrent) && !isBackingOff();
+    }
+
+    /// The file has one byte for each attempt since the last success.
+    private boolean isBackingOff() throws IOException {
+        var attempts = sibling("attempts");
+        return Files.exists(attempts)
+                && Files.size(attempts) >= IMMEDIATE_ATTEMPTS
+                && Files.getLastModifiedTime(attempts)
+                        .toInstant()
+                        .plus(RETRY_DELAY)
+                        .isAfter(Instant.now());
+    }
+
+    /// Replaces the cache if that is due and no other process is doing it.
+    void rebuild(boolean withWorkers, Trainer trainer) throws IOException {
+        try (var channel = FileChannel.open(sibling("lock"), CREATE, WRITE);
+                var lock = channel.tryLock()) {
+            if (lock == null || !isDue(withWorkers)) {
+                return;
+            }
+            var key = cacheKey();
+            var partial = sibling("partial");
+            Files.write(sibling("attempts"), new byte[1], CREATE, APPEND);
+            try {
+                if (trainer.train(partial)) {
+                    Files.move(partial, file, ATOMIC_MOVE);
+                    Files.writeString(sibling("for"), key);
+                    Files.delete(sibling("attempts"));
+                    deleteCachesOfOtherBuilds();
+                }
+            } finally {
+                Files.deleteIfExists(partial);
+                Files.deleteIfExists(sibling("partial.config")); // the JVM's recording
+            }
+        }
+    }
+
+    private Path sibling(String extension) {
+        return file.resolveSibling(file.getFileName() + "." + extension);
     }
 
     /// Every build has its own cache of tens of megabytes, so they must not accumulate.
-    private void deleteEarlierCaches() throws IOException {
+    private void deleteCachesOfOtherBuilds() throws IOException {
         var directory = file.toAbsolutePath().getParent();
-        try (var caches = Files.newDirectoryStream(directory, "faultline*.{aot,aot.for}")) {
+        try (var caches = Files.newDirectoryStream(directory, "faultline*.{aot,aot.*}")) {
             for (var cache : caches) {
-                cache.toFile().delete(); // Windows refuses while another JVM has it mapped.
+                if (!cache.getFileName().toString().startsWith(file.getFileName().toString())) {
+                    cache.toFile().delete(); // Windows refuses while another JVM has it mapped.
+                }
             }
         }
     }
@@ -208,23 +159,36 @@ record StartCache(Path file, Path jar) {
     /// The cache also records which methods were compiled at which tier, and a later JVM compiles
     /// them at that tier at once. Tier 2 keeps invocation counters, so C2 can still recompile hot
     /// methods in a long run; at tier 1 they would stay slow permanently.
-    private ProcessBuilder trainingProcess(boolean withWorkers) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ProcessBuilder(
-                        List.of(
-                                java,
-                                "-XX:+UseParallelGC",
-                                "-XX:TieredStopAtLevel=2",
-                                "-XX:Tier3BackEdgeThreshold=3000",
-                                "-Djdk.reflect.useNativeAccessorOnly=true",
-                                "-XX:AOTCacheOutput=" + file,
-                                "-Djava.awt.headless=true",
-                                "-D" + TRAINING_PROPERTY + "=true",
-                                "-D" + WITH_WORKERS_PROPERTY + "=" + withWorkers,
-                                "-jar",
-                                jar.toString(),
-                                "run"))
+    private boolean train(Path output, boolean withWorkers) throws IOException {
+        var recording = new ArrayList<>(TrainingRun.options(withWorkers));
+        recording.addAll(
+                List.of(
+                        "-XX:TieredStopAtLevel=2",
+                        "-XX:Tier3BackEdgeThreshold=3000",
+                        "-Djdk.reflect.useNativeAccessorOnly=true",
+                        "-XX:AOTCacheOutput=" + output));
+        return runsFaultline(recording, "run")
+                && runsFaultline(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + output), "version");
+    }
+
+    private boolean runsFaultline(List<String> options, String command) throws IOException {
+        var arguments = new ArrayList<>(options);
+        arguments.addAll(
+                List.of(
+                        "-XX:+UseParallelGC",
+                        "-Djava.awt.headless=true",
+                        "-jar",
+                        jar.toString(),
+                        command));
+        return startJava(arguments).onExit().join().exitValue() == 0;
+    }
+
+    private static Process startJava(List<String> arguments) throws IOException {
+        var command = new ArrayList<>(arguments);
+        command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        return new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 }

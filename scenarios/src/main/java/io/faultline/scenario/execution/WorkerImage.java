@@ -61,9 +61,6 @@ public final class WorkerImage {
                     AOT_CACHE_FILE,
                     OPTIONS_FILE);
 
-    /// After this time, a build that has not ended is tried again.
-    private static final Duration BUILD_RETRY_DELAY = Duration.ofDays(1);
-
     private final Path directory;
 
     WorkerImage(Path directory) {
@@ -130,29 +127,11 @@ public final class WorkerImage {
                                 "-Xlog:cds*=off,aot*=off:stderr"));
     }
 
-    /// Reserves the image for a [#build], if this JVM has run native programs without it.
-    ///
-    /// @return false if it is not needed, or if another process builds it or has failed to
-    public boolean tryReserveForBuild() {
-        if (!ForkedRunner.hasRunNativePrograms()
-                || workerCommand().isPresent()
-                || !LinkedJdk.isJlinkAvailable()) {
-            return false;
-        }
-        try {
-            if (Files.exists(directory.resolve(READY_MARKER_FILE))
-                    || Files.exists(directory)
-                            && Files.getLastModifiedTime(directory)
-                                    .toInstant()
-                                    .plus(BUILD_RETRY_DELAY)
-                                    .isBefore(Instant.now())) {
-                CacheEntry.deleteRecursively(directory);
-            }
-            Files.createDirectory(directory);
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
+    /// Whether this JVM has run native programs without the image, and one can be built.
+    public boolean isWanted() {
+        return ForkedRunner.hasRunNativePrograms()
+                && workerCommand().isEmpty()
+                && LinkedJdk.isJlinkAvailable();
     }
 
     private record LinkJob(String patch, String image) implements WorkerJob<Boolean> {
@@ -168,11 +147,19 @@ public final class WorkerImage {
         }
     }
 
-    /// Builds a reserved image, and deletes all but one of those of other builds.
+    /// Builds the image unless it is ready, and deletes all but one of those of other builds. The
+    /// caller must exclude other builders.
     ///
     /// @param training its run decides which classes are archived
     /// @throws IOException if the image does not work
     public void build(Scenario training) throws IOException {
+        if (workerCommand().isPresent()) {
+            return;
+        }
+        if (Files.exists(directory)) {
+            CacheEntry.deleteRecursively(directory);
+        }
+        Files.createDirectory(directory);
         CacheEntry.deleteAllButNewest(CACHE_KIND, 2);
         var jdk = PatchedJdk.key();
         var patch = ForkedRunner.patchDirectory(jdk);
