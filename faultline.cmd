@@ -43,11 +43,12 @@ powershell -NoProfile -Command "$built = (Get-Item $env:jar).LastWriteTimeUtc; $
 if not errorlevel 1 goto run
 
 :build
-echo faultline: building (first use or sources changed) ... 1>&2
+echo faultline: building (first use or sources changed), which takes a minute or two ... 1>&2
 if not exist "%root%target" mkdir "%root%target"
 set "JAVA_HOME=%jdk%"
 pushd "%root%"
-call mvnw.cmd -q -B -DskipTests -pl !scenarios/distribution,!docs/examples/libraries package >"%log%" 2>&1 <nul
+rem Prints each module that Maven starts, and copies its output to the log.
+powershell -NoProfile -Command "cmd /c 'mvnw.cmd -B -DskipTests -Dmaven.test.skip=true -pl scenarios -am package 2>&1' | Tee-Object -FilePath $env:log | Select-String '^.INFO. Building (.+?) [0-9].*(\[[0-9]+/[0-9]+\])$' | ForEach-Object { [Console]::Error.WriteLine('  ' + $_.Matches[0].Groups[2].Value + ' ' + $_.Matches[0].Groups[1].Value) }; exit $LASTEXITCODE" <nul
 set "built=%errorlevel%"
 popd
 if not "%built%"=="0" (

@@ -41,6 +41,8 @@
           <execution>
             <id>tests</id>
             <goals><goal>test-jar</goal></goals>
+            <!-- The launcher compiles no tests, but Maven still resolves this jar for the modules that use it. -->
+            <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>
