@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +34,14 @@ class ValidateAllTest {
         Files.copy(Path.of("../.ci/validate-all"), ci.resolve("validate-all"));
         Files.writeString(ci.resolve("parts"), "soak\nswarm\n");
         Files.writeString(ci.resolve("profiles"), "javadoc package\n");
+        Files.writeString(
+                ci.resolve("inputs"),
+                """
+                @code  code/main/java :!*.md
+                soak   @code
+                swarm  @code
+                swarm  faults
+                """);
         Files.writeString(repository.resolve(".gitignore"), "target\n");
         for (var script : List.of(".ci/run", ".ci/validate", "mvnw")) {
             Files.writeString(
@@ -49,6 +59,7 @@ class ValidateAllTest {
     private Outcome runShell(String command) throws Exception {
         var builder = new ProcessBuilder("sh", "-c", command).directory(repository.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        builder.environment().put("XDG_CACHE_HOME", repository.resolve("target/cache").toString());
         var process = builder.redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), output);
@@ -75,12 +86,45 @@ class ValidateAllTest {
                         ".ci/validate soak --keep-going");
     }
 
-    @Test
-    void resultsOfAnotherCommitDoNotCount() throws Exception {
-        assertThat(runShell(".ci/validate-all").code()).isZero();
-        var table = runShell(GIT_COMMIT_COMMAND + "; .ci/validate-all --table");
+    @ParameterizedTest
+    @CsvSource({
+        "code/main/java/Kernel.java, soak swarm",
+        "faults/Crash.java, swarm",
+        "tests/SoakTest.java, soak",
+        "code/main/java/README.md, ''"
+    })
+    void aChangeRepeatsThePartsThatDependOnItAndTheStepsWithoutDeclaredInputs(
+            String file, String parts) throws Exception {
+        assertThat(runShell(".ci/validate-all; rm target/calls").code()).isZero();
+        Files.createDirectories(repository.resolve(file).getParent());
+        Files.writeString(
+                repository.resolve(file), file.endsWith("Test.java") ? "@Tag(\"soak\")" : "");
+        var table = runShell("git add . && " + GIT_COMMIT_COMMAND + "; .ci/validate-all --table");
         assertThat(table.code()).isEqualTo(1);
-        assertThat(table.output()).contains("not run").doesNotContain("passed");
+
+        assertThat(runShell(".ci/validate-all").code()).isZero();
+        assertThat(recordedCalls())
+                .contains(".ci/run", "./mvnw -B -Pjavadoc package")
+                .filteredOn(call -> call.startsWith(".ci/validate"))
+                .map(call -> call.split(" ")[1])
+                .isEqualTo(parts.isEmpty() ? List.of() : List.of(parts.split(" ")));
+    }
+
+    /// A misspelt or moved path would silently stop a step from being repeated.
+    @Test
+    void everyDeclaredInputOfThisRepositoryExists() throws Exception {
+        var lines =
+                Files.readAllLines(Path.of("../.ci/inputs")).stream()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .map(line -> List.of(line.split(" +")))
+                        .toList();
+        var names = lines.stream().map(List::getFirst).toList();
+        assertThat(lines.stream().flatMap(line -> line.stream().skip(1)))
+                .filteredOn(word -> !word.contains("*"))
+                .allMatch(word ->
+                        word.startsWith("@")
+                                ? names.contains(word)
+                                : Files.exists(Path.of("..", word.replace(":!", ""))));
     }
 
     @Test
