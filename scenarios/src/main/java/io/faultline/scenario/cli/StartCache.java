@@ -56,12 +56,14 @@ record StartCache(Path file, Path jar) {
                 : Optional.of(new StartCache(Path.of(file), Path.of(jar)));
     }
 
-    /// The background process. A JVM writes its cache while it exits, so another one must install it.
+    /// The background process. A JVM writes its cache while it exits, so another one must install
+    /// it.
     ///
     /// @param arguments the cache file, and whether to build the [WorkerImage] too
     static void main(String[] arguments) throws IOException {
         var cache =
-                new StartCache(Path.of(arguments[0]), Path.of(System.getProperty("java.class.path")));
+                new StartCache(
+                        Path.of(arguments[0]), Path.of(System.getProperty("java.class.path")));
         boolean withWorkers = Boolean.parseBoolean(arguments[1]);
         cache.rebuild(withWorkers, output -> cache.train(output, withWorkers));
     }

@@ -11,7 +11,6 @@ import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.CacheEntry;
 import io.faultline.training.TrainingServer;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /// The commands that a JVM runs while it records the [StartCache].
 final class TrainingRun {
@@ -85,7 +83,8 @@ final class TrainingRun {
     /// @param withWorkers whether it also runs programs, and builds the [WorkerImage]
     static List<String> options(boolean withWorkers) {
         return List.of(
-                "-D" + TRAINING_PROPERTY + "=true", "-D" + WITH_WORKERS_PROPERTY + "=" + withWorkers);
+                "-D" + TRAINING_PROPERTY + "=true",
+                "-D" + WITH_WORKERS_PROPERTY + "=" + withWorkers);
     }
 
     /// Whether this process only runs to fill the cache.
