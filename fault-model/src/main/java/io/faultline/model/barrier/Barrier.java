@@ -21,6 +21,7 @@ import io.faultline.model.observation.Observed.RoundWentOn;
 import io.faultline.model.recovery.Coordinator;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 /// The barrier at which all partitions meet that are not taken to be failed.
@@ -39,6 +40,7 @@ public class Barrier extends Actor implements StatusListener {
     private final Coordinator coordinator;
     private final Rounds rounds;
     private final Repeats arrivals;
+    private final long[] lastArrivals;
 
     private List<Partition> partitions = List.of();
 
@@ -54,6 +56,7 @@ public class Barrier extends Actor implements StatusListener {
         this.coordinator = coordinator;
         this.rounds = new Rounds(members);
         this.arrivals = new Repeats(members);
+        this.lastArrivals = new long[members];
     }
 
     /// Introduces the barrier to those who meet there.
@@ -75,6 +78,7 @@ public class Barrier extends Actor implements StatusListener {
             if (!arrivals.isNew(partition, incarnation, number)) {
                 return;
             }
+            lastArrivals[partition.rank()] = Kronos.currentTime();
             if (rounds.arrive(partition, incarnation)) {
                 release(partitions.get(partition.rank()), ++releases);
             } else {
@@ -144,7 +148,10 @@ public class Barrier extends Actor implements StatusListener {
         var took = Duration.ofNanos(Kronos.currentTime() - openedAt);
         Kronos.observe(new RoundCompleted(rounds.round(), took, rounds.last()));
         var present = rounds.present();
-        Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> coordinator.roundCompleted(present));
+        var arrivedAt = new long[present.size()];
+        Arrays.setAll(arrivedAt, i -> lastArrivals[present.get(i).rank()]);
+        Kronos.after(
+                0, Turn.DELIVERY.ofNobody(), () -> coordinator.roundCompleted(present, arrivedAt));
         rounds.close();
         release();
     }

@@ -29,6 +29,7 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.quorum.View;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +57,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     private final Suspicions suspicions;
     private final Confirmations confirmations;
     private final long[] firstReports;
+    private final long[] suspectedAt;
     private final Repeats joins;
     private final Repeats complaints;
     private final Succession succession;
@@ -138,6 +140,7 @@ public final class Coordinator extends Actor implements FaultHandler {
         this.confirmations =
                 new Confirmations(rules.suspicion(), total, context, this::confirmationDue);
         this.firstReports = new long[total];
+        this.suspectedAt = new long[total];
         this.joins = new Repeats(total);
         this.complaints = new Repeats(total);
     }
@@ -415,9 +418,26 @@ public final class Coordinator extends Actor implements FaultHandler {
         step(() -> this.alive(partition), () -> speakFor(List.of(partition)));
     }
 
-    /// A barrier round was completed by these partitions.
-    public void roundCompleted(List<PartitionId> present) {
-        step(() -> this.roundCompleted(present), () -> speakFor(present));
+    /// A barrier round was completed by these partitions. An arrival does not clear a suspicion
+    /// that was raised after it: the shard may have crashed while it waited for the others.
+    ///
+    /// @param arrivedAt for each of them, when it last arrived
+    public void roundCompleted(List<PartitionId> present, long[] arrivedAt) {
+        step(
+                () -> this.roundCompleted(present, arrivedAt),
+                () -> speakFor(withoutStaleArrivals(present, arrivedAt)));
+    }
+
+    private List<PartitionId> withoutStaleArrivals(List<PartitionId> present, long[] arrivedAt) {
+        var fresh = new ArrayList<PartitionId>(present.size());
+        for (int i = 0; i < arrivedAt.length; i++) {
+            var partition = present.get(i);
+            if (suspicions.status(partition) == PartitionStatus.HEALTHY
+                    || arrivedAt[i] >= suspectedAt[partition.rank()]) {
+                fresh.add(partition);
+            }
+        }
+        return fresh;
     }
 
     private void speakFor(List<PartitionId> present) {
@@ -450,6 +470,9 @@ public final class Coordinator extends Actor implements FaultHandler {
         context.subscribers()
                 .announce(
                         new StatusChanged(partition, change.from(), change.to(), change.reason()));
+        if (change.from() == PartitionStatus.HEALTHY) {
+            suspectedAt[partition.rank()] = Kronos.currentTime();
+        }
         confirmations.cancel(partition);
         view.changed(change);
         if (fails) {
