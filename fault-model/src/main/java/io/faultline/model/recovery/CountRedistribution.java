@@ -11,15 +11,22 @@ import io.faultline.model.observation.Observed.TransferRerouted;
 import io.faultline.model.recovery.EntityPlacement.Move;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,15 +49,28 @@ final class CountRedistribution implements Redistribution {
     private final SequencedMap<PartitionId, Plan> recoveryPlans = new LinkedHashMap<>();
     private final SequencedSet<Plan> balancingPlans = new LinkedHashSet<>();
     private final SequencedMap<Long, Share> pendingShares = new LinkedHashMap<>();
+
+    /// The unfinished plans in which each shard has taken part.
+    private final Map<PartitionId, NavigableSet<Plan>> plansByShard =
+            new HashMap<>(); // never iterated
+
     private final CoordinatorContext context;
     private List<Mover> movers = List.of();
     private long messageVersion;
     private long orderCount;
+    private long planCount;
 
     /// The moves of one recovery phase.
     private static final class Plan {
+        /// Recoveries precede balancing, and otherwise the older plan comes first.
+        static final Comparator<Plan> ORDER =
+                Comparator.comparing((Plan plan) -> plan.balancingCallback.isPresent())
+                        .thenComparingLong(plan -> plan.number);
+
+        final long number;
         final PartitionId recoveringShard;
         final RecoveryPhase phase;
+        final List<PartitionId> participants = new ArrayList<>();
         final SequencedSet<Share> shares = new LinkedHashSet<>();
         final long startedAt = Kronos.currentTime();
         Optional<IntConsumer> balancingCallback = Optional.empty();
@@ -59,7 +79,8 @@ final class CountRedistribution implements Redistribution {
         int unfinishedShares;
         Optional<Runnable> whenComplete = Optional.empty();
 
-        Plan(PartitionId recoveringShard, RecoveryPhase phase) {
+        Plan(long number, PartitionId recoveringShard, RecoveryPhase phase) {
+            this.number = number;
             this.recoveringShard = recoveringShard;
             this.phase = phase;
         }
@@ -126,8 +147,9 @@ final class CountRedistribution implements Redistribution {
     @Override
     public void phaseBegun(PartitionId recovered, RecoveryPhase phase, boolean isUp) {
         if (costs.isPresent() && moves(phase)) {
-            var plan = new Plan(recovered, phase);
-            recoveryPlans.put(recovered, plan);
+            var plan = new Plan(++planCount, recovered, phase);
+            forget(recoveryPlans.put(recovered, plan));
+            involve(recovered, plan);
             if (isUp || phase == RecoveryPhase.REDISTRIBUTING) {
                 beginPlan(plan);
             }
@@ -148,6 +170,7 @@ final class CountRedistribution implements Redistribution {
     public void phaseDone(PartitionId recovered, RecoveryPhase phase) {
         if (moves(phase)) {
             var plan = recoveryPlans.remove(recovered);
+            forget(plan);
             var moves = plan == null ? planMoves(recovered, phase) : moves(plan);
             for (var move : moves) {
                 if (phase == RecoveryPhase.REDISTRIBUTING) {
@@ -163,6 +186,7 @@ final class CountRedistribution implements Redistribution {
     @Override
     public void attemptOver(PartitionId recovered) {
         var plan = recoveryPlans.remove(recovered);
+        forget(plan);
         if (plan != null) {
             plan.shares.forEach(share -> {
                 pendingShares.remove(share.orderNumber);
@@ -236,7 +260,7 @@ final class CountRedistribution implements Redistribution {
             whenDone.accept(totalEntities(moves));
             return;
         }
-        var plan = new Plan(to, RecoveryPhase.REBALANCING);
+        var plan = new Plan(++planCount, to, RecoveryPhase.REBALANCING);
         plan.balancingCallback = Optional.of(whenDone);
         plan.hasBegun = true;
         balancingPlans.add(plan);
@@ -256,6 +280,8 @@ final class CountRedistribution implements Redistribution {
     private void addMove(Plan plan, Move move) {
         var share = new Share(plan, move, move.from());
         plan.shares.add(share);
+        involve(move.from(), plan);
+        involve(move.to(), plan);
         plan.unfinishedShares++;
         if (plan.phase == RecoveryPhase.REBALANCING) {
             requestTransfer(share);
@@ -270,6 +296,7 @@ final class CountRedistribution implements Redistribution {
                 .next(share.move.from(), share.move.from())
                 .ifPresent(replica -> {
                     share.source = replica;
+                    involve(replica, share.plan);
                     requestTransfer(share);
                 });
     }
@@ -310,6 +337,7 @@ final class CountRedistribution implements Redistribution {
         plan.isComplete = true;
         if (plan.balancingCallback.isPresent()) {
             balancingPlans.remove(plan);
+            forget(plan);
             var moves = moves(plan);
             applyMoves(moves);
             plan.balancingCallback.get().accept(totalEntities(moves));
@@ -327,7 +355,7 @@ final class CountRedistribution implements Redistribution {
 
     @Override
     public void joined(PartitionId partition) {
-        for (var plan : allPlans()) {
+        for (var plan : plansInvolving(partition)) {
             if (!plan.hasBegun) {
                 if (plan.recoveringShard.equals(partition)) {
                     beginPlan(plan);
@@ -345,6 +373,23 @@ final class CountRedistribution implements Redistribution {
                 }
             }
         }
+    }
+
+    private void involve(PartitionId shard, Plan plan) {
+        if (plansByShard.computeIfAbsent(shard, _ -> new TreeSet<>(Plan.ORDER)).add(plan)) {
+            plan.participants.add(shard);
+        }
+    }
+
+    /// @param plan may be null
+    private void forget(Plan plan) {
+        if (plan != null) {
+            plan.participants.forEach(shard -> plansByShard.get(shard).remove(plan));
+        }
+    }
+
+    private List<Plan> plansInvolving(PartitionId shard) {
+        return List.copyOf(plansByShard.getOrDefault(shard, Collections.emptyNavigableSet()));
     }
 
     private List<Plan> allPlans() {
@@ -367,7 +412,7 @@ final class CountRedistribution implements Redistribution {
     @Override
     public void failed(PartitionId partition) {
         batches.onShardFailed(partition, placement.owned(partition));
-        for (var plan : allPlans()) {
+        for (var plan : plansInvolving(partition)) {
             if (plan.balancingCallback.isPresent() || !plan.recoveringShard.equals(partition)) {
                 cancelMovesInvolving(plan, partition);
             }

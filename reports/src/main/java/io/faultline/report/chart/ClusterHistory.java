@@ -34,9 +34,12 @@ import io.faultline.report.course.Course;
 import io.faultline.report.course.Leaders;
 import io.faultline.report.course.Leaders.Lead;
 import io.faultline.report.text.NameRanges;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,12 +60,14 @@ final class ClusterHistory {
     private static final int MAX_UPDATES = 500;
 
     private static final int MAX_NAMES = 8;
+    private static final int MAX_NAMED_SHARDS = 50;
     private static final int MAX_LISTED_ITEMS = 6;
 
     private final Trace trace;
     private final ClusterLayout layout;
     private final boolean membersElectLeader;
     private final long step;
+    private final ClusterMoments moments;
     private final Course course;
     private final Belief belief;
     private final Buckets addBucketLine;
@@ -70,11 +75,11 @@ final class ClusterHistory {
     private final Map<NodeId, Integer> spotByNode = new HashMap<>(); // looked up, never iterated
     private final Map<PartitionId, Integer> spotOfShard =
             new HashMap<>(); // looked up, never iterated
-    private final Map<PartitionId, DownCause> downCauses = new TreeMap<>();
+    private final DownCause[] downCauses; // by rank; null while a shard is up
+    private final List<List<PartitionId>> shardsBySpot;
     private final Map<PartitionId, SortedSet<Integer>> replicaBucketsByShard =
             new HashMap<>(); // never iterated
     private final Map<Integer, List<PartitionId>> replicas = new HashMap<>(); // never iterated
-    private final SortedSet<PartitionId> unhealthyShards = new TreeSet<>();
     private final Map<NodeId, String> handlers = new HashMap<>(); // looked up, never iterated
     private final Map<NodeId, String> leaderLabels = new LinkedHashMap<>();
     private final List<List<Change<Look>>> statesBySpot = new ArrayList<>();
@@ -84,8 +89,6 @@ final class ClusterHistory {
     private String activeController;
     private boolean isUpdateScheduled;
     private SimTime nextRefresh = SimTime.ZERO;
-    private int worstProblemCount;
-    private Optional<SimTime> worstMoment = Optional.empty();
 
     ClusterHistory(Trace trace, ClusterLayout layout, SimTime end, boolean membersElectLeader) {
         this.trace = trace;
@@ -95,6 +98,16 @@ final class ClusterHistory {
                 layout.shardsByNode().size() > ClusterLayout.MAX_SPOTS
                         ? end.nanos() / MAX_UPDATES
                         : 0;
+        this.shardsBySpot = layout.spots().stream().map(layout::shardsByNode).toList();
+        this.downCauses =
+                new DownCause
+                        [shardsBySpot.stream()
+                                        .flatMap(List::stream)
+                                        .mapToInt(PartitionId::rank)
+                                        .max()
+                                        .orElse(-1)
+                                + 1];
+        this.moments = ClusterMoments.of(trace, step);
         this.activeController = membersElectLeader ? "none" : Topology.COORDINATOR.name();
         for (int i = 0; i < layout.spots().size(); i++) {
             statesBySpot.add(new ArrayList<>());
@@ -118,25 +131,16 @@ final class ClusterHistory {
         on(
                 PartitionDown.class,
                 it -> {
-                    downCauses.put(it.partition(), it.cause());
+                    downCauses[it.partition().rank()] = it.cause();
                     return spotOfShard.get(it.partition());
                 });
         on(
                 PartitionUp.class,
                 it -> {
-                    downCauses.remove(it.partition());
+                    downCauses[it.partition().rank()] = null;
                     return spotOfShard.get(it.partition());
                 });
-        on(
-                StatusChanged.class,
-                it -> {
-                    if (it.to() == PartitionStatus.HEALTHY) {
-                        unhealthyShards.remove(it.partition());
-                    } else {
-                        unhealthyShards.add(it.partition());
-                    }
-                    return spotOfShard.get(it.partition());
-                });
+        on(StatusChanged.class, it -> spotOfShard.get(it.partition()));
         on(NodeCrashed.class, it -> updateNode(it.node(), Optional.of(DownCause.CRASHED)));
         on(NodeStopped.class, it -> updateNode(it.node(), Optional.of(DownCause.STOPPED)));
         on(NodePaused.class, it -> updateNode(it.node(), Optional.of(DownCause.PAUSED)));
@@ -214,13 +218,7 @@ final class ClusterHistory {
     private void applyUpdate(SimTime now) {
         isUpdateScheduled = false;
         updateLeadership(now);
-        int wrong = downCauses.size() + unhealthyShards.size();
-        if (wrong > worstProblemCount) {
-            worstProblemCount = wrong;
-            worstMoment = Optional.of(now);
-            nextRefresh = now;
-        }
-        if (!now.isBefore(nextRefresh)) {
+        if (!now.isBefore(nextRefresh) || moments.mustShow(now)) {
             refreshDirtySpots(now);
             nextRefresh = new SimTime(now.nanos() + step);
         }
@@ -257,7 +255,7 @@ final class ClusterHistory {
     private void refreshDirtySpots(SimTime now) {
         for (int i : dirtySpots) {
             var changes = statesBySpot.get(i);
-            var look = displayState(layout.spots().get(i));
+            var look = displayState(layout.spots().get(i), shardsBySpot.get(i));
             if (changes.isEmpty() || !changes.getLast().value().equals(look)) {
                 changes.add(new Change<>(now, look));
             }
@@ -265,32 +263,56 @@ final class ClusterHistory {
         dirtySpots.clear();
     }
 
-    private Look displayState(ClusterLayout.Spot spot) {
+    private Look displayState(ClusterLayout.Spot spot, List<PartitionId> all) {
         if (spot.nodes().getFirst().equals(Topology.COORDINATOR)) {
             return new Look(
                     coordinatorDownCause.isPresent() ? Tone.DOWN : Tone.UP,
                     List.of(coordinatorDownCause.map(HealthMap::words).orElse("up")));
         }
-        var all = layout.shardsByNode(spot);
+        var down = new EnumMap<DownCause, List<PartitionId>>(DownCause.class);
+        var failed = new ArrayList<PartitionId>();
+        var suspected = new ArrayList<PartitionId>();
+        int up = 0;
+        for (var shard : all) {
+            var cause = downCauses[shard.rank()];
+            if (cause == null) {
+                up++;
+            } else {
+                down.computeIfAbsent(cause, _ -> new ArrayList<>()).add(shard);
+            }
+            var status = belief.status(shard);
+            if (status != PartitionStatus.HEALTHY) {
+                (status == PartitionStatus.FAILED ? failed : suspected).add(shard);
+            }
+        }
         var lines = new ArrayList<String>();
-        var up = all.stream().filter(it -> !downCauses.containsKey(it)).toList();
-        if (!up.isEmpty()) {
-            lines.add(all.size() == up.size() ? "up" : up.size() + " of " + all.size() + " up");
+        if (up > 0) {
+            lines.add(all.size() == up ? "up" : up + " of " + all.size() + " up");
         }
-        for (var cause : DownCause.values()) {
-            addStateLine(
+        down.forEach((cause, those) -> addStateLine(lines, HealthMap.words(cause), all, those));
+        addStateLine(lines, "declared failed", all, failed);
+        addStateLine(lines, "suspected", all, suspected);
+        addRoleLines(lines, spot);
+        if (trace.has(BucketPlaced.class)) {
+            addBucketLine(lines, "serves", all.stream().map(addBucketLine::of).toList());
+            addBucketLine(
                     lines,
-                    HealthMap.words(cause),
-                    all,
-                    all.stream().filter(it -> downCauses.get(it) == cause).toList());
+                    "replicates",
+                    all.stream()
+                            .map(it -> replicaBucketsByShard.getOrDefault(it, new TreeSet<>()))
+                            .toList());
         }
-        for (var status : List.of(PartitionStatus.FAILED, PartitionStatus.SUSPECTED)) {
-            var word = status == PartitionStatus.FAILED ? "declared failed" : "suspected";
-            addStateLine(
-                    lines,
-                    word,
-                    all,
-                    all.stream().filter(it -> belief.status(it) == status).toList());
+        boolean isDoubted = !failed.isEmpty() || !suspected.isEmpty();
+        var tone =
+                up == 0
+                        ? Tone.DOWN
+                        : up < all.size() ? Tone.PARTLY : isDoubted ? Tone.DOUBTED : Tone.UP;
+        return new Look(tone, List.copyOf(lines));
+    }
+
+    private void addRoleLines(List<String> lines, ClusterLayout.Spot spot) {
+        if (leaderLabels.isEmpty() && handlers.isEmpty()) {
+            return;
         }
         for (var node : spot.nodes()) {
             var who = spot.nodes().size() == 1 ? "" : node + " ";
@@ -301,30 +323,17 @@ final class ClusterHistory {
                 lines.add(who + "runs handler " + handlers.get(node));
             }
         }
-        addBucketLine(lines, "serves", all.stream().map(addBucketLine::of).toList());
-        addBucketLine(
-                lines,
-                "replicates",
-                all.stream()
-                        .map(it -> replicaBucketsByShard.getOrDefault(it, new TreeSet<>()))
-                        .toList());
-        boolean isDoubted = all.stream().anyMatch(unhealthyShards::contains);
-        var tone =
-                up.isEmpty()
-                        ? Tone.DOWN
-                        : up.size() < all.size() ? Tone.PARTLY : isDoubted ? Tone.DOUBTED : Tone.UP;
-        return new Look(tone, List.copyOf(lines));
     }
 
     /// Adds a line for a state, naming the shards unless all of them are in that state.
     private static void addStateLine(
             List<String> lines, String word, List<PartitionId> all, List<PartitionId> those) {
-        if (!those.isEmpty()) {
-            var names = those.stream().map(PartitionId::toString).toList();
-            lines.add(
-                    those.size() == all.size()
-                            ? word
-                            : word + ": " + NameRanges.abbreviate(names, MAX_NAMES));
+        if (those.size() == all.size() && !all.isEmpty()) {
+            lines.add(word);
+        } else if (those.size() > MAX_NAMED_SHARDS) {
+            lines.add(word + ": " + Quantity.count(those.size(), "shard"));
+        } else if (!those.isEmpty()) {
+            lines.add(word + ": " + Ranks.abbreviate(those, MAX_NAMES));
         }
     }
 
@@ -363,7 +372,7 @@ final class ClusterHistory {
                             layout.shardsByNode(spot),
                             statesBySpot.get(i)));
         }
-        return new ClusterMap(all, controllerChanges, cuts, worstMoment);
+        return new ClusterMap(all, controllerChanges, cuts, moments.worst());
     }
 
     /// Labels the sides of a network partition with letters, except fully connected sides.

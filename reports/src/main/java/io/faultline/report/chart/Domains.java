@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// What partitions have in common: the regions, zones and racks in which they are.
@@ -47,9 +48,10 @@ record Domains(SequencedMap<PartitionId, Location> places) {
         if (sorted.size() > 1) {
             for (var domain : kinds()) {
                 var names = sorted.stream().map(id -> name(id, domain)).distinct().toList();
+                var isNamed = Set.copyOf(names);
                 boolean whole =
                         places.keySet().stream()
-                                        .filter(id -> names.contains(name(id, domain)))
+                                        .filter(id -> isNamed.contains(name(id, domain)))
                                         .count()
                                 == sorted.size();
                 if (whole) {
@@ -59,7 +61,7 @@ record Domains(SequencedMap<PartitionId, Location> places) {
                 }
             }
         }
-        return cut(Ranks.ranges(sorted));
+        return Ranks.abbreviate(sorted, SHOWN);
     }
 
     private String name(PartitionId id, Domain domain) {

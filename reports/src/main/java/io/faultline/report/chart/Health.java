@@ -418,6 +418,7 @@ record Health(
     private static final class OpenFault {
         private final FaultInjected fault;
         private final SimTime from;
+        private final Set<PartitionId> targets;
         private final Set<PartitionId> downed = new HashSet<>();
         private final List<Outage> outages = new ArrayList<>();
         private SimTime mended;
@@ -426,10 +427,11 @@ record Health(
         OpenFault(FaultInjected fault, SimTime from) {
             this.fault = fault;
             this.from = from;
+            this.targets = new HashSet<>(fault.targets());
         }
 
         void down(PartitionId partition, SimTime now) {
-            if (now.equals(from) && fault.targets().contains(partition)) {
+            if (now.equals(from) && targets.contains(partition)) {
                 downed.add(partition);
             }
         }

@@ -29,6 +29,7 @@ public final class Truth {
 
     private final Map<PartitionId, Partition> partitions = new HashMap<>();
     private int placed;
+    private int out;
     private long lastScriptedReport = NEVER;
     private boolean scriptedArrivals;
 
@@ -39,8 +40,14 @@ public final class Truth {
                     var partition = partition(lost.partition());
                     partition.down =
                             partition.down == NEVER ? entry.time().nanos() : partition.down;
+                    recount(partition);
                 });
-        course.on(PartitionUp.class).then((_, back) -> partition(back.partition()).down = NEVER);
+        course.on(PartitionUp.class)
+                .then((_, back) -> {
+                    var partition = partition(back.partition());
+                    partition.down = NEVER;
+                    recount(partition);
+                });
         course.on(ActionTaken.class)
                 .then((entry, action) -> {
                     // Actions go by their names in scenario files.
@@ -73,6 +80,14 @@ public final class Truth {
             case SUSPECTED -> partition.scriptedFault = partition.streakFor(change.reason());
             case FAILED -> {}
         }
+        recount(partition);
+    }
+
+    private void recount(Partition partition) {
+        if (partition.isCountedAsOut != partition.isOut()) {
+            partition.isCountedAsOut = partition.isOut();
+            out += partition.isCountedAsOut ? 1 : -1;
+        }
     }
 
     /// When that began which made the coordinator suspect a partition or declare it failed; nothing
@@ -102,7 +117,7 @@ public final class Truth {
 
     /// How many of them are not out.
     public int up() {
-        return placed - (int) partitions.values().stream().filter(Partition::isOut).count();
+        return placed - out;
     }
 
     private Partition partition(PartitionId id) {
@@ -110,6 +125,7 @@ public final class Truth {
     }
 
     private static final class Partition {
+        boolean isCountedAsOut;
         long down = NEVER;
         long scriptedFault = NEVER;
         final long[] streak = {NEVER, NEVER};

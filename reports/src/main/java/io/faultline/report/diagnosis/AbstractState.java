@@ -39,6 +39,7 @@ import io.faultline.report.course.Course;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -62,10 +63,12 @@ final class AbstractState {
     private final Set<PartitionId> unrecoverableShards;
     private final BiConsumer<AbstractState, Trace.Entry> stateListener;
     private final Map<PartitionId, State> stateByShard = new TreeMap<>();
+    private final Set<PartitionId> deferredShards = new TreeSet<>();
     private long hashSum;
     private int openShardCount;
     private int suspectedCount;
     private int stuck;
+    private int pendingCount;
     private int attemptCount;
     private int activityCount;
     private boolean hasQuorumInView = true;
@@ -95,6 +98,10 @@ final class AbstractState {
         ///   are not exhausted
         record Counted(int code, boolean open, boolean isSuspected, boolean isStuck) {
             static final Counted NOTHING = new Counted(0, false, false, false);
+        }
+
+        boolean isPending() {
+            return isInProgress || isRetryPending;
         }
 
         Counted contribution() {
@@ -209,6 +216,7 @@ final class AbstractState {
                 RetryScheduled.class,
                 RetryScheduled::partition,
                 (state, _) -> state.isRetryPending = true);
+        subscribe(Queued.class, (_, it) -> deferredShards.add(it.partition()));
         subscribe(Drained.class, (at, _) -> onQueueDrained(at));
         subscribe(
                 LockGranted.class,
@@ -245,6 +253,13 @@ final class AbstractState {
         }
     }
 
+    /// The state before an entry.
+    static AbstractState before(int entry, Trace trace, Set<PartitionId> ailing) {
+        var state = new AbstractState(trace, ailing, (_, _) -> {}, null);
+        state.course.readUntil(entry);
+        return state;
+    }
+
     private <O> void subscribe(Class<O> kind, BiConsumer<Trace.Entry, O> learn) {
         course.on(kind)
                 .then((at, it) -> {
@@ -260,7 +275,9 @@ final class AbstractState {
                 kind,
                 (at, it) -> {
                     var state = stateByShard.computeIfAbsent(partition.apply(it), _ -> new State());
+                    pendingCount -= state.isPending() ? 1 : 0;
                     learn.accept(state, it);
+                    pendingCount += state.isPending() ? 1 : 0;
                     updateCounters(partition.apply(it), state, at);
                 });
     }
@@ -287,12 +304,14 @@ final class AbstractState {
     }
 
     private void onQueueDrained(Trace.Entry entry) {
-        stateByShard.forEach((partition, state) -> {
+        for (var partition : deferredShards) {
+            var state = stateByShard.get(partition);
             if (state.isQueued) {
                 state.isQueued = false;
                 updateCounters(partition, state, entry);
             }
-        });
+        }
+        deferredShards.clear();
     }
 
     private void updateCounters(PartitionId partition, State state, Trace.Entry entry) {
@@ -350,10 +369,7 @@ final class AbstractState {
     /// Whether some failed shards are stuck, and no suspicion, attempt or retry is pending that
     /// could change that.
     boolean isStuckWithNothingPending() {
-        return stuck > 0
-                && suspectedCount == 0
-                && stateByShard.values().stream()
-                        .noneMatch(it -> it.isInProgress || it.isRetryPending);
+        return stuck > 0 && suspectedCount == 0 && pendingCount == 0;
     }
 
     /// The stuck shards, with the entry since which each is stuck.

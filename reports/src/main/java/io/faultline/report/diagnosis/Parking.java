@@ -171,16 +171,7 @@ record Parking(Trace trace, Circumstances circumstances) {
     }
 
     private Parked certificate(int since, int until) {
-        var stuck = new ArrayList<Stuck>();
-        AbstractState.replay(
-                trace,
-                circumstances.ailing(),
-                (course, entry) -> {
-                    if (entry.index() < until) {
-                        stuck.clear();
-                        stuck.addAll(left(course));
-                    }
-                });
-        return new Parked(List.copyOf(stuck), List.copyOf(circumstances.ailing()), since, until);
+        var stuck = left(AbstractState.before(until, trace, circumstances.ailing()));
+        return new Parked(stuck, List.copyOf(circumstances.ailing()), since, until);
     }
 }

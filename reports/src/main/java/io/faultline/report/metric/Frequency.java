@@ -30,7 +30,8 @@ public record Frequency(long count, long micros) implements Measurement {
     }
 
     private static double halfChiSquaredQuantile(double degrees, double share) {
-        return new ChiSquaredDistribution(degrees).inverseCumulativeProbability(share) / 2;
+        // Without a generator, whose seeding would cost more than the quantile.
+        return new ChiSquaredDistribution(null, degrees).inverseCumulativeProbability(share) / 2;
     }
 
     private double perDay(double count) {
