@@ -7,6 +7,7 @@ import io.faultline.model.workload.Workload;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Circumstances;
 import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.diagnosis.FaultBacklog;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.diagnosis.OfferedLoad;
@@ -216,16 +217,18 @@ public record Judge(Scenario scenario) {
 
     /// What has to be known of a run to diagnose it.
     Circumstances circumstances(Trace trace, Outcome outcome) {
-        var bound = StabilisationBound.of(scenario);
+        var bound = StabilisationBound.of(scenario).total();
+        var drain = StabilisationBound.of(scenario, () -> FaultBacklog.peak(trace, bound));
         return new Circumstances(
                 Rules.of(scenario.protocol()),
                 scenario.phases().parts(),
                 outcome.clock(),
                 HealedCore.of(trace, new Supervision(scenario).restartsNodes()),
-                bound.total(),
-                bound.usual(),
+                bound,
+                drain.total(),
+                drain.usual(),
                 scenario.expect().slo(),
-                bound.toString(),
+                drain.toString(),
                 offered(),
                 new Supervision(scenario).reactsToFailures());
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,12 +27,20 @@ import java.util.stream.Stream;
 /// The pattern is that of Elasticsearch's `AbstractCoordinatorTestCase`, whose stabilisation time
 /// is such a sum. A delay that is drawn at random counts with its 99.9th percentile.
 ///
+/// The sum grows with the number of shards that are to be recovered, never with the size of the
+/// system.
+///
 /// @param terms the delays that make up the sum
 public record StabilisationBound(List<Term> terms) {
 
     private static final double HIGH = 0.999;
     private static final int MOST_LOSSES = 1000;
     private static final int PHASES = 4;
+
+    /// Every bound leaves time to recover this many shards, so that a few follow-on failures do not
+    /// exceed it.
+    private static final int LEAST_BACKLOG = 6;
+
     private static final int LEAST_ATTEMPTS = 10;
     private static final int MOST_ATTEMPTS = 1000;
 
@@ -69,7 +78,7 @@ public record StabilisationBound(List<Term> terms) {
 
     private static volatile Known last = new Known(null, null);
 
-    /// The bound of a scenario.
+    /// The bound of a scenario for a few failed shards.
     public static StabilisationBound of(Scenario scenario) {
         var causes =
                 new Causes(
@@ -80,22 +89,32 @@ public record StabilisationBound(List<Term> terms) {
                         scenario.faults());
         var known = last;
         if (!causes.equals(known.causes)) {
-            known = new Known(causes, sum(scenario));
+            known = new Known(causes, sum(scenario, atOnce(scenario.topology(), 0)));
             last = known;
         }
         return known.bound;
     }
 
-    private static StabilisationBound sum(Scenario scenario) {
+    /// The bound of a run of a scenario.
+    ///
+    /// @param backlog the most shards that its faults put out of service at once
+    public static StabilisationBound of(Scenario scenario, IntSupplier backlog) {
+        var topology = scenario.topology();
+        int least = atOnce(topology, 0);
+        int atOnce = least < LEAST_BACKLOG ? least : atOnce(topology, backlog.getAsInt());
+        return atOnce == least ? of(scenario) : sum(scenario, atOnce);
+    }
+
+    private static StabilisationBound sum(Scenario scenario, int atOnce) {
         var terms = new ArrayList<Term>();
         var protocol = scenario.protocol();
         var vacancy = protocol.leadership().maxLeaderlessTime();
         if (vacancy.isPositive()) {
             terms.add(new Term("leader", vacancy));
         }
-        terms.add(new Term("detection", detection(scenario.topology(), protocol)));
-        terms.add(new Term("recovery", recoveries(scenario.topology(), protocol)));
-        addIfAny(terms, "brakes", protocol.recovery().longestHold(atOnce(scenario.topology())));
+        terms.add(new Term("detection", detection(protocol, atOnce)));
+        terms.add(new Term("recovery", recoveries(scenario.topology(), protocol, atOnce)));
+        addIfAny(terms, "brakes", protocol.recovery().longestHold(atOnce));
         addIfAny(terms, "members", members(scenario.topology(), protocol));
         terms.add(new Term("network", delay(scenario.topology().network()).multipliedBy(4)));
         var loss = loss(scenario.topology().network());
@@ -189,10 +208,10 @@ public record StabilisationBound(List<Term> terms) {
     }
 
     /// The slower of the two ways to find out: by silence, or by reports and confirmation.
-    private static Duration detection(Topology topology, Protocol protocol) {
+    private static Duration detection(Protocol protocol, int atOnce) {
         var bySilence =
                 protocol.detector()
-                        .map(d -> d.detection().multipliedBy(waves(topology, protocol)))
+                        .map(d -> d.detection().multipliedBy(waves(protocol, atOnce)))
                         .orElse(Duration.ZERO);
         var suspicion = protocol.suspicion();
         var round =
@@ -220,8 +239,8 @@ public record StabilisationBound(List<Term> terms) {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /// Every partition may have to be recovered, so many at once, each with all its attempts.
-    private static Duration recoveries(Topology topology, Protocol protocol) {
+    /// The failed shards are recovered in turns of `maxConcurrent`, each with all its attempts.
+    private static Duration recoveries(Topology topology, Protocol protocol, int atOnce) {
         var settings = protocol.recovery();
         int attempts = attempts(settings);
         var recovery = Duration.ZERO;
@@ -247,8 +266,8 @@ public record StabilisationBound(List<Term> terms) {
             recovery = recovery.plus(attempt.multipliedBy(attempts));
             recovery = recovery.plus(backoffs(settings.backoff(), attempts));
         }
-        int turns = Math.max(1, Math.ceilDiv(atOnce(topology), settings.maxConcurrent()));
-        return shorter(recovery, LONGEST).multipliedBy(turns + waves(topology, protocol) - 1);
+        int turns = Math.max(1, Math.ceilDiv(atOnce, settings.maxConcurrent()));
+        return shorter(recovery, LONGEST).multipliedBy(turns + waves(protocol, atOnce) - 1);
     }
 
     /// The attempts that count. Without a limit, these are ten, or as many as it takes to get past
@@ -290,13 +309,14 @@ public record StabilisationBound(List<Term> terms) {
     }
 
     /// How often, at worst, failures are found only after recoveries that were due to others.
-    private static int waves(Topology topology, Protocol protocol) {
-        return protocol.detector().map(d -> d.waves(atOnce(topology))).orElse(1);
+    private static int waves(Protocol protocol, int atOnce) {
+        return protocol.detector().map(d -> d.waves(atOnce)).orElse(1);
     }
 
-    /// How many partitions may be down at once.
-    private static int atOnce(Topology topology) {
-        return topology.partitions() / 2;
+    /// How many shards have to be recovered. With more than half of them down there is no majority,
+    /// and no recovery is expected.
+    private static int atOnce(Topology topology, int backlog) {
+        return Math.min(topology.partitions() / 2, Math.max(LEAST_BACKLOG, backlog));
     }
 
     private static Duration shorter(Duration a, Duration b) {

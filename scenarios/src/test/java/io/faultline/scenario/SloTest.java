@@ -27,8 +27,8 @@ class SloTest {
 
     @ParameterizedTest
     @CsvSource({
-        "100ms, 10 failures and 89 outages longer than 100ms",
-        "1s, 6 failures and 32 outages longer than 1.000s",
+        "100ms, 10 failures and 82 outages longer than 100ms",
+        "1s, 6 failures and 18 outages longer than 1.000s",
         "1h, none"
     })
     void itDecidesWhatIsACascade(String slo, String found) {

@@ -23,11 +23,15 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Looks for recovery that does much and leads nowhere, the *budget* of [RecoveryLivelock].
-record BudgetSearch(Trace trace, Circumstances circumstances) {
+record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryLoad> load) {
 
     private static final int LEAST_ACTIVITIES = 10;
+
+    /// More than the attempt, phases and restart of a recovery that succeeds at once.
+    private static final int CLEAN_RECOVERY = 8;
 
     /// A limit of this many attempts or more stands for "retry forever".
     private static final int ENDLESS = 1000;
@@ -146,11 +150,26 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
                 begin = i;
             }
         }
+        if (stretch.last() && recoveriesStillCauseFailures(stretch)) {
+            efforts(stretch, stretch.afterLastStable(bound()), worst.length, longestPause, efforts);
+        }
         return efforts.stream()
                 .max(
                         Comparator.comparing(Finding::isCertain)
                                 .thenComparing(Finding::length)
                                 .thenComparing(Finding::from, Comparator.reverseOrder()));
+    }
+
+    /// Then a backlog that has passed its peak is not draining, but fluctuating.
+    private boolean recoveriesStillCauseFailures(Stretch stretch) {
+        for (var entry : trace.only(StatusChanged.class)) {
+            if (((StatusChanged) entry.what()).to() == PartitionStatus.FAILED
+                    && stretch.end().since(entry.time()).compareTo(bound()) <= 0
+                    && load.get().caused(entry)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// For every moment, the most partitions that are unwell from then on, as far as the next time
@@ -205,13 +224,17 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         int activities = moments.get(last).activities() - before.activities();
         int attempts = moments.get(last).attempts() - before.attempts();
         boolean isLong = to.since(from).compareTo(circumstances.window()) >= 0;
-        boolean isUnwell = goesOn && moments.getLast().open() > 0;
+        boolean isUnwell = goesOn && moments.getLast().open() > 0 && !moments.getLast().parked();
         if (attempts == 0 || !isLong && !isUnwell) {
             return Optional.empty();
         }
         var failures = failures(before.entry() + 1, moments.get(last).entry());
         int each = retriesForever() ? ENOUGH_TIMEOUTS : circumstances.rules().attempts();
-        int enough = Math.max(LEAST_ACTIVITIES, 3 * each * partitionsOf(failures));
+        int enough =
+                Math.max(
+                        LEAST_ACTIVITIES,
+                        Math.max(CLEAN_RECOVERY, 3 * each)
+                                * shardsWithBudget(failures, moments.get(last).entry()));
         boolean isMuch = activities >= enough;
         long timeouts = isUnwell && retriesForever() ? timeoutsSince(before.entry()) : 0;
         long unwell = moments.getLast().open();
@@ -239,7 +262,7 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
                                                 Quantity.count(attempts, "attempt"),
                                                 Quantity.time(to.since(from).toNanos()),
                                                 Quantity.count(timeouts, "timeout"))
-                                : "recovery continued without lasting success: %s attempts, phases and restarts in %s; the limits are %s and %s"
+                                : "recovery continued without lasting success: %s attempts, phases and restarts in %s; a livelock needs at least %s of them and at least %s"
                                         .formatted(
                                                 Quantity.count(activities),
                                                 Quantity.time(to.since(from).toNanos()),
@@ -274,11 +297,22 @@ record BudgetSearch(Trace trace, Circumstances circumstances) {
         return List.copyOf(failures);
     }
 
-    private int partitionsOf(List<Integer> failures) {
-        return (int)
-                failures.stream()
-                        .map(entry -> ((StatusChanged) trace.get(entry).what()).partition())
-                        .distinct()
-                        .count();
+    /// The shards whose recovery explains activity: those that failed for a reason other than a
+    /// recovery and became healthy again; at least one. Otherwise a livelock that moves from shard
+    /// to shard, or a backlog that only grows, would raise its own limit in a large system.
+    private int shardsWithBudget(List<Integer> failures, int until) {
+        var waiting = new HashSet<PartitionId>(); // asked for members, never iterated
+        var recovered = new HashSet<PartitionId>(); // counted, never iterated
+        for (int i = failures.isEmpty() ? until : failures.getFirst(); i <= until; i++) {
+            var entry = trace.get(i);
+            if (entry.what() instanceof StatusChanged change) {
+                if (change.to() == PartitionStatus.FAILED && !load.get().caused(entry)) {
+                    waiting.add(change.partition());
+                } else if (waiting.remove(change.partition())) {
+                    recovered.add(change.partition());
+                }
+            }
+        }
+        return Math.clamp(recovered.size(), Math.min(1, failures.size()), Integer.MAX_VALUE);
     }
 }

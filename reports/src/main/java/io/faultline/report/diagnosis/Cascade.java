@@ -8,17 +8,13 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.ActionTaken;
-import io.faultline.model.observation.Observed.EntitiesMoved;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.PartitionDown;
-import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.Reported;
-import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.observation.Observed.TransferRerouted;
-import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Truth;
 import io.faultline.report.text.Quantity;
@@ -32,18 +28,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Failures led to failures. *Damage* is a partition that no fault concerned and that fails, or
 /// that serves no client for longer than `slo` ([Service]). A partition that is declared failed by
-/// mistake is damaged only if it serves no client for longer than `slo` while it is taken for
-/// failed. It is a cascade if damage led to damage (depth 2), or if at least two partitions failed
-/// and there is at least as much damage as there were faults: its reproduction number R, damage
-/// over faults, is 1 or more.
+/// mistake is damaged only if a transfer overloaded it, or it serves no client for longer than
+/// `slo` while it is taken for failed. It is a cascade if damage led to damage (depth 2), or if at
+/// least two partitions failed and there is at least as much damage as there were faults: its
+/// reproduction number R, damage over faults, is 1 or more.
 ///
 /// What led to what is read off the trace, by what happened before (Lamport, *Time, clocks, and the
 /// ordering of events in a distributed system*, CACM 21(7), 1978): the chain of causes of a failure
@@ -59,12 +57,13 @@ import java.util.function.Predicate;
         "failures cause further failures or outages in shards that no fault targets\n"
             + "damage caused further damage (depth 2), or at least two shards failed and there are"
             + " at least as many cases of damage as faults (R ≥ 1). A shard is damaged if no fault"
-            + " targets it and it fails or is out of service for longer than `expect.slo`. The"
-            + " causal chain shows which damage caused which. Silence and rejections have no cause"
-            + " in the trace, so they are attributed to the last recovery action on the shard"
-            + " within the preceding B (a pause, a resume, a phase that moves entities, or a"
-            + " transfer). For programs: two hosts that no fault has hit, or the last replica of a"
-            + " program, exit, are stopped by their health check, or stop responding")
+            + " targets it and it fails or is out of service for longer than `expect.slo`; a pause"
+            + " of all shards counts once. The causal chain shows which damage caused which."
+            + " Silence and rejections have no cause in the trace, so they are attributed to the"
+            + " last recovery action on the shard within the preceding B (a pause, a resume, or a"
+            + " transfer in which it takes part). For programs: two hosts that no fault has hit, or"
+            + " the last replica of a program, exit, are stopped by their health check, or stop"
+            + " responding")
 public record Cascade() implements Diagnosis {
 
     private static final int LEAST_DEPTH = 2;
@@ -112,6 +111,16 @@ public record Cascade() implements Diagnosis {
             return (int) damage.stream().filter(Damage::failed).count();
         }
 
+        /// How many different shards failed.
+        long failedShards() {
+            return damage.stream().filter(Damage::failed).map(Damage::partition).distinct().count();
+        }
+
+        /// How many different shards were damaged.
+        long damagedShards() {
+            return damage.stream().map(Damage::partition).distinct().count();
+        }
+
         /// How many pieces of damage there are for each fault: R.
         double reproduction() {
             return (double) damage.size() / faults.size();
@@ -119,6 +128,18 @@ public record Cascade() implements Diagnosis {
 
         int depth() {
             return damage.stream().mapToInt(Damage::depth).max().orElse(0);
+        }
+
+        /// The entries of the failures in the longest chain, in which each led to the next.
+        public List<Integer> longestChain() {
+            var causes = new HashMap<Integer, Integer>(); // never iterated
+            damage.stream().filter(Damage::failed).forEach(it -> causes.put(it.entry, it.by));
+            var last =
+                    damage.stream().filter(Damage::failed).max(Comparator.comparing(Damage::depth));
+            return Stream.iterate(
+                            last.map(Damage::entry).orElse(null), Objects::nonNull, causes::get)
+                    .toList()
+                    .reversed();
         }
 
         /// The most pieces of damage at one depth.
@@ -132,10 +153,12 @@ public record Cascade() implements Diagnosis {
         public List<String> inShort(Trace trace) {
             return List.of(
                     "faults targeted " + Ranks.inWords(targets),
-                    "damage: "
-                            + Quantity.count(damage.size(), "failure")
-                            + " of other shards, maximum depth "
-                            + depth());
+                    String.format(
+                            Locale.ROOT,
+                            "reproduction number R (failures and outages per fault): %.2f",
+                            reproduction()),
+                    "depth (the longest chain of one causing the next): " + Quantity.count(depth()),
+                    "breadth (the most at one step of such chains): " + Quantity.count(breadth()));
         }
 
         @Override
@@ -181,7 +204,6 @@ public record Cascade() implements Diagnosis {
     /// What led to what in a trace.
     private static final class Lineage {
         final Trace trace;
-        final Duration within;
         final Service service;
         final List<Integer> faults = new ArrayList<>();
         final Set<PartitionId> targets = new TreeSet<>();
@@ -190,8 +212,7 @@ public record Cascade() implements Diagnosis {
         private final int[] recoveries;
         private final Map<PartitionId, TreeSet<Integer>> failuresOf = new HashMap<>();
         private final Map<Integer, Integer> touched = new HashMap<>();
-        private final Map<PartitionId, TreeSet<Integer>> touches = new HashMap<>();
-        private final TreeSet<Integer> touchesOfAll = new TreeSet<>();
+        private final RecoveryLoad load;
         private final Set<Integer> rightly = new HashSet<>(); // asked for members, never iterated
         private final Map<Integer, Integer> depths = new HashMap<>();
         private final Map<PartitionId, Integer> beforeSuspicion = new HashMap<>();
@@ -199,7 +220,7 @@ public record Cascade() implements Diagnosis {
 
         Lineage(Trace trace, Duration within, Service service) {
             this.trace = trace;
-            this.within = within;
+            this.load = new RecoveryLoad(trace, within);
             this.service = service;
             this.troubles = last(trace, what -> isFault(what) || isFailure(what));
             this.recoveries = last(trace, what -> recovered(what).isPresent());
@@ -218,20 +239,6 @@ public record Cascade() implements Diagnosis {
             truth = course.truth();
             course.on(PartitionDown.class).then((at, it) -> aim(it.partition(), isDueToAFault(at)));
             course.on(Reported.class).then((at, it) -> aim(it.partition(), isDueToAFault(at)));
-            course.on(Paused.class).then((at, _) -> touchesOfAll.add(at.index()));
-            course.on(Resumed.class).then((at, _) -> touchesOfAll.add(at.index()));
-            course.on(PhaseEntered.class)
-                    .then((at, it) -> {
-                        if (isMove(it)) {
-                            touchesOfAll.add(at.index());
-                        }
-                    });
-            course.on(EntitiesMoved.class)
-                    .then((at, it) -> {
-                        touch(it.from(), at);
-                        touch(it.to(), at);
-                    });
-            course.on(TransferRerouted.class).then((at, it) -> touch(it.to(), at));
             course.on(StatusChanged.class).then(this::changed);
             course.read();
         }
@@ -246,7 +253,8 @@ public record Cascade() implements Diagnosis {
             var partition = change.partition();
             if (change.from() == PartitionStatus.HEALTHY) {
                 aim(partition, change.to() == PartitionStatus.SUSPECTED && isPlayed(entry));
-                beforeSuspicion.put(partition, lastTouch(partition, entry.index(), entry.time()));
+                beforeSuspicion.put(
+                        partition, load.lastBefore(partition, entry.index(), entry.time()));
             }
             if (isFailure(change)) {
                 failures.add(entry);
@@ -259,27 +267,6 @@ public record Cascade() implements Diagnosis {
                         entry.index(),
                         wasSilent ? beforeSuspicion.getOrDefault(partition, -1) : -1);
             }
-        }
-
-        private static boolean isMove(PhaseEntered phase) {
-            return phase.phase() == RecoveryPhase.REDISTRIBUTING
-                    || phase.phase() == RecoveryPhase.REBALANCING;
-        }
-
-        private void touch(PartitionId partition, Trace.Entry entry) {
-            touches.computeIfAbsent(partition, _ -> new TreeSet<>()).add(entry.index());
-        }
-
-        /// The last thing that a recovery did to a partition, unless that is too long ago; else -1.
-        private int lastTouch(PartitionId partition, int before, SimTime time) {
-            var ofAll = touchesOfAll.lower(before);
-            var ofIt = touches.getOrDefault(partition, new TreeSet<>()).lower(before);
-            int touch = Math.max(ofAll == null ? -1 : ofAll, ofIt == null ? -1 : ofIt);
-            return isRecent(touch, time) ? touch : -1;
-        }
-
-        private boolean isRecent(int touch, SimTime time) {
-            return touch >= 0 && time.since(trace.get(touch).time()).compareTo(within) <= 0;
         }
 
         /// Whether a fault led to something, and no failure in between.
@@ -322,7 +309,7 @@ public record Cascade() implements Diagnosis {
             // A detector's timer runs on for ever; what it found long ago did not lead to this.
             return trouble(failure)
                     .filter(cause ->
-                            isFault(cause.what()) || isRecent(cause.index(), failure.time()))
+                            isFault(cause.what()) || load.isRecent(cause.index(), failure.time()))
                     .map(cause -> new Origin(cause.index(), failure.index()));
         }
 
@@ -332,11 +319,12 @@ public record Cascade() implements Diagnosis {
             var span = loss.span();
             return switch (span.why()) {
                 case PAUSED -> origin(span.entry());
+                case RECOVERING -> Optional.empty(); // counted with the failure
                 case DOWN ->
                         trouble(trace.get(span.entry()))
                                 .map(cause -> new Origin(cause.index(), span.entry()));
                 case UNSERVED -> {
-                    int touch = lastTouch(loss.partition(), span.entry(), span.from());
+                    int touch = load.lastBefore(loss.partition(), span.entry(), span.from());
                     yield touch < 0 ? Optional.empty() : origin(touch);
                 }
             };
@@ -392,6 +380,7 @@ public record Cascade() implements Diagnosis {
                 return false;
             }
             return rightly.contains(failure.index())
+                    || load.overloaded(failure)
                     || service.isLostByFailing(partition, failure.time());
         }
 
@@ -413,8 +402,12 @@ public record Cascade() implements Diagnosis {
                                     depth));
                 }
             }
+            var pauses = new HashSet<Integer>(); // asked for members, never iterated
             for (var loss : service.losses()) {
-                if (!targets.contains(loss.partition())) {
+                // A pause of all shards is one piece of damage, whatever their number.
+                if (!targets.contains(loss.partition())
+                        && (loss.span().why() != Service.Why.PAUSED
+                                || pauses.add(loss.span().entry()))) {
                     origin(loss)
                             .map(origin ->
                                     new Damage(
@@ -455,6 +448,23 @@ public record Cascade() implements Diagnosis {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return finding.certificate() instanceof Spread spread
+                ? "failures spread from %s to %s more"
+                        .formatted(
+                                spread.targets().isEmpty()
+                                        ? "a fault"
+                                        : Quantity.count(spread.targets().size(), "shard"),
+                                Quantity.count(spread.failedShards()))
+                : Diagnosis.super.summary(finding);
+    }
+
+    @Override
+    public DiagnosisScope searched(History history) {
+        return history.unlessEndedEarly(history.circumstances().bound(), DiagnosisScope.WHOLE_RUN);
+    }
+
+    @Override
     public List<Finding> find(History history) {
         var trace = history.trace();
         var circumstances = history.circumstances();
@@ -486,8 +496,7 @@ public record Cascade() implements Diagnosis {
         }
         if (lost > 0) {
             words.add(
-                    lost
-                            + (lost == 1 ? " outage" : " outages")
+                    Quantity.count(lost, "outage")
                             + " longer than "
                             + Quantity.time(spread.slo().toNanos()));
         }
@@ -503,25 +512,19 @@ public record Cascade() implements Diagnosis {
                         .orElseThrow();
         var last = trace.get(spread.damage().getLast().entry());
         SimTime healed = LastFault.of(trace).at();
-        var hit = new HashSet<PartitionId>();
-        spread.damage().forEach(piece -> hit.add(piece.partition()));
         return new Finding(
                 name(),
                 first.time(),
                 last.time(),
                 first.index(),
-                String.format(
-                        Locale.ROOT,
-                        "%s on %s that no fault targeted; %.2f per fault (R), depth %d, breadth"
-                                + " %d%s",
-                        counted(spread),
-                        Quantity.count(hit.size(), "shard"),
-                        spread.reproduction(),
-                        spread.depth(),
-                        spread.breadth(),
-                        last.time().isAfter(healed)
-                                ? "; the damage kept spreading after the last fault ended"
-                                : ""),
+                "%s on %s that no fault targeted; the longest chain of one causing the next has %s%s"
+                        .formatted(
+                                counted(spread),
+                                Quantity.count(spread.damagedShards(), "shard"),
+                                Quantity.count(spread.depth(), "step"),
+                                last.time().isAfter(healed)
+                                        ? "; the damage kept spreading with no new fault"
+                                        : ""),
                 spread);
     }
 }

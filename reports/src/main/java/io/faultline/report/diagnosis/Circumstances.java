@@ -16,12 +16,13 @@ import java.util.Set;
 /// @param phases the parts of the run
 /// @param end when the run ended
 /// @param core the partitions that the run could be asked to heal
-/// @param bound how long the system may take to be well again once nothing goes wrong any more: the
-///   sum of all configured delays on the slowest way there, as in the tests of Elasticsearch
-/// @param usual how much of the bound is left without what faults leave behind, such as messages
-///   that wait to be sent again
+/// @param bound B: how long the system may take to recover from a few failed shards. It is the sum
+///   of all configured delays on the slowest path, as in the tests of Elasticsearch
+/// @param drain D: the same sum for all the shards that the faults hit at once; at least B
+/// @param usual how much of D is left without what faults leave behind, such as messages that wait
+///   to be sent again
 /// @param slo for how long a partition may serve no client before that is damage
-/// @param sum how the bound was added up, for people
+/// @param sum how D was added up, for people
 /// @param offered how much clients ask for
 /// @param noticed whether anything in the system would notice that a partition is down
 public record Circumstances(
@@ -30,6 +31,7 @@ public record Circumstances(
         SimTime end,
         HealedCore core,
         Duration bound,
+        Duration drain,
         Duration usual,
         Duration slo,
         String sum,
@@ -41,21 +43,21 @@ public record Circumstances(
         return core.keptOut().keySet();
     }
 
-    /// How long something must go on to be called endless: twice the bound.
+    /// How long something must go on to be called endless: W, twice D.
     public Duration window() {
-        return bound.multipliedBy(2);
+        return drain.multipliedBy(2);
     }
 
     /// The bound without what faults leave behind, if that makes a difference, for people.
     String usualInWords() {
-        return usual.equals(bound)
+        return usual.equals(drain)
                 ? ""
                 : Quantity.time(usual.toNanos())
                         + ", the bound without the after-effects of faults; ";
     }
 
-    /// The bound for people: `B = 50.340s`.
+    /// The bound for people: `the bound is 50.340s`.
     String boundInWords() {
-        return "B = " + Quantity.time(bound.toNanos());
+        return "the bound is " + Quantity.time(bound.toNanos());
     }
 }

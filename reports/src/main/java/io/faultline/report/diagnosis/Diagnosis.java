@@ -76,6 +76,11 @@ public sealed interface Diagnosis
         return grave(finding.subtype());
     }
 
+    /// What happened, in a few plain words for the first line of a verdict.
+    default String summary(Finding finding) {
+        return grave(finding).orElseGet(this::description);
+    }
+
     /// What it does to those who use the system, if the run does not end with it.
     ///
     /// @param subtype which variety of it; empty if there is only one

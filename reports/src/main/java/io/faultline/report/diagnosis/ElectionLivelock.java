@@ -59,9 +59,16 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
 
     @Override
     public DiagnosisScope searched(History history) {
-        return history.has(ElectionObserved.class)
-                ? history.searchedStretches()
-                : DiagnosisScope.unchecked("no member stood for election");
+        if (!history.has(ElectionObserved.class)) {
+            return DiagnosisScope.unchecked("no member stood for election");
+        }
+        var scope = history.searchedStretches();
+        return !scope.isNowhere() && endsEarly(history)
+                ? DiagnosisScope.unchecked(
+                        "the run ended without a leader, less than %s after the last fault; lengthen phases.quiet"
+                                .formatted(
+                                        Quantity.time(history.circumstances().bound().toNanos())))
+                : scope;
     }
 
     /// The evidence: the elections, none of which produced a stable leader.
@@ -187,6 +194,19 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
                     || leader.isPresent()
                             && end.since(since).toNanos() > STABLE_LEADER_FACTOR * longestGapNanos;
         }
+    }
+
+    /// Whether the run ends during an election, before a livelock could have shown.
+    private static boolean endsEarly(History history) {
+        var circumstances = history.circumstances();
+        var observed = circumstances.end().since(history.lastFault().at());
+        if (observed.compareTo(circumstances.bound()) > 0) {
+            return false;
+        }
+        var course = new Course(history.trace());
+        var leaders = course.leaders();
+        course.read();
+        return leaders.majorityLeader().isEmpty();
     }
 
     @Override

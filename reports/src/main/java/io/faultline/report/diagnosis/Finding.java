@@ -82,6 +82,11 @@ public record Finding(
         return grave().map(end -> end + " (" + since + ")").orElse(since);
     }
 
+    /// What happened, in plain words and without its subtype.
+    public String summary() {
+        return Diagnosis.named(diagnosis).map(kind -> kind.summary(this)).orElse(sentence);
+    }
+
     /// The same, with the name of the controller that sees it so.
     Finding as(String who) {
         return new Finding(

@@ -42,7 +42,7 @@ public record Flapping() implements Diagnosis {
         boolean wasDown = history.trace().has(PartitionDown.class);
         return wasDown && history.lastFault().entry() >= 0
                 ? DiagnosisScope.limitedTo(
-                        "live shards throughout, and all shards after the last fault ended at %s"
+                        "live shards throughout, and all shards after the last disturbance at %s"
                                 .formatted(history.lastFault().at()))
                 : DiagnosisScope.WHOLE_RUN;
     }

@@ -1,11 +1,14 @@
 package io.faultline.report.diagnosis;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
+import io.faultline.report.course.ShardHealthTracker;
 import io.faultline.report.impact.ImpactReader;
 import io.faultline.report.text.Quantity;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,7 @@ public final class History {
     private LastFault lastFault;
     private List<Stretch> stretches;
     private ImpactReader impact;
+    private RecoveryLoad recoveryLoad;
     private Supplier<Service> service;
     private Supplier<Optional<Throughput>> throughput;
 
@@ -127,8 +131,7 @@ public final class History {
         }
         return lastFault().entry() < 0 && circumstances.core().isWhole()
                 ? DiagnosisScope.WHOLE_RUN
-                : DiagnosisScope.limitedTo(
-                        "from the end of the last fault at " + from + expected());
+                : DiagnosisScope.limitedTo("from the last disturbance at " + from + expected());
     }
 
     /// All [#stretches].
@@ -139,7 +142,7 @@ public final class History {
         }
         if (stretches().isEmpty()) {
             return DiagnosisScope.unchecked(
-                    "no majority was up, or the coordinator was down, after the last fault ended at %s"
+                    "no majority was up, or the coordinator was down, after the last disturbance at %s"
                             .formatted(from));
         }
         boolean isAll =
@@ -158,6 +161,59 @@ public final class History {
                                 + (more > 0 ? " and " + Quantity.count(more, "more period") : "")
                                 + ", when no fault was active and a majority was up"
                                 + expected());
+    }
+
+    /// A diagnosis that takes time to show proves nothing in a run that ends unhealthy before then.
+    ///
+    /// @param window how long after the last fault the diagnosis needs
+    /// @param otherwise the scope in any other run
+    DiagnosisScope unlessEndedEarly(Duration window, DiagnosisScope otherwise) {
+        return otherwise.isNowhere()
+                ? otherwise
+                : earlyEnd(window).map(DiagnosisScope::unchecked).orElse(otherwise);
+    }
+
+    /// Why the run is too short to tell whether the system recovers, if it is.
+    public Optional<String> earlyEnd() {
+        return earlyEnd(circumstances.window());
+    }
+
+    private Optional<String> earlyEnd(Duration window) {
+        return unhealthySince()
+                .map(circumstances.end()::since)
+                .filter(observed -> observed.compareTo(window) < 0)
+                .map(observed ->
+                        "the run ended with unhealthy shards after %s of the %s that the diagnosis needs; lengthen phases.quiet by %ss"
+                                .formatted(
+                                        Quantity.time(observed.toNanos()),
+                                        Quantity.time(window.toNanos()),
+                                        window.minus(observed).toSeconds() + 1));
+    }
+
+    /// From when on the system could have recovered, if it ends unhealthy and has not been stable
+    /// since.
+    private Optional<SimTime> unhealthySince() {
+        if (programs.isPresent()) {
+            return Optional.empty();
+        }
+        if (stretches().isEmpty() || !stretches().getLast().last()) {
+            return ShardHealthTracker.healthySince(trace, circumstances.core()::contains).isEmpty()
+                    ? Optional.of(lastFault().at())
+                    : Optional.empty();
+        }
+        var last = stretches().getLast();
+        return last.moments().getLast().open() > 0
+                        && last.afterLastStable(circumstances.bound()) == 0
+                ? Optional.of(last.from())
+                : Optional.empty();
+    }
+
+    /// What recoveries did to other shards.
+    RecoveryLoad recoveryLoad() {
+        if (recoveryLoad == null) {
+            recoveryLoad = new RecoveryLoad(trace, circumstances.bound());
+        }
+        return recoveryLoad;
     }
 
     /// The partitions that were expected to recover, if not all.

@@ -72,6 +72,11 @@ public record Outage() implements Diagnosis {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return "a shard was down for longer than the SLO";
+    }
+
+    @Override
     public List<Finding> find(History history) {
         var known = history.circumstances();
         return Overlaps.group(history.impact().longOutages(), LongOutage::from, LongOutage::to)

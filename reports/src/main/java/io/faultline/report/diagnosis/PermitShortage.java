@@ -74,6 +74,11 @@ public record PermitShortage() implements Diagnosis {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return "recoveries waited too long for a permit";
+    }
+
+    @Override
     public List<Finding> find(History history) {
         var circumstances = history.circumstances();
         var waits = excessiveWaits(history.trace(), circumstances.slo(), circumstances.end());
@@ -94,10 +99,11 @@ public record PermitShortage() implements Diagnosis {
                     waiting.put(it.partition(), wait);
                 });
         course.on(RecoveryHeldBack.class)
-                .then((_, it) ->
-                        waiting.keySet()
-                                .removeIf(who ->
-                                        who.equals(it.partition()) && it.brake() != Brake.CLUSTER));
+                .then((_, it) -> {
+                    if (it.brake() != Brake.CLUSTER) {
+                        waiting.remove(it.partition());
+                    }
+                });
         course.on(LockGranted.class)
                 .then((at, it) ->
                         endWait(waiting, it.partition(), at.time())

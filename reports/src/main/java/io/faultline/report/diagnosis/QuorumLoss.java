@@ -28,6 +28,8 @@ import io.faultline.report.course.InjectionId;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.text.Ranks;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +84,28 @@ public record QuorumLoss() implements Diagnosis {
             case PROLONGED -> Optional.of("there is no longer a quorum");
             default -> Optional.empty();
         };
+    }
+
+    @Override
+    public String summary(Finding finding) {
+        return finding.subtype().equals(PERMANENT)
+                ? Diagnosis.super.summary(finding)
+                : "no majority was up and connected for "
+                        + Quantity.time(finding.length().toNanos());
+    }
+
+    /// A loss that is still transient when the run ends may become any subtype.
+    @Override
+    public Judgement never(String label, List<Finding> findings, History history) {
+        var result = Diagnosis.super.never(label, findings, history);
+        return findings.stream()
+                .filter(it -> result.answer() == Answer.HELD && history.programs().isEmpty())
+                .filter(it -> it.diagnosis().equals(name()) && it.subtype().equals(TRANSIENT))
+                .filter(it -> it.to().equals(history.circumstances().end()))
+                .filter(it -> it.certificate() instanceof Gap gap && gap.back().isEmpty())
+                .findFirst()
+                .map(it -> result.inconclusive("from " + it.from() + ": " + it.sentence()))
+                .orElse(result);
     }
 
     /// A time without a majority.

@@ -174,6 +174,13 @@ public record QuorumMisperception() implements Diagnosis {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return finding.subtype().equals(ACTS)
+                ? "the coordinator acted without a majority"
+                : "the coordinator overlooked its quorum";
+    }
+
+    @Override
     public List<Finding> find(History history) {
         var trace = history.trace();
         var circumstances = history.circumstances();

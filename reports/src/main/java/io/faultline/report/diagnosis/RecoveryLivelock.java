@@ -19,11 +19,11 @@ import java.util.Optional;
 ///   left with after all attempts had failed has been dealt with.
 /// - *spinning*: recovery goes on and leads nowhere. Either the same cycle of abstract states (see
 ///   [AbstractState]) has come to pass at least three times in a row until the end of the run, for
-///   longer than the bound (a *lasso*); or so much was done for so long, at least `max(10, 3 ×
-///   attempts × failed partitions)` attempts, phases and restarts in at least twice the bound, and
-///   there was no lasting success (a *budget*). Of the latter, one without the other is only
-///   suspicion. Retries without a limit that the run could reach are spinning if the run ends after
-///   ten timeouts, or a hundred attempts, for each partition that is unwell.
+///   longer than the bound (a *lasso*); or more attempts, phases and restarts than the failures
+///   explain occurred over at least the window, and there was no lasting success (a *budget*). Of
+///   the latter, one without the other is only suspicion. Retries without a limit that the run
+///   could reach are spinning if the run ends after ten timeouts, or a hundred attempts, for each
+///   partition that is unwell.
 ///
 /// A step is progress only if it is not undone: the measure is the worst that is still to come, the
 /// most partitions that are unwell at any later time. New incarnations and attempts are no
@@ -37,11 +37,13 @@ import java.util.Optional;
             + "checked after T, while a majority is actually up. `parked`: shards have failed, no"
             + " recovery is running, and no pending event could change that. `spinning`: the same"
             + " cycle of abstract states repeats three times in a row, spanning more than B, or"
-            + " max(10, 3 · attempts · failed shards) attempts, phases and restarts occur within W"
-            + " without lasting improvement. If `attempts` is `unlimited` or at least 1000: the run"
-            + " ends unhealthy after 10 timeouts or 100 attempts per failed shard. For programs,"
-            + " `spinning`: from T until the end of the run, a program restarts three times without"
-            + " a successful start, or hosts take a role five times while no write succeeds")
+            + " max(10, max(8, 3 · attempts) · failed shards) attempts, phases and restarts occur"
+            + " over at least W without lasting improvement; shards that a recovery overloaded, or"
+            + " that are still failed, do not raise this limit. If `attempts` is `unlimited` or at"
+            + " least 1000: the run ends unhealthy after 10 timeouts or 100 attempts per failed"
+            + " shard. For programs, `spinning`: from T until the end of the run, a program"
+            + " restarts three times without a successful start, or hosts take a role five times"
+            + " while no write succeeds")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";
@@ -63,7 +65,8 @@ public record RecoveryLivelock() implements Diagnosis {
 
     @Override
     public DiagnosisScope searched(History history) {
-        return history.searchedStretches();
+        return history.unlessEndedEarly(
+                history.circumstances().window(), history.searchedStretches());
     }
 
     @Override
@@ -76,7 +79,9 @@ public record RecoveryLivelock() implements Diagnosis {
             new Parking(trace, circumstances).find(stretch, findings);
             new LassoSearch(trace, circumstances, lastFault)
                     .find(stretch)
-                    .or(() -> new BudgetSearch(trace, circumstances).find(stretch))
+                    .or(() ->
+                            new BudgetSearch(trace, circumstances, history::recoveryLoad)
+                                    .find(stretch))
                     .ifPresent(findings::add);
         }
         findings.sort(Comparator.comparing(Finding::from));

@@ -172,6 +172,11 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return "a healthy member stopped itself";
+    }
+
+    @Override
     public List<Finding> find(History history) {
         if (!history.has(MemberObserved.class)) {
             return List.of();

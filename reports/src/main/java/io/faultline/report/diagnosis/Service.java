@@ -4,6 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.Observed.LockGranted;
+import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.model.observation.Observed.OperationLost;
 import io.faultline.model.observation.Observed.OperationRejected;
@@ -27,10 +29,10 @@ import java.util.function.Supplier;
 
 /// When partitions served no client.
 ///
-/// A partition serves no client while operations are paused; while it is down; and from the arrival
-/// of an operation that is refused, lost or late on, to the last such operation in a row. An
-/// operation in between that is done in time ends the row. It is late if it takes longer than
-/// `slo`.
+/// A partition serves no client while operations are paused; while it is down or being recovered;
+/// and from the arrival of an operation that is refused, lost or late on, to the last such
+/// operation in a row. An operation in between that is done in time ends the row. It is late if it
+/// takes longer than `slo`.
 ///
 /// @param losses the times, longer than `slo`, in which a partition that was not taken for failed
 ///   served no client; in order of time, then of partitions
@@ -47,6 +49,7 @@ public record Service(
     public enum Why {
         PAUSED("operations are paused"),
         DOWN("the shard is down"),
+        RECOVERING("the shard is being recovered"),
         UNSERVED("operations are rejected, lost or late");
 
         private final String words;
@@ -173,6 +176,7 @@ public record Service(
         private final Map<PartitionId, List<Span>> spans = new TreeMap<>();
         private final Map<PartitionId, List<Failed>> failures = new TreeMap<>();
         private final Map<PartitionId, Trace.Entry> down = new TreeMap<>();
+        private final Map<PartitionId, Trace.Entry> recovering = new TreeMap<>();
         private final Map<PartitionId, SimTime> failed = new TreeMap<>();
         private final Map<PartitionId, Span> rows = new TreeMap<>();
         private Optional<Trace.Entry> paused = Optional.empty();
@@ -184,6 +188,9 @@ public record Service(
             course.on(Resumed.class).then((at, _) -> resume(at.time()));
             course.on(PartitionDown.class).then((at, it) -> down.putIfAbsent(it.partition(), at));
             course.on(PartitionUp.class).then((at, it) -> up(it.partition(), at.time()));
+            course.on(LockGranted.class)
+                    .then((at, it) -> recovering.putIfAbsent(it.partition(), at));
+            course.on(LockReleased.class).then((at, it) -> recoveryOver(it.partition(), at.time()));
             course.on(OperationRejected.class)
                     .then((at, it) -> unserved(it.partition(), at, at.time()));
             course.on(OperationLost.class)
@@ -210,6 +217,7 @@ public record Service(
         void end(SimTime end) {
             resume(end);
             List.copyOf(down.keySet()).forEach(partition -> up(partition, end));
+            List.copyOf(recovering.keySet()).forEach(partition -> recoveryOver(partition, end));
             List.copyOf(rows.keySet()).forEach(this::served);
             List.copyOf(failed.keySet()).forEach(partition -> healthy(partition, end));
         }
@@ -228,6 +236,13 @@ public record Service(
             var entry = down.remove(partition);
             if (entry != null) {
                 add(partition, new Span(entry.time(), to, entry.index(), Why.DOWN));
+            }
+        }
+
+        private void recoveryOver(PartitionId partition, SimTime to) {
+            var entry = recovering.remove(partition);
+            if (entry != null) {
+                add(partition, new Span(entry.time(), to, entry.index(), Why.RECOVERING));
             }
         }
 

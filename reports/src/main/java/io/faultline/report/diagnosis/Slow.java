@@ -18,7 +18,7 @@ import java.util.Optional;
 /// in which all may be well for a moment, too.
 @Definition(
         "the system recovers slowly, but within twice the recovery bound\n"
-                + "all shards become healthy and stay healthy, but the time from T is longer than B"
+                + "all shards become healthy and stay healthy, but the time from T is longer than D"
                 + " without the after-effects of faults (`resend`, `late messages`, `clocks`) and"
                 + " shorter than W. Not reported for a system that is in a livelock or has flapped"
                 + " within the last B")
@@ -36,7 +36,8 @@ public record Slow() implements Diagnosis {
 
     @Override
     public DiagnosisScope searched(History history) {
-        return history.searchedAfterFaults();
+        return history.unlessEndedEarly(
+                history.circumstances().window(), history.searchedAfterFaults());
     }
 
     /// From when on all was healthy.
@@ -56,6 +57,11 @@ public record Slow() implements Diagnosis {
         public List<Fact> facts() {
             return List.of(new Fact(well, "all shards stay healthy from this point"));
         }
+    }
+
+    @Override
+    public String summary(Finding finding) {
+        return "recovery took " + Quantity.time(finding.length().toNanos());
     }
 
     @Override
@@ -98,11 +104,11 @@ public record Slow() implements Diagnosis {
                 healed,
                 well,
                 entry,
-                "all shards were healthy %s after the last fault, later than %s%s (%s)"
+                "all shards were healthy %s after the last fault, later than %sthe bound of %s (%s)"
                         .formatted(
                                 Quantity.time(well.since(healed).toNanos()),
                                 circumstances.usualInWords(),
-                                circumstances.boundInWords(),
+                                Quantity.time(circumstances.drain().toNanos()),
                                 circumstances.sum()),
                 new Late(healed, entry, List.copyOf(circumstances.ailing())));
     }

@@ -216,6 +216,13 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return finding.subtype().equals(LEADERS)
+                ? "two controllers were in charge at once"
+                : "two shards owned the same data";
+    }
+
+    @Override
     public List<Finding> find(History history) {
         var trace = history.trace();
         var circumstances = history.circumstances();

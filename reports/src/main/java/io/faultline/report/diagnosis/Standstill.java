@@ -60,6 +60,11 @@ public record Standstill() implements Diagnosis {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return "recoveries paused the healthy shards";
+    }
+
+    @Override
     public List<Finding> find(History history) {
         var circumstances = history.circumstances();
         if (!hasLongPause(history)) {

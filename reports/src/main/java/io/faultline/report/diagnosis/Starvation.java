@@ -41,7 +41,8 @@ public record Starvation() implements Diagnosis {
 
     @Override
     public DiagnosisScope searched(History history) {
-        return history.searchedStretches();
+        return history.unlessEndedEarly(
+                history.circumstances().window(), history.searchedStretches());
     }
 
     /// Who waited, and who did not.
@@ -88,7 +89,9 @@ public record Starvation() implements Diagnosis {
     }
 
     /// A partition that waits.
-    private record Wait(int since, SimTime from, List<Integer> others) {}
+    ///
+    /// @param successesBefore how many recoveries had succeeded when it began to wait
+    private record Wait(int since, SimTime from, int successesBefore) {}
 
     @Override
     public List<Finding> find(History history) {
@@ -103,6 +106,7 @@ public record Starvation() implements Diagnosis {
         private final LastFault lastFault;
         private final TreeMap<PartitionId, Wait> waits = new TreeMap<>();
         private final List<Finding> findings = new ArrayList<>();
+        private final List<Integer> successes = new ArrayList<>();
         private boolean majority = true;
 
         Search(Trace trace, Circumstances circumstances, LastFault lastFault) {
@@ -139,7 +143,7 @@ public record Starvation() implements Diagnosis {
             course.on(AttemptFinished.class)
                     .then((at, it) -> {
                         if (it.succeeded()) {
-                            waits.values().forEach(wait -> wait.others.add(at.index()));
+                            successes.add(at.index());
                         }
                     });
             course.on(QuorumGone.class)
@@ -155,21 +159,22 @@ public record Starvation() implements Diagnosis {
 
         private void waits(PartitionId partition, Trace.Entry entry) {
             if (majority && !circumstances.ailing().contains(partition)) {
-                waits.put(partition, new Wait(entry.index(), entry.time(), new ArrayList<>()));
+                waits.put(partition, new Wait(entry.index(), entry.time(), successes.size()));
             }
         }
 
         private void over(PartitionId partition, int until) {
             var wait = waits.remove(partition);
-            if (wait == null || wait.others.isEmpty()) {
+            if (wait == null || wait.successesBefore == successes.size()) {
                 return;
             }
+            var others = successes.subList(wait.successesBefore, successes.size());
             boolean atEnd = until == trace.size();
             var to = atEnd ? circumstances.end() : trace.get(until).time();
             var from = wait.from.isBefore(lastFault.at()) ? lastFault.at() : wait.from;
-            var passed = trace.get(wait.others.getLast()).time().since(from);
+            var passed = trace.get(others.getLast()).time().since(from);
             boolean isLong = passed.compareTo(circumstances.window()) >= 0;
-            boolean isSuspect = atEnd && passed.compareTo(circumstances.bound()) >= 0;
+            boolean isSuspect = atEnd && passed.compareTo(circumstances.drain()) >= 0;
             if (isLong || isSuspect) {
                 findings.add(
                         new Finding(
@@ -179,9 +184,8 @@ public record Starvation() implements Diagnosis {
                                 from,
                                 to,
                                 wait.since,
-                                sentence(partition, wait.others.size(), to.since(from)),
-                                new Passed(
-                                        partition, wait.since, until, List.copyOf(wait.others))));
+                                sentence(partition, others.size(), to.since(from)),
+                                new Passed(partition, wait.since, until, List.copyOf(others))));
             }
         }
 

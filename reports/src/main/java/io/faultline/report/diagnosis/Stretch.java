@@ -3,6 +3,7 @@ package io.faultline.report.diagnosis;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -103,5 +104,17 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
     /// When a moment's state ended.
     SimTime until(int moment) {
         return moment + 1 < moments.size() ? moments.get(moment + 1).time() : end;
+    }
+
+    /// The index after the last moment at which no shard needed recovery for at least this long; 0
+    /// if there is none.
+    int afterLastStable(Duration stable) {
+        for (int i = moments.size() - 1; i >= 0; i--) {
+            var moment = moments.get(i);
+            if (moment.open() == 0 && until(i).since(moment.time()).compareTo(stable) >= 0) {
+                return i + 1;
+            }
+        }
+        return 0;
     }
 }

@@ -89,9 +89,9 @@ class CascadeTest {
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "2 failures on 2 shards that no fault targeted; 2.00 per fault (R), depth"
-                                + " 2, breadth 1; the damage kept spreading after the last fault"
-                                + " ended");
+                        "2 failures on 2 shards that no fault targeted; the longest chain of one"
+                            + " causing the next has 2 steps; the damage kept spreading with no new"
+                            + " fault");
     }
 
     private static Story threeMistakes(double unserved) {
@@ -103,8 +103,7 @@ class CascadeTest {
     void muchDamageOfOneFaultIsOneToo() {
         var found = found(threeMistakes(60));
         assertThat(found).hasSize(1);
-        assertThat(found.getFirst().sentence())
-                .contains("3 failures on 3", "3.00 per fault (R), depth 1, breadth 3");
+        assertThat(found.getFirst().sentence()).contains("3 failures on 3", "has 1 step;");
     }
 
     /// Whoever is declared failed by mistake and goes on serving has come to no harm.
@@ -125,15 +124,16 @@ class CascadeTest {
         assertThat(found(story).getFirst().sentence()).startsWith("2 failures on 2 shards");
     }
 
-    /// P1 fails by mistake; the pause for its recovery is one that the seven others do not bear.
+    /// P1 fails by mistake, and its recovery pauses the seven others for too long, which counts
+    /// once.
     @Test
     void lossOfServiceIsDamageToo() {
         var found = found(pauses(crash(), 400, 1, 60).at(500, healed(p(1), RECOVERED)));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .startsWith(
-                        "1 failure and 7 outages longer than 50ms on 8 shards that no fault"
-                                + " targeted; 8.00 per fault (R), depth 2, breadth 7");
+                        "1 failure and 1 outage longer than 50ms on 2 shards that no fault"
+                            + " targeted; the longest chain of one causing the next has 2 steps");
         assertThat(found(pauses(crash(), 400, 1, 40).at(500, healed(p(1), RECOVERED)))).isEmpty();
     }
 
@@ -214,7 +214,7 @@ class CascadeTest {
                         .at(200, new Resumed(span(100)));
         var found = found(story);
         assertThat(found).hasSize(1);
-        assertThat(found.getFirst().sentence()).contains("2 failures", "depth 2");
+        assertThat(found.getFirst().sentence()).contains("2 failures", "has 2 steps");
     }
 
     private static Observation reported(int rank) {

@@ -46,7 +46,7 @@ class DiagnosisScopeTest {
                 .allSatisfy(label ->
                         assertThat(checkNeverOccurs(label, story).finding())
                                 .isEqualTo(
-                                        "not found; checked from the end of the last fault at"
+                                        "not found; checked from the last disturbance at"
                                                 + " 0.900s"));
     }
 
@@ -73,7 +73,7 @@ class DiagnosisScopeTest {
         assertThat(checkNeverOccurs("flapping", story).finding())
                 .isEqualTo(
                         "not found; checked live shards throughout, and all shards after the last"
-                                + " fault ended at 0.900s");
+                                + " disturbance at 0.900s");
     }
 
     @Test

@@ -69,7 +69,7 @@ class FalseAlarmTest {
         for (int attempt = 1; attempt <= 50; attempt++) {
             story.begins(200, 0, attempt).isTriedAgain(200, 0, attempt);
         }
-        assertThat(story.begins(300, 0, 1).succeeds(400, 0, 1).labels()).isEmpty();
+        assertThat(story.begins(300, 0, 1).succeeds(400, 0, 1).labels()).containsExactly("outage");
     }
 
     /// Nothing can be asked of a system that has lost its majority in truth.
@@ -85,7 +85,7 @@ class FalseAlarmTest {
                                 new QuorumLost(1, 3),
                                 new Escalated(p(0), EscalationCause.QUORUM_LOST),
                                 new Escalated(p(1), EscalationCause.QUORUM_LOST));
-        assertThat(story.labels()).containsExactly("quorum-loss{prolonged}");
+        assertThat(story.labels()).containsExactly("quorum-loss{prolonged}", "outage");
     }
 
     /// Everybody who starts at once is suspected for a moment, once.

@@ -41,7 +41,7 @@ class FlappingTest {
         assertThat(found.getFirst().from()).isEqualTo(time(100));
         assertThat(found.getFirst().to()).isEqualTo(time(1500));
         assertThat(found.getFirst().sentence())
-                .isEqualTo("P1 stopped being healthy 4 times in 1.400s (B = 1.000s)");
+                .isEqualTo("P1 stopped being healthy 4 times in 1.400s (the bound is 1.000s)");
     }
 
     @Test

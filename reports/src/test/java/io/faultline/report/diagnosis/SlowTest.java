@@ -38,8 +38,8 @@ class SlowTest {
         assertThat(found.getFirst().to()).isEqualTo(time(1_500));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
-                        "all shards were healthy 1.400s after the last fault, later than B = 1.000s"
-                                + " (detection 0.400s + recovery 0.600s)");
+                        "all shards were healthy 1.400s after the last fault, later than the bound"
+                                + " of 1.000s (detection 0.400s + recovery 0.600s)");
     }
 
     @Test

@@ -140,6 +140,7 @@ final class Story {
                 HealedCore.of(trace, true),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(1),
+                Duration.ofSeconds(1),
                 Duration.ofMillis(50),
                 "detection 0.400s + recovery 0.600s",
                 offered,

@@ -58,7 +58,7 @@ final class GoalCheck implements Check {
         var late = LateFault.in(run);
         late.map(LateFault::description).ifPresent(reasons::add);
         var from = late.map(LateFault::healedAt).orElse(phases.quiet());
-        var due = from.plus(expected.within().limit().orElse(known.bound()));
+        var due = from.plus(expected.within().limit().orElse(known.drain()));
         if (phases.verifies() && phases.verify().isBefore(due)) {
             due = phases.verify();
             reasons.add("the start of the verify phase");

@@ -60,6 +60,15 @@ final class OccurrenceCheck implements Check {
         if (found.isEmpty() && !suspected.isEmpty()) {
             return suspected;
         }
+        var earlyEnd = run.history().earlyEnd();
+        if (found.isEmpty() && earlyEnd.isPresent()) {
+            return List.of(
+                    new Judgement(
+                            CheckKind.NEVER.idWithKey(Judge.ANYTHING),
+                            Concern.COVERAGE,
+                            Answer.INCONCLUSIVE,
+                            "nothing was found, but " + earlyEnd.get()));
+        }
         return found.isEmpty()
                 ? List.of(
                         new Judgement(
