@@ -144,10 +144,13 @@ public final class Catalogue {
 
     /// An unknown name may lack its pack, name a failure, or be misspelt.
     private String known(String name) {
-        var inPacks = names().stream().filter(it -> it.endsWith("/" + name));
-        var meant =
-                Stream.concat(inPacks.map("'%s'"::formatted), demonstrating(name).stream())
-                        .toList();
+        var shown = demonstrating(name);
+        var inPacks =
+                names().stream()
+                        .filter(it -> it.endsWith("/" + name))
+                        .map("'%s'"::formatted)
+                        .filter(it -> shown.stream().noneMatch(other -> other.startsWith(it)));
+        var meant = Stream.concat(inPacks, shown.stream()).toList();
         if (!meant.isEmpty()) {
             return " — did you mean " + String.join(" or ", meant) + "?";
         }

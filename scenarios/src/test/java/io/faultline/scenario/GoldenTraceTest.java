@@ -50,7 +50,10 @@ class GoldenTraceTest {
                         + "\n"
                         + result.trace().stream()
                                 .filter(GoldenTraceTest::isNotRoutine)
-                                .limit(fails ? BEGINNING : Long.MAX_VALUE)
+                                .limit(
+                                        fails || name.startsWith("scale/")
+                                                ? BEGINNING
+                                                : Long.MAX_VALUE)
                                 .map(Trace.Entry::toString)
                                 .collect(Collectors.joining("\n"))
                         + "\n";
@@ -62,9 +65,11 @@ class GoldenTraceTest {
         assertThat(trace).isEqualTo(Golden.read(file));
     }
 
-    /// Whether it is one of those in whose way to fail `FailuresTest` takes an interest.
+    /// Whether it is one of those in whose way to fail `FailuresTest` or `ScaleTest` takes an
+    /// interest.
     private static boolean isMadeToFail(String name) {
-        return name.startsWith("failures/") && !name.endsWith("-fixed");
+        return (name.startsWith("failures/") || name.startsWith("scale/"))
+                && !name.endsWith("-fixed");
     }
 
     private static boolean isNotRoutine(Trace.Entry entry) {

@@ -3,6 +3,7 @@ package io.faultline.scenario.lint;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.Discipline;
 import io.faultline.model.recovery.RecoverySettings;
+import io.faultline.model.recovery.Rolling;
 import io.faultline.model.workload.Retry;
 import io.faultline.model.workload.Workload;
 import io.faultline.scenario.ParsedScenario;
@@ -43,10 +44,12 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
             return Stream.empty();
         }
         var transfer = recovery.transfer().get();
-        int share = topology.entities() / heirs;
-        var sending =
-                transfer.moving(topology.entities())
-                        .minus(ingestTime(transfer.ingest(), topology.entities()));
+        int batch =
+                recovery.scope() instanceof Rolling rolling
+                        ? Math.min(rolling.batch(), topology.entities())
+                        : topology.entities();
+        int share = batch / heirs;
+        var sending = transfer.moving(batch).minus(ingestTime(transfer.ingest(), batch));
         var work = ingestTime(transfer.ingest(), share).minus(sending);
         if (work.compareTo(detector.failureTimeout()) <= 0) {
             return Stream.empty();

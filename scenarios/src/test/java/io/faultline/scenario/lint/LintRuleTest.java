@@ -518,6 +518,8 @@ class LintRuleTest {
                         museum/dynamodb-2015: retries-feed-overload
                         museum/dynamodb-2015-fixed: retries-feed-overload
                         museum/pulsar-zookeeper: pause-taken-for-death
+                        scale/cascade: recovery-delays-heartbeats
+                        scale/recovery-livelock: recovery-delays-heartbeats
                         worked/sc-02-fourth-request: turn-never-comes
                         worked/sc-02-gives-up: turn-never-comes
                         worked/sc-25-quorum-lost: quorum-lost-for-good
