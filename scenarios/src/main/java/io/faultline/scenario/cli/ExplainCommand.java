@@ -10,6 +10,7 @@ import io.faultline.scenario.explain.ExplainPage;
 import io.faultline.scenario.explain.ExplainReport;
 import io.faultline.scenario.explain.Explanation;
 import io.faultline.scenario.explain.ProgramExplanation;
+import io.faultline.scenario.explain.RerunLimits;
 import io.faultline.scenario.explain.Subject;
 import io.faultline.scenario.explain.Trials;
 import io.faultline.scenario.explain.Trials.Original;
@@ -36,7 +37,8 @@ import java.util.function.BooleanSupplier;
         description = {
             "Explains a failed run: the events that led to the failure, their causes and effects,"
                 + " and the point of no return. SCENARIO may also be the results directory of a run"
-                + " or search, or a result.json.",
+                + " or search, or a result.json. Without it, the latest failure in out is"
+                + " explained.",
             "For programs, it shows the witness, the log lines that mention its value, and the"
                 + " faults and warnings before it, from the stored result if there is one. It"
                 + " reruns them with changes only if --counterfactual, --no-return or an option of"
@@ -44,6 +46,7 @@ import java.util.function.BooleanSupplier;
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
                     + " if it diverges from the recorded run."
         },
+        defaultValueProvider = ScenarioSource.OptionalName.class,
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
 
@@ -95,17 +98,18 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--rolls",
             paramLabel = "N",
-            defaultValue = "40",
             description =
                     "The number of reruns with different random numbers from each point in time."
-                            + " Default: 40.")
-    private int rolls;
+                            + " Default: 40, or 10 for 1,000 shards or more.")
+    private Integer rolls;
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "2m",
-            description = "Starts no new runs after this time. Default: 2m.",
+            description =
+                    "Starts no new runs after this time. Default: 2m, and for 1,000 shards or more"
+                            + " at most 30 reruns.",
             converter = OptionConverters.TimeBudget.class)
     private Duration budget;
 
@@ -132,6 +136,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         check();
+        source.defaultToLatestFailure();
         var meant = source.read();
         var err = spec.commandLine().getErr();
         boolean analyses =
@@ -195,7 +200,7 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void check() {
-        if (rolls < 1) {
+        if (rolls != null && rolls < 1) {
             throw new UsageException("--rolls must be at least 1; got " + rolls);
         }
         if (pairs < 0) {
@@ -212,7 +217,9 @@ final class ExplainCommand implements Callable<Integer> {
     private int explain(RunSource.Meant meant, Original original, Subject subject)
             throws IOException {
         var engine = jobs.engine();
-        var trials = new Trials(meant.scenario(), subject, engine);
+        var limits = limits(meant);
+        int reserved = counterfactual && !noReturn ? 0 : limits.rolls();
+        var trials = new Trials(meant.scenario(), subject, engine, limits.total() - reserved);
         long start = System.nanoTime();
         var asked = new AtomicInteger();
         try (var ticker =
@@ -265,9 +272,21 @@ final class ExplainCommand implements Callable<Integer> {
             explanation = further;
         }
         if (all || noReturn) {
-            explanation = explanation.withNoReturn(rolls, engine, over);
+            var limits = limits(meant);
+            explanation =
+                    explanation.withNoReturn(
+                            Optional.ofNullable(rolls).orElse(limits.rolls()),
+                            limits.total() - trials.runs(),
+                            engine,
+                            over);
         }
         return explanation;
+    }
+
+    private RerunLimits limits(RunSource.Meant meant) {
+        return spec.commandLine().getParseResult().hasMatchedOption("--budget")
+                ? RerunLimits.NONE
+                : RerunLimits.of(meant.scenario());
     }
 
     private static HowFar progress(int runs) {

@@ -247,9 +247,10 @@ public record Consequences(
                 .toList();
     }
 
-    /// How many pieces of damage there are: a failure or a loss of service of one partition is one.
+    /// How many pieces of damage there are: a failure is one, and so is an outage of any number of
+    /// shards.
     public int pieces() {
-        return damage().stream().mapToInt(node -> node.hit().size()).sum();
+        return damage().size();
     }
 
     /// How many pieces of damage there are for each fault: R. 0 if there is no fault.
@@ -275,7 +276,7 @@ public record Consequences(
         int pieces = 0;
         for (var node : damage()) {
             hit.addAll(node.hit());
-            pieces += node.hit().size();
+            pieces++;
             if (!reach.isEmpty() && reach.getLast().time().equals(node.time())) {
                 reach.removeLast();
             }
@@ -306,7 +307,7 @@ public record Consequences(
             return "";
         }
         if (node.open()) {
-            return "  (cause unknown: the time budget ran out)";
+            return "  (cause unknown: the budget ran out)";
         }
         return "  (also occurs without any fault or action)";
     }

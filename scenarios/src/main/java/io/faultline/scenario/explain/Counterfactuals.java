@@ -13,8 +13,11 @@ import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.model.recovery.Prevention;
+import io.faultline.report.diagnosis.Cascade.Spread;
+import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.LastFault;
 import io.faultline.report.diagnosis.Service;
+import io.faultline.report.text.Ranks;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.SuppressibleBehaviour;
@@ -33,6 +36,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +76,9 @@ final class Counterfactuals {
     /// More losses of service than these are not looked at.
     static final int MOST_LOSSES = 512;
 
+    /// More shards than these are named by ranges.
+    private static final int MOST_NAMES = 12;
+
     /// So many runs are made before it is asked again whether it is time to end.
     private static final int BATCH = 64;
 
@@ -89,6 +96,7 @@ final class Counterfactuals {
     private final Subject subject;
     private final int mostPairs;
     private final Set<Integer> open = new HashSet<>(); // looked up, never iterated
+    private final Map<Trial, List<Boolean>> recurrences = new IdentityHashMap<>(); // never iterated
     private Pairs pairs = new Pairs(0, 0);
     private boolean complete = true;
 
@@ -181,7 +189,7 @@ final class Counterfactuals {
         this.over = over;
         this.planned = planned(original.trace(), trials.faults());
         this.all = Failure.in(original.trace());
-        this.failures = all.subList(0, Math.min(all.size(), MOST_FAILURES));
+        this.failures = selectFailures();
         this.mostPairs = mostPairs;
         this.service = original.service(trials.slo());
         this.concerned = io.faultline.report.diagnosis.Cascade.concerned(original.trace());
@@ -190,6 +198,24 @@ final class Counterfactuals {
                         .filter(loss -> !concerned.contains(loss.partition()))
                         .toList();
         this.losses = allLosses.subList(0, Math.min(allLosses.size(), MOST_LOSSES));
+    }
+
+    /// The first failures. If there are only a few runs, half of them test the longest chain of a
+    /// cascade: the first failures of a large system are all direct victims of a fault.
+    private List<Failure> selectFailures() {
+        int most = Math.clamp((trials.remaining() - planned.size()) / 2, 0, MOST_FAILURES);
+        var chain =
+                most == MOST_FAILURES || all.size() <= most
+                        ? Set.<Integer>of()
+                        : original.run().result().findings().stream()
+                                .map(Finding::certificate)
+                                .filter(Spread.class::isInstance)
+                                .flatMap(it -> ((Spread) it).longestChain().stream())
+                                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(failure -> chain.isEmpty() || chain.contains(failure.index()))
+                .limit(most)
+                .toList();
     }
 
     private static List<Planned> planned(Trace trace, List<PlannedFault> faults) {
@@ -322,7 +348,7 @@ final class Counterfactuals {
             return List.of();
         }
         List<Trial> made =
-                over.getAsBoolean()
+                over.getAsBoolean() || trials.remaining() == 0
                         ? List.of()
                         : trials.make(without.stream().map(this::alteration).toList(), original);
         complete &= !made.isEmpty();
@@ -332,8 +358,11 @@ final class Counterfactuals {
     /// The same, of as many of them as there is time for.
     private Map<Set<Integer>, Trial> madeAsFarAsThereIsTime(List<Set<Integer>> without) {
         var made = new HashMap<Set<Integer>, Trial>();
-        for (int from = 0; from < without.size(); from += BATCH) {
-            var batch = without.subList(from, Math.min(from + BATCH, without.size()));
+        int from = 0;
+        while (from < without.size()) {
+            int size = Math.clamp(trials.remaining(), 1, BATCH);
+            var batch = without.subList(from, Math.min(from + size, without.size()));
+            from += size;
             var trials = made(batch);
             for (int i = 0; i < trials.size(); i++) {
                 made.put(batch.get(i), trials.get(i));
@@ -379,19 +408,20 @@ final class Counterfactuals {
     }
 
     private boolean recurs(int id, Trial trial) {
-        if (isLoss(id)) {
-            return Recurrence.of(
-                            losses,
-                            trial.losses(),
-                            (one, other) -> one.partition().equals(other.partition()),
-                            (one, other) ->
-                                    Math.abs(
-                                            one.span().from().nanos()
-                                                    - other.span().from().nanos()),
-                            window)
-                    .get(id - causes());
-        }
-        return Failure.recurring(failures, trial.failures(), window).get(id - planned.size());
+        return recurrences.computeIfAbsent(trial, this::recurrences).get(id - planned.size());
+    }
+
+    /// For each failure and then for each loss, whether it happens in another run too.
+    private List<Boolean> recurrences(Trial trial) {
+        var recurs = new ArrayList<>(Failure.recurring(failures, trial.failures(), window));
+        recurs.addAll(
+                Recurrence.of(
+                        losses,
+                        trial.losses(),
+                        Service.Loss::partition,
+                        loss -> loss.span().from(),
+                        window));
+        return recurs;
     }
 
     /// Whether what becomes of a node is not judged if a failure is prevented.
@@ -615,7 +645,10 @@ final class Counterfactuals {
                             .max(Comparator.comparing(loss -> loss.span().length()))
                             .orElseThrow();
             var hit = losses.stream().map(Service.Loss::partition).distinct().sorted().toList();
-            var names = hit.stream().map(Object::toString).collect(Collectors.joining(" "));
+            var names =
+                    hit.size() > MOST_NAMES
+                            ? Ranks.abbreviate(hit, MOST_NAMES)
+                            : hit.stream().map(Object::toString).collect(Collectors.joining(" "));
             return new Node(
                     first.what(),
                     names + " at " + first.time(),

@@ -111,8 +111,8 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
             said.add(
                     String.format(
                             Locale.ROOT,
-                            "each failure caused %.2f others; depth %d, breadth %d; %s from first"
-                                    + " to last",
+                            "each failure caused %.2f others; the longest chain has %d, the widest"
+                                    + " step %d; %s from first to last",
                             consequences.offspring(),
                             consequences.depth(),
                             consequences.breadth(),
@@ -144,9 +144,13 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         var damage = consequences.damage();
         var slo = Quantity.time(consequences.slo().toNanos());
         var hit = consequences.nodes().stream().filter(node -> !node.hit().isEmpty()).toList();
+        if (consequences.left() > 0) {
+            said.add(
+                    "the following figures cover only the failures and outages that were analysed");
+        }
         if (damage.isEmpty() && hit.stream().anyMatch(Consequences.Node::open)) {
             said.add(
-                    "the time budget ran out before the damage from faults and actions was"
+                    "the budget ran out before the damage from faults and actions was"
                             + " measured");
             return said;
         }
@@ -165,7 +169,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
         said.add(
                 String.format(
                         Locale.ROOT,
-                        "collateral damage: %s and %s longer than %s, from %s; %.2f per fault (R)",
+                        "collateral damage: %s and %s longer than %s, from %s; %.2f per fault",
                         Quantity.count(failed, "failure"),
                         Quantity.count(consequences.pieces() - failed, "outage"),
                         slo,
@@ -189,13 +193,15 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                 (consequences.isSelfSustaining()
                                 ? "self-sustaining: damage grows"
                                 : "not self-sustaining: no damage")
-                        + " after the last fault ended at "
+                        + " after the last disturbance at "
                         + consequences.healed());
         return said;
     }
 
     private static String untried(boolean isComplete) {
-        return isComplete ? "" : "; the time budget ran out before the analysis was complete";
+        return isComplete
+                ? ""
+                : "; the budget ran out before the analysis was complete; raise it with --budget";
     }
 
     private static String tried(Consequences.Pairs pairs) {
@@ -237,7 +243,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
     /// What decided it, in sentences.
     List<String> decided(NoReturn noReturn) {
         if (noReturn.points().isEmpty()) {
-            return List.of("the time budget ran out before any point in time was tested");
+            return List.of("the budget ran out before any point in time was tested");
         }
         var said = new ArrayList<String>();
         noReturn.steepest(explanation.run().trace())
@@ -259,8 +265,11 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                         },
                         () ->
                                 said.add(
-                                        "the fraction does not rise: randomness did not decide the"
-                                                + " outcome"));
+                                        noReturn.complete()
+                                                ? "the fraction does not rise: randomness did not"
+                                                        + " decide the outcome"
+                                                : "no rise was found at the times that were"
+                                                        + " tested"));
         said.add(
                 ("each row is %s reruns with different random numbers from that time on; all rows"
                      + " use the same seeds, from the stream explain/rolls of seed %s; intervals"

@@ -73,9 +73,10 @@ public record Explanation(
     /// It with how likely it was on the way.
     ///
     /// @param rolls how many runs are made from each instant
+    /// @param limit the most runs
     /// @param over asked before each run whether it is time to end
-    public Explanation withNoReturn(int rolls, Engine engine, BooleanSupplier over) {
-        var found = NoReturn.find(scenario, subject, subject.since(), rolls, engine, over);
+    public Explanation withNoReturn(int rolls, int limit, Engine engine, BooleanSupplier over) {
+        var found = NoReturn.find(scenario, subject, subject.since(), rolls, limit, engine, over);
         return new Explanation(scenario, run, subject, chain, consequences, Optional.of(found));
     }
 }

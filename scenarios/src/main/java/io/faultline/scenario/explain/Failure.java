@@ -10,6 +10,7 @@ import io.faultline.report.course.Course;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// A partition was declared failed by the coordinator, rightly or not.
 ///
@@ -38,15 +39,8 @@ public record Failure(PartitionId partition, boolean down, SimTime time, int ind
     /// same partition that is not further away than `window`, the closest pairs first. To declare a
     /// partition failed that is down and to do so by mistake is not the same.
     static List<Boolean> recurring(List<Failure> ones, List<Failure> others, Duration window) {
-        return Recurrence.of(ones, others, Failure::isLike, Failure::apart, window);
-    }
-
-    private boolean isLike(Failure other) {
-        return partition.equals(other.partition) && down == other.down;
-    }
-
-    private long apart(Failure other) {
-        return Math.abs(time.nanos() - other.time.nanos());
+        return Recurrence.of(
+                ones, others, it -> Map.entry(it.partition, it.down), Failure::time, window);
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 /// on.
 ///
 /// Where the share rises something was decided; before, it could have gone otherwise. What does not
-/// depend on chance at all has a share of 1 from the start.
+/// depend on chance at all has a share of 1 from the start, so no later instant is tried.
 ///
 /// @param points in order of time
 /// @param runs how many runs it took
@@ -79,28 +79,20 @@ public record NoReturn(List<Point> points, int runs, boolean complete) {
     /// @param until when the run had come to its end, for good or bad: later instants are of no
     ///   interest
     /// @param rolls how many runs are made from each instant
+    /// @param limit the most runs; those of time zero are made in any case
     /// @param over asked before each run whether it is time to end
     static NoReturn find(
             Scenario scenario,
             Subject subject,
             SimTime until,
             int rolls,
+            int limit,
             Engine engine,
             BooleanSupplier over) {
         var search = new Looking(scenario, subject, rolls, engine, over);
-        var instants = new ArrayList<SimTime>();
-        for (int i = 0; i < INSTANTS; i++) {
-            instants.add(tidy(until.nanos() / INSTANTS * i, 0));
-        }
-        instants.add(until);
-        instants.add(until.plus(Duration.ofNanos(1)));
-        search.look(instants.stream().distinct().toList());
-        for (int halving = 0; halving < HALVINGS && search.complete; halving++) {
-            var between = between(search.points);
-            if (between.isEmpty()) {
-                break;
-            }
-            search.look(List.of(between.get()));
+        search.look(List.of(SimTime.ZERO));
+        if (search.complete && search.points.firstEntry().getValue().share() < SETTLED) {
+            search.refine(until, limit / rolls - 1);
         }
         return new NoReturn(List.copyOf(search.points.values()), search.runs, search.complete);
     }
@@ -195,6 +187,29 @@ public record NoReturn(List<Point> points, int runs, boolean complete) {
             var dice = new RandomStreams(scenario.seed()).stream("explain/rolls");
             this.seeds = new long[rolls];
             java.util.Arrays.setAll(seeds, _ -> dice.nextLong());
+        }
+
+        /// Looks at evenly spaced instants, and then bisects the steepest rise.
+        ///
+        /// @param most how many more instants may be looked at
+        void refine(SimTime until, int most) {
+            int spaced = Math.min(INSTANTS, most / 2);
+            var instants = new ArrayList<SimTime>();
+            instants.add(until.plus(Duration.ofNanos(1)));
+            instants.add(until);
+            for (int i = 1; i < spaced; i++) {
+                instants.add(tidy(until.nanos() / spaced * i, 0));
+            }
+            instants.removeIf(points::containsKey);
+            look(instants.stream().distinct().limit(Math.max(0, most)).toList());
+            for (int halving = 0; halving < HALVINGS && complete; halving++) {
+                var between = between(points);
+                if (between.isEmpty() || points.size() > most) {
+                    complete = between.isEmpty() && spaced == INSTANTS;
+                    return;
+                }
+                look(List.of(between.get()));
+            }
         }
 
         /// Makes the runs of some instants; those of which not all were made are left out.

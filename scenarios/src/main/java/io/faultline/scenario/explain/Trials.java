@@ -30,6 +30,7 @@ public final class Trials {
     private final String text;
     private final Subject subject;
     private final LocalEngine engine;
+    private final int limit;
     private final Map<Alteration, Trial> made = new ConcurrentHashMap<>(); // never iterated
     private final AtomicInteger runs = new AtomicInteger();
 
@@ -48,7 +49,9 @@ public final class Trials {
             Optional<LogDifference> log) {}
 
     /// @param engine where the runs are made
-    public Trials(Scenario scenario, Subject subject, LocalEngine engine) {
+    /// @param limit the most runs that an analysis should ask for
+    public Trials(Scenario scenario, Subject subject, LocalEngine engine, int limit) {
+        this.limit = limit;
         this.scenario = scenario;
         this.text = ScenarioWriter.write(scenario.withoutParams());
         this.subject = subject;
@@ -68,6 +71,11 @@ public final class Trials {
     /// How many runs were made so far.
     public int runs() {
         return runs.get();
+    }
+
+    /// How many more runs the limit allows.
+    int remaining() {
+        return Math.max(0, limit - runs());
     }
 
     /// The altered runs, in the order of the alterations; none if the engine was interrupted.

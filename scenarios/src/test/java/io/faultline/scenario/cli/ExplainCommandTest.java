@@ -73,7 +73,7 @@ class ExplainCommandTest {
         var page = Files.readString(results.resolve("explain.html"));
         assertThat(page)
                 .startsWith("<!DOCTYPE html>")
-                .contains("fault 0 begins: crash on P3", "<svg class=\"figure\"");
+                .contains("fault 0 begins: crash on P3", "randomness did not decide the outcome");
     }
 
     @Test
@@ -119,9 +119,9 @@ class ExplainCommandTest {
         var explain = Cli.run("explain", file, "--budget", "1ns", "--out", out("b"));
         assertThat(explain.code()).isZero();
         assertThat(explain.out())
-                .contains("the time budget ran out before the analysis was complete")
-                .contains("the time budget ran out before any point in time was tested")
-                .contains("  (cause unknown: the time budget ran out)")
+                .contains("the budget ran out before the analysis was complete")
+                .contains("the budget ran out before any point in time was tested")
+                .contains("  (cause unknown: the budget ran out)")
                 .doesNotContain("without any fault or action")
                 .doesNotContain("the fraction does not rise");
     }

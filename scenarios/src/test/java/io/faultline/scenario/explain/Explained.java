@@ -59,7 +59,7 @@ record Explained(Scenario scenario, Original original, Subject subject) {
         return new Counterfactuals(
                         original,
                         subject,
-                        new Trials(scenario, subject, new LocalEngine(2)),
+                        new Trials(scenario, subject, new LocalEngine(2), Integer.MAX_VALUE),
                         Duration.ofSeconds(20),
                         pairs,
                         () -> false)

@@ -39,7 +39,7 @@ class NoReturnTest {
 
     private static NoReturn of(Explained explained) {
         return Explanation.of(explained.scenario(), explained.original(), explained.subject())
-                .withNoReturn(ROLLS, new LocalEngine(2), () -> false)
+                .withNoReturn(ROLLS, Integer.MAX_VALUE, new LocalEngine(2), () -> false)
                 .noReturn()
                 .orElseThrow();
     }
@@ -90,6 +90,7 @@ class NoReturnTest {
                                     explained.subject(),
                                     at,
                                     rolls,
+                                    Integer.MAX_VALUE,
                                     new LocalEngine(2),
                                     () -> false)
                             .points()
@@ -117,14 +118,15 @@ class NoReturnTest {
     void whereNothingIsLeftToChanceItIsCertainFromTheStart() {
         var explained = Explained.text(SCENARIO.formatted(1, "0%", "recovery-completed"));
         var noReturn = of(explained);
-        assertThat(noReturn.points()).allMatch(point -> point.share() == 1);
+        assertThat(noReturn.points()).singleElement().matches(point -> point.share() == 1);
+        assertThat(noReturn.runs()).isEqualTo(ROLLS);
         assertThat(noReturn.steepest(explained.original().trace())).isEmpty();
         assertThat(noReturn.settled()).contains(SimTime.ZERO);
     }
 
     @Test
     void whatThereWasNoTimeForIsLeftOut() {
-        var explained = Explained.text(SCENARIO.formatted(1, "0%", "recovery-completed"));
+        var explained = Explained.text(SCENARIO.formatted(lucky(), "50%", "recovery-completed"));
         var asked = new int[1];
         var noReturn =
                 NoReturn.find(
@@ -132,9 +134,27 @@ class NoReturnTest {
                         explained.subject(),
                         SimTime.of(Duration.ofSeconds(5)),
                         ROLLS,
+                        Integer.MAX_VALUE,
                         new LocalEngine(1),
                         () -> ++asked[0] > 2 * ROLLS + 5);
         assertThat(noReturn.complete()).isFalse();
         assertThat(noReturn.points()).hasSize(2);
+    }
+
+    @Test
+    void aLimitOnRunsLeavesFewerInstants() {
+        var explained = Explained.text(SCENARIO.formatted(lucky(), "50%", "recovery-completed"));
+        var until = SimTime.of(Duration.ofSeconds(5));
+        var noReturn =
+                NoReturn.find(
+                        explained.scenario(),
+                        explained.subject(),
+                        until,
+                        10,
+                        45,
+                        new LocalEngine(1),
+                        () -> false);
+        assertThat(noReturn.runs()).isEqualTo(40);
+        assertThat(noReturn.complete()).isFalse();
     }
 }
