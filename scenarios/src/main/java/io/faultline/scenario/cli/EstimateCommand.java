@@ -269,7 +269,9 @@ final class EstimateCommand implements Callable<Integer> {
                             .map(ends ->
                                     "    %s to %s (95 %% confidence)"
                                             .formatted(ends.getFirst(), ends.getLast()))
-                            .orElse("    a confidence interval needs --repeat 2 or more"));
+                            .orElse(
+                                    "    a confidence interval needs --repeat 2 or more, and"
+                                            + " repetitions that differ"));
             found.equivalentRuns()
                     .filter(_ -> !found.isPlainMonteCarlo())
                     .ifPresent(worth ->

@@ -2,8 +2,6 @@ package io.faultline.scenario.compare;
 
 import io.faultline.scenario.campaign.Confidence;
 
-import org.apache.commons.math3.distribution.BetaDistribution;
-
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -16,8 +14,6 @@ import java.util.stream.IntStream;
 /// @param newValues the new values, in the same order
 public record PairedDifference(ComparedMetric metric, double[] baseValues, double[] newValues)
         implements MetricChange {
-
-    private static final double ALPHA = 0.05;
 
     @Override
     public int pairCount() {
@@ -66,9 +62,8 @@ public record PairedDifference(ComparedMetric metric, double[] baseValues, doubl
                 .toArray();
     }
 
-    /// The 95% confidence interval of the mean change; empty for one pair, or if no pair differs.
-    /// Pass/fail outcomes use the Clopper-Pearson interval (1934) over the discordant pairs; other
-    /// metrics use Student's t interval (1908).
+    /// The 95% confidence interval of the mean change; empty if all pairs change alike, except for
+    /// pass/fail outcomes that change at all.
     @Override
     public Optional<Confidence> confidenceInterval() {
         if (pairCount() < 2 || isUnchanged()) {
@@ -78,22 +73,9 @@ public record PairedDifference(ComparedMetric metric, double[] baseValues, doubl
         boolean isOfSigns =
                 metric.equals(ComparedMetric.FAILURE_RATE)
                         && Arrays.stream(differences).allMatch(value -> value == Math.rint(value));
-        return Optional.of(isOfSigns ? signBasedInterval() : Confidence.ofMean(differences));
-    }
-
-    private Confidence signBasedInterval() {
-        long all = increaseCount() + decreaseCount();
-        double low =
-                increaseCount() == 0
-                        ? 0
-                        : new BetaDistribution(null, increaseCount(), decreaseCount() + 1.0)
-                                .inverseCumulativeProbability(ALPHA / 2);
-        double high =
-                decreaseCount() == 0
-                        ? 1
-                        : new BetaDistribution(null, increaseCount() + 1.0, decreaseCount())
-                                .inverseCumulativeProbability(1 - ALPHA / 2);
-        double share = (double) all / pairCount();
-        return new Confidence((2 * low - 1) * share, (2 * high - 1) * share);
+        return isOfSigns
+                ? Optional.of(
+                        Confidence.ofPairedShares(increaseCount(), decreaseCount(), pairCount()))
+                : Confidence.ofMean(differences);
     }
 }

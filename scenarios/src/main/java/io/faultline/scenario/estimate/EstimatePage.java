@@ -75,7 +75,7 @@ public record EstimatePage(
                         .map(ends ->
                                 "Between %s and %s, at 95 %% confidence."
                                         .formatted(ends.getFirst(), ends.getLast()))
-                        .orElse("A confidence interval requires more than one repetition."));
+                        .orElse("A confidence interval requires repetitions that differ."));
     }
 
     private void writeSummary(RareEventEstimate estimate, Html html) {

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 ///
 /// @param event the event
 /// @param probability the estimated probability per run
-/// @param confidenceInterval the 95% confidence interval; with splitting, empty if the event was
-///   not seen or there was only one repetition
+/// @param confidenceInterval the 95% confidence interval; with splitting, empty if all repetitions
+///   gave the same estimate below 1
 /// @param equivalentRuns the number of independent runs that would give the same standard error;
 ///   empty if the event was not seen
 /// @param levels the counts of each level, summed over all repetitions
@@ -190,13 +190,12 @@ public record RareEventEstimate(
     }
 
     private static Optional<Confidence> confidenceInterval(double[] values) {
-        if (values.length < 2) {
-            return Optional.empty();
+        if (values.length > 1 && DoubleStream.of(values).allMatch(value -> value == 1)) {
+            // A repetition gives 1 no more often than a single run has the event.
+            return Optional.of(Confidence.ofShare(values.length, values.length));
         }
-        var interval = Confidence.ofMean(values);
-        return interval.high() == 0
-                ? Optional.empty()
-                : Optional.of(new Confidence(Math.max(0, interval.low()), interval.high()));
+        return Confidence.ofMean(values)
+                .map(it -> new Confidence(Math.max(0, it.low()), Math.min(1, it.high())));
     }
 
     private static Optional<Long> equivalentRuns(double mean, double[] values) {

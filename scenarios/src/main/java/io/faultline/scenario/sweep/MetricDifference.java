@@ -193,7 +193,7 @@ record MetricDifference(
                 unit == ValueUnit.SHARE ? Math.min(1, interval.high()) : interval.high());
     }
 
-    /// A cell's mean and the half-width of its confidence interval: `3.402s ± 12.1ms`.
+    /// A cell's mean and the longer side of its confidence interval: `3.402s ± 12.1ms`.
     String formatCellMean(int cell) {
         return statisticByCell
                 .get(cell)
@@ -203,7 +203,8 @@ record MetricDifference(
 
     private String formatMarginOfError(Number number) {
         return number.interval()
-                .map(interval -> interval.high() - number.mean())
+                .map(_ -> confidenceInterval(number))
+                .map(it -> Math.max(it.high() - number.mean(), number.mean() - it.low()))
                 .filter(reach -> reach > 0)
                 .map(reach -> " ± " + unit.format(reach))
                 .orElse("");

@@ -148,7 +148,7 @@ public final class SweepCells {
         }
 
         Optional<Confidence> interval() {
-            return values.length < 2 ? Optional.empty() : Optional.of(Confidence.ofMean(values));
+            return Confidence.ofMean(values);
         }
 
         /// The smallest value that at least so many percent of the values do not exceed.

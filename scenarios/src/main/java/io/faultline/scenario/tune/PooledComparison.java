@@ -14,8 +14,6 @@ import io.faultline.scenario.compare.MetricChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// A paired statistical comparison of two settings in `tune`, on a statistic of the pooled samples
@@ -23,8 +21,9 @@ import java.util.stream.Stream;
 /// percentiles.
 ///
 /// Such a statistic has no closed-form distribution. The p-value comes from a permutation test that
-/// swaps the two runs of a seed (Fisher 1935, Pitman 1937), and the confidence interval from a
-/// bootstrap over the pairs (Efron 1979).
+/// swaps the two runs of a seed (Fisher 1935, Pitman 1937). The confidence interval of a mean or a
+/// fraction comes from the jackknife (Tukey 1958). That fails for percentiles, which use Woodruff's
+/// interval (1952) for each side, combined as by Zou and Donner (2008).
 record PooledComparison(
         ComparedMetric metric,
         int pairCount,
@@ -35,9 +34,8 @@ record PooledComparison(
         implements MetricChange {
 
     private static final int RESAMPLES = 1000;
-    private static final double SIGNIFICANCE_LEVEL = 0.05;
 
-    /// With fewer samples beyond a percentile, the bootstrap gives no reliable interval.
+    /// With fewer samples beyond a percentile, there is no reliable interval.
     private static final int MIN_TAIL_SAMPLES = 10;
 
     /// The two runs with one seed.
@@ -66,7 +64,8 @@ record PooledComparison(
         var random = new RandomStreams(0).stream(figure.name());
         double large = Math.abs(to - from);
         long asLarge =
-                resampledChanges(figure, () -> swapRandomly(pairs, random))
+                Stream.generate(() -> change(figure, swapRandomly(pairs, random)))
+                        .limit(RESAMPLES)
                         .filter(change -> Math.abs(change) >= large)
                         .count();
         return new PooledComparison(
@@ -75,14 +74,39 @@ record PooledComparison(
                 from,
                 to,
                 (1.0 + asLarge) / (1 + RESAMPLES),
-                from != to
-                                && hasEnoughTailSamples(figure, before)
-                                && hasEnoughTailSamples(figure, after)
-                        ? Optional.of(
-                                confidenceInterval(
-                                        resampledChanges(
-                                                figure, () -> bootstrapSample(pairs, random))))
-                        : Optional.empty());
+                from == to || pairs.size() < 2
+                        ? Optional.empty()
+                        : confidenceInterval(figure, pairs));
+    }
+
+    /// Empty for an extreme, of which a sample says too little.
+    private static Optional<Confidence> confidenceInterval(
+            ComparedMetric figure, List<Pair> pairs) {
+        if (pairs.getFirst().before() instanceof Most) {
+            return Optional.empty();
+        }
+        return switch (figure.statistic().orElse(Statistic.Plain.VALUE)) {
+            case Statistic.Plain.MIN, Statistic.Plain.MAX -> Optional.empty();
+            case Percentile(double percent) -> percentileInterval(percent, pairs);
+            default -> jackknifeInterval(figure, pairs);
+        };
+    }
+
+    private static Optional<Confidence> jackknifeInterval(ComparedMetric figure, List<Pair> pairs) {
+        int count = pairs.size();
+        double all = change(figure, pairs);
+        var pseudoValues = new double[count];
+        for (int i = 0; i < count; i++) {
+            var others = new ArrayList<>(pairs);
+            others.remove(i);
+            pseudoValues[i] = count * all - (count - 1) * change(figure, others);
+        }
+        return Confidence.ofMean(pseudoValues);
+    }
+
+    private static double change(ComparedMetric figure, List<Pair> pairs) {
+        return pooledStatistic(figure, pairs.stream().map(Pair::after))
+                - pooledStatistic(figure, pairs.stream().map(Pair::before));
     }
 
     private static double pooledStatistic(ComparedMetric figure, Stream<Measurement> runs) {
@@ -94,46 +118,58 @@ record PooledComparison(
                         .orElse(Double.NaN);
     }
 
-    private static DoubleStream resampledChanges(
-            ComparedMetric figure, Supplier<List<Pair>> pairs) {
-        return Stream.generate(pairs)
-                .limit(RESAMPLES)
-                .mapToDouble(drawn ->
-                        pooledStatistic(figure, drawn.stream().map(Pair::after))
-                                - pooledStatistic(figure, drawn.stream().map(Pair::before)));
-    }
-
     private static List<Pair> swapRandomly(List<Pair> pairs, RandomStream random) {
         return pairs.stream().map(it -> random.nextInt(2) == 0 ? it : it.swapped()).toList();
     }
 
-    private static List<Pair> bootstrapSample(List<Pair> pairs, RandomStream random) {
-        return pairs.stream().map(_ -> pairs.get(random.nextInt(pairs.size()))).toList();
+    /// Treats the two sides as independent, which is conservative for runs with the same seeds.
+    private static Optional<Confidence> percentileInterval(double percent, List<Pair> pairs) {
+        var before = PercentileEstimate.of(percent, pairs.stream().map(Pair::before));
+        var after = PercentileEstimate.of(percent, pairs.stream().map(Pair::after));
+        return before.flatMap(from ->
+                after.map(to -> {
+                    double change = to.value - from.value;
+                    return new Confidence(
+                            change - Math.hypot(to.below, from.above),
+                            change + Math.hypot(to.above, from.below));
+                }));
     }
 
-    private static Confidence confidenceInterval(DoubleStream changes) {
-        double[] sorted = changes.filter(change -> !Double.isNaN(change)).sorted().toArray();
-        int beyond = (int) (sorted.length * SIGNIFICANCE_LEVEL / 2);
-        return new Confidence(sorted[beyond], sorted[sorted.length - 1 - beyond]);
-    }
+    /// A pooled percentile, and how far its confidence interval reaches to each side.
+    private record PercentileEstimate(double value, double below, double above) {
 
-    private static boolean hasEnoughTailSamples(
-            ComparedMetric figure, List<? extends Measurement> runs) {
-        double share =
-                switch (figure.statistic().orElse(Statistic.Plain.VALUE)) {
-                    case Percentile(double percent) -> Math.min(percent, 100 - percent) / 100;
-                    case Statistic.Plain.MIN, Statistic.Plain.MAX -> 0;
-                    default -> 1;
-                };
-        return runs.stream().noneMatch(Most.class::isInstance)
-                && (share == 1 || share * sampleCount(runs) >= MIN_TAIL_SAMPLES);
-    }
+        /// The samples of a run are not independent, so the uncertainty is that of the runs' shares
+        /// of samples up to the percentile. Empty if the interval reaches beyond the samples.
+        static Optional<PercentileEstimate> of(double percent, Stream<Measurement> measurements) {
+            var runs = measurements.map(Samples.class::cast).toList();
+            var pooled = (Samples) Measurement.merge(runs);
+            if (Math.min(percent, 100 - percent) / 100 * pooled.count() < MIN_TAIL_SAMPLES) {
+                return Optional.empty();
+            }
+            long value = pooled.percentile(percent);
+            double share =
+                    (double) runs.stream().mapToLong(run -> countUpTo(value, run)).sum()
+                            / pooled.count();
+            double perRun = (double) pooled.count() / runs.size();
+            var shares =
+                    runs.stream()
+                            .mapToDouble(run ->
+                                    percent / 100
+                                            + (countUpTo(value, run) - share * run.count())
+                                                    / perRun)
+                            .toArray();
+            return Confidence.ofMean(shares)
+                    .filter(it -> it.low() > 0 && it.high() < 1)
+                    .map(it ->
+                            new PercentileEstimate(
+                                    value,
+                                    value - pooled.percentile(100 * it.low()),
+                                    pooled.percentile(100 * it.high()) - value));
+        }
 
-    private static long sampleCount(List<? extends Measurement> runs) {
-        return runs.stream()
-                .filter(Samples.class::isInstance)
-                .mapToLong(run -> ((Samples) run).count())
-                .sum();
+        private static long countUpTo(long value, Samples run) {
+            return run.counts().headMap(value + 1).values().stream().mapToLong(it -> it).sum();
+        }
     }
 
     /// Whether the pooled values are equal.

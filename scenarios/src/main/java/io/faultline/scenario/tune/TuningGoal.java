@@ -48,8 +48,11 @@ public record TuningGoal(Threshold threshold) {
     /// Whether a candidate's pooled runs meet the goal; false if they measured nothing.
     boolean isMetBy(TuningCandidate trial) {
         var value = trial.value(metric());
-        return value.isPresent()
-                && threshold.comparison().holds(value.getAsDouble(), threshold.bound());
+        return value.isPresent() && isMetBy(value.getAsDouble());
+    }
+
+    boolean isMetBy(double value) {
+        return threshold.comparison().holds(value, threshold.bound());
     }
 
     /// Whether a candidate's runs so far miss the goal so clearly that further runs are
@@ -97,11 +100,10 @@ public record TuningGoal(Threshold threshold) {
             return true; // Further runs cannot lower a maximum.
         }
         var values = trial.valuesPerRun(metric());
-        if (values.length < 2) {
-            return false;
-        }
-        var mean = Confidence.ofMean(values);
-        return bound < mean.low() || bound > mean.high();
+        return values.length > 1
+                && Confidence.ofMean(values)
+                        .map(mean -> bound < mean.low() || bound > mean.high())
+                        .orElse(true);
     }
 
     /// Whether the threshold is a lower bound.

@@ -103,7 +103,7 @@ class CampaignCommandsTest {
         assertThat(search.code()).isZero();
         assertThat(search.out())
                 .startsWith("CLEAN")
-                .contains("30 clean independent seeds: fewer than 9.5 % fail, at 95 % confidence");
+                .contains("30 clean independent seeds: fewer than 12 % fail, at 95 % confidence");
     }
 
     @Test

@@ -55,8 +55,9 @@ class SignFlipTestTest {
                 alarmRate(
                         new double[] {1, 1, 1, 1, 1, 1, 1, 1},
                         it -> {
-                            var interval = Confidence.ofMean(it);
-                            return interval.low() > 0 || interval.high() < 0;
+                            double error = Confidence.deviation(it) / Math.sqrt(it.length);
+                            return Math.abs(Confidence.mean(it))
+                                    > Confidence.studentQuantile(it.length - 1) * error;
                         });
         assertThat(alarms).isGreaterThan(0.05);
     }
