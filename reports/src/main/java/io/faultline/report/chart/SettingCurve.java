@@ -22,7 +22,7 @@ public record SettingCurve(
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
     private static final int GRID_LINES = 5;
-    private static final int MAX_LABELS = 7;
+    private static final int MAX_LABELS = 10;
     private static final double MARGIN = 0.08;
 
     /// The metric at one value of the setting.

@@ -119,7 +119,8 @@ final class TuneCommand extends CellsCommand {
             names = "--thorough",
             description =
                     "Runs every combination of values with all seeds, including combinations that"
-                            + " miss the goal or cost more.")
+                        + " miss the goal or cost more. This is the default for up to ten values of"
+                        + " one setting of a model.")
     private boolean thorough;
 
     @Option(
@@ -184,12 +185,13 @@ final class TuneCommand extends CellsCommand {
         }
         if (ofPrograms) {
             printNote(
-                    "up to %s of the programs: %s for each of %s (--repeat), then 2 × %s (--confirm)"
+                    "up to %s of the programs: %s for each of %s (--repeat), then %s for each of %s (--confirm)"
                             .formatted(
                                     Quantity.count(plan.maxRuns(), "run"),
                                     Quantity.count(seeds, "seed"),
-                                    Quantity.count(cells.totalRuns() / seeds, "cell"),
-                                    Quantity.count(freshSeeds, "seed")));
+                                    Quantity.count(cells.totalRuns() / seeds, "candidate"),
+                                    Quantity.count(freshSeeds, "seed"),
+                                    "at most " + plan.maxConfirmed()));
         }
         return run(
                 CampaignDirectory.Kind.TUNE,
@@ -266,6 +268,7 @@ final class TuneCommand extends CellsCommand {
         var report =
                 new TuningReport(
                         tuning, written, cells, isComplete, folder.versionStamp().toString());
+        report.measureSilences(localEngine());
         report.write(folder);
         if (emit != null && report.tunedScenario().isPresent()) {
             WholeFile.write(emit, report.tunedScenario().get());

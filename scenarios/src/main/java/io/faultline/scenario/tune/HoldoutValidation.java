@@ -42,10 +42,18 @@ record HoldoutValidation(
     }
 
     Verdict verdict() {
-        if (best.isDisqualified() || missedGoal().isPresent() || firstImprovement().isEmpty()) {
+        if (best.isDisqualified() || missedGoal().isPresent()) {
             return Verdict.UNSURE;
         }
+        if (firstImprovement().isEmpty()) {
+            return isOfCurrentSettings() ? Verdict.TODAY : Verdict.UNSURE;
+        }
         return firstRegression().isEmpty() ? Verdict.BETTER : Verdict.MIXED;
+    }
+
+    /// Whether the current settings are the best, so that only their goals are validated.
+    boolean isOfCurrentSettings() {
+        return best.equals(current);
     }
 
     /// A goal that the best settings miss with these seeds.

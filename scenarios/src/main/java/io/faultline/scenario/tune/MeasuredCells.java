@@ -72,7 +72,7 @@ public final class MeasuredCells {
         return RecordCopier.in(cell, "scenario", text);
     }
 
-    private static Scenario parse(String text) {
+    static Scenario parse(String text) {
         return new ScenarioParser(Judge.VOCABULARY).parse(new Source("cell", text), Map.of());
     }
 }

@@ -56,6 +56,10 @@ record ParetoSelection(
                 .toList();
     }
 
+    ParetoSelection withChosen(TuningCandidate candidate) {
+        return new ParetoSelection(meetingGoals, paretoFront, Optional.of(candidate));
+    }
+
     static ParetoSelection of(
             TuningCandidate today,
             List<TuningCandidate> trials,

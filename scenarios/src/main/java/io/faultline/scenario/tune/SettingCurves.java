@@ -42,18 +42,25 @@ record SettingCurves(TuningReport report, Tuner tuner) {
         List<TuningGoal> goals =
                 tuner.plan().goals().stream().filter(it -> it.metric().equals(figure)).toList();
         var bound = goals.stream().mapToDouble(goal -> goal.threshold().bound()).findFirst();
-        var title = figure.name() + " by " + setting;
-        html.appendRaw("<figure class=\"card\"><figcaption>");
-        html.appendElement("h3", title);
-        html.appendElement(
-                "p",
+        writeFigure(
+                new SettingCurve(
+                        figure.name() + " by " + setting,
+                        TuningReport.valueUnit(figure),
+                        points,
+                        bound),
                 (goals.isEmpty() ? "" : "Goal: " + goals.getFirst().threshold().text() + ". ")
                         + (tuner.current().isCumulative(figure)
                                 ? "Mean per run."
-                                : "All runs of a value are pooled."));
+                                : "All runs of a value are pooled."),
+                html);
+    }
+
+    static void writeFigure(SettingCurve curve, String caption, Html html) {
+        html.appendRaw("<figure class=\"card\"><figcaption>");
+        html.appendElement("h3", curve.title());
+        html.appendElement("p", caption);
         html.appendRaw("</figcaption>");
-        html.appendRaw(
-                new SettingCurve(title, TuningReport.valueUnit(figure), points, bound).toSvg());
+        html.appendRaw(curve.toSvg());
         html.appendRaw("</figure>\n");
     }
 }

@@ -15,10 +15,12 @@ import io.faultline.scenario.sweep.Sensitivity;
 import io.faultline.scenario.sweep.SensitivityTable;
 import io.faultline.scenario.sweep.SweepReport.Fault;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,7 +33,8 @@ import java.util.stream.StreamSupport;
 /// All candidates run with the same seeds, in stages of increasing size. The best candidate so far
 /// runs with all seeds at once and becomes a benchmark ([Incumbent]); candidates that cannot meet
 /// the goals or beat a benchmark are pruned early. Finally, the winner and the current settings are
-/// compared on held-out seeds, because the best of many candidates may just have been lucky.
+/// compared on held-out seeds, because the best of many candidates may just have been lucky. If the
+/// winner misses a goal there, the race resumes without it.
 public final class Tuner implements Planner {
 
     /// The fractions of the seeds after which candidates are pruned.
@@ -46,6 +49,11 @@ public final class Tuner implements Planner {
     /// After this many rejections in a row, all candidates are linted at once.
     private static final int BULK_LINT_THRESHOLD = 4;
 
+    /// The most candidates that are tried on the held-out seeds.
+    private static final int MAX_CONFIRMATIONS = 8;
+
+    private static final int FEW_VALUES = 10;
+
     private final Plan plan;
     private final LintGate lintGate;
     private final List<TuningCandidate> candidates;
@@ -54,7 +62,10 @@ public final class Tuner implements Planner {
     private int incumbentsThisStage; // of this stage
     private ParetoSelection choice = ParetoSelection.NONE;
     private SensitivityTable sensitivities = new SensitivityTable(new LinkedHashMap<>());
+    private final Map<TuningCandidate, TuningCandidate> holdoutRuns = new LinkedHashMap<>();
+    private final List<TuningCandidate> rejected = new ArrayList<>();
     private List<TuningCandidate> holdoutCandidates = List.of();
+    private boolean isConfirming;
     private Optional<Fault> firstBrokenRun = Optional.empty();
 
     /// The candidates and objectives of a tuning.
@@ -91,7 +102,27 @@ public final class Tuner implements Planner {
 
         /// The maximum number of runs.
         public long maxRuns() {
-            return cells.totalRuns() + 2 * confirming.count();
+            return cells.totalRuns() + maxConfirmed() * confirming.count();
+        }
+
+        /// The most settings that run with the held-out seeds, including the current ones.
+        public int maxConfirmed() {
+            int all = cells.cells().size();
+            return comparesEveryValue()
+                    ? all
+                    : Math.min(all, goals.isEmpty() ? 2 : MAX_CONFIRMATIONS + 1);
+        }
+
+        /// Whether one setting of a model has so few values that each of them runs with every seed,
+        /// which makes them comparable in one table.
+        boolean comparesEveryValue() {
+            return !ofPrograms
+                    && cells.cells().size() <= FEW_VALUES
+                    && cells.cells().getFirst().values().size() == 1;
+        }
+
+        private boolean prunes() {
+            return !thorough && !comparesEveryValue();
         }
     }
 
@@ -107,7 +138,10 @@ public final class Tuner implements Planner {
 
     private TuningCandidate createCandidate(ParameterSweep.Cell cell, int runs) {
         var metrics =
-                plan.comparedMetrics().stream()
+                Stream.concat(
+                                plan.comparedMetrics().stream(),
+                                TimeoutTradeoff.METRICS.stream()
+                                        .filter(_ -> plan.comparesEveryValue()))
                         .map(ComparedMetric::nameWithoutStatistic)
                         .distinct()
                         .toList();
@@ -120,10 +154,22 @@ public final class Tuner implements Planner {
 
     @Override
     public Iterable<Task> nextRound() {
-        if (!holdoutCandidates.isEmpty()) {
-            return List.of();
+        while (!isConfirming || rejectIfUnconfirmed()) {
+            var tasks = race();
+            if (tasks.iterator().hasNext()) {
+                return tasks;
+            }
+            tasks = confirm();
+            if (!isConfirming || tasks.iterator().hasNext()) {
+                return tasks;
+            }
         }
-        if (racingStage == 1 && incumbentsThisStage == 0) {
+        return List.of();
+    }
+
+    /// The next runs of the race; none if it is decided.
+    private Iterable<Task> race() {
+        if (racingStage == 1 && incumbentsThisStage == 0 && rejected.isEmpty()) {
             sensitivities = computeSensitivities();
         }
         var best = racingStage > 0 ? pruneAndSelectBest() : List.<TuningCandidate>of();
@@ -140,26 +186,62 @@ public final class Tuner implements Planner {
             }
         }
         updateChoice();
-        if (choice.chosen().isEmpty() || chosenCandidate() == current()) {
+        return List.of();
+    }
+
+    /// The runs with the held-out seeds that the winner and the current settings still lack.
+    private Iterable<Task> confirm() {
+        if (choice.chosen().isEmpty() && !rejected.isEmpty()) {
+            // No other candidate is left, so the last one remains as the unconfirmed best.
+            choice = choice.withChosen(rejected.removeLast());
             return List.of();
         }
+        if (choice.chosen().isEmpty() || chosenCandidate() == current() && plan.goals().isEmpty()) {
+            return List.of();
+        }
+        isConfirming = true;
         int confirming = (int) plan.confirming().count();
-        holdoutCandidates =
-                Stream.of(current(), chosenCandidate())
-                        .map(trial -> createCandidate(trial.cell(), confirming))
-                        .toList();
-        return tasks(holdoutCandidates, plan.confirming());
+        var wanted =
+                plan.comparesEveryValue()
+                        ? candidates.stream().filter(trial -> trial.runs() > 0)
+                        : Stream.of(current(), chosenCandidate());
+        wanted.forEach(trial ->
+                holdoutRuns.computeIfAbsent(trial, it -> createCandidate(it.cell(), confirming)));
+        holdoutCandidates = List.of(holdoutRuns.get(current()), holdoutRuns.get(chosenCandidate()));
+        return tasks(
+                holdoutRuns.values().stream().filter(trial -> trial.runs() == 0).toList(),
+                plan.confirming());
+    }
+
+    /// Resumes the race if the winner missed a goal with the held-out seeds.
+    ///
+    /// @return whether it did
+    private boolean rejectIfUnconfirmed() {
+        var missed =
+                plan.goals().stream()
+                        .filter(goal -> !goal.isMetBy(holdoutCandidates.getLast()))
+                        .findFirst();
+        if (missed.isEmpty() || rejected.size() + 1 == MAX_CONFIRMATIONS) {
+            return false;
+        }
+        chosenCandidate().prune("it misses " + missed.get() + " on fresh seeds");
+        rejected.add(chosenCandidate());
+        candidates.forEach(TuningCandidate::reinstate);
+        isConfirming = false;
+        racingStage = 1;
+        incumbentsThisStage = 0;
+        return true;
     }
 
     /// Prunes candidates and selects the best of the others.
     ///
     /// @return the best candidate if it should now run with all seeds; otherwise empty
     private List<TuningCandidate> pruneAndSelectBest() {
-        if (!plan.thorough()) {
+        if (plan.prunes()) {
             pruneCandidates();
         }
         updateChoice();
-        return plan.thorough() || incumbentsThisStage++ == MAX_INCUMBENTS_PER_STAGE
+        return !plan.prunes() || incumbentsThisStage++ == MAX_INCUMBENTS_PER_STAGE
                 ? List.of()
                 : candidatesNeedingRuns(choice.chosen().stream().toList(), seeds.size());
     }
@@ -230,9 +312,11 @@ public final class Tuner implements Planner {
                 plan.goals().stream()
                         .filter(goal -> goal.isUnlikelyToBeMet(trial, seeds.size()))
                         .findFirst()
-                        .map(goal -> "it misses " + goal)
-                        .or(() -> Incumbent.pruningReason(rivals, trial))
-                        .ifPresent(trial::prune);
+                        .ifPresentOrElse(
+                                goal -> trial.prune("it misses " + goal),
+                                () ->
+                                        Incumbent.pruningReason(rivals, trial)
+                                                .ifPresent(trial::outrank));
             }
         }
     }
@@ -271,10 +355,13 @@ public final class Tuner implements Planner {
     public Optional<Ending> onResult(Supplier<RunRecord> run) {
         var record = run.get();
         var trial =
-                holdoutCandidates.isEmpty()
-                        ? candidates.get(record.cell())
-                        : holdoutCandidates.get(record.cell() == current().cell().number() ? 0 : 1);
+                isConfirming
+                        ? holdoutRuns.get(candidates.get(record.cell()))
+                        : candidates.get(record.cell());
         trial.recordRun(record.seed(), record.exitCode(), record.measurements());
+        if (record.isViolation()) {
+            record.findings().sequencedKeySet().stream().limit(1).forEach(trial::recordViolation);
+        }
         if (plan.ofPrograms() && !trial.isPruned()) {
             whyRunIsInvalid(record).ifPresent(trial::disqualify);
         }
@@ -337,10 +424,30 @@ public final class Tuner implements Planner {
         return sensitivities;
     }
 
-    /// The runs of the current and the best settings with the held-out seeds; empty if no candidate
-    /// was chosen over the current settings.
+    /// The runs of the current and the best settings with the held-out seeds; empty if there was
+    /// nothing to confirm. Both are the same if the current settings are the best.
     List<TuningCandidate> holdoutCandidates() {
         return holdoutCandidates;
+    }
+
+    /// The runs of a candidate with the held-out seeds, if it had any.
+    Optional<TuningCandidate> holdoutRuns(TuningCandidate candidate) {
+        return Optional.ofNullable(holdoutRuns.get(candidate));
+    }
+
+    /// The runs of a candidate with all seeds that it had, the held-out ones included.
+    TuningCandidate allRuns(TuningCandidate candidate) {
+        return holdoutRuns(candidate).map(candidate::plus).orElse(candidate);
+    }
+
+    /// The runs by which a candidate is shown beside the others.
+    TuningCandidate shownRuns(TuningCandidate candidate) {
+        return plan.comparesEveryValue() ? allRuns(candidate) : candidate;
+    }
+
+    /// The earlier winners that missed a goal with the held-out seeds, in order.
+    List<TuningCandidate> rejected() {
+        return rejected;
     }
 
     /// The first run that broke down or was nondeterministic, if any.

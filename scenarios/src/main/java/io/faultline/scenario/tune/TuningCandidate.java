@@ -33,6 +33,8 @@ final class TuningCandidate {
     private final SortedMap<Long, Run> runs = new TreeMap<>();
     private String pruningReason = "";
     private boolean isDisqualified;
+    private boolean isOutranked;
+    private final SortedMap<String, Integer> violations = new TreeMap<>();
 
     /// The retained data of one run.
     ///
@@ -55,6 +57,27 @@ final class TuningCandidate {
     void recordRun(long seed, int exitCode, Map<String, Measurement> measurements) {
         var found = metricNames.stream().map(measurements::get).toArray(Measurement[]::new);
         runs.put(seed, new Run(exitCode, found));
+    }
+
+    /// The runs of this and another candidate for the same settings.
+    TuningCandidate plus(TuningCandidate other) {
+        var both = new TuningCandidate(cell, metricNames, plannedRuns + other.plannedRuns);
+        for (var part : List.of(this, other)) {
+            both.runs.putAll(part.runs);
+            part.violations.forEach(
+                    (check, count) -> both.violations.merge(check, count, Integer::sum));
+        }
+        return both;
+    }
+
+    /// Counts a run that failed, by the first check that it violated.
+    void recordViolation(String check) {
+        violations.merge(check, 1, Integer::sum);
+    }
+
+    /// How many runs failed on each check.
+    SortedMap<String, Integer> violations() {
+        return violations;
     }
 
     int runs() {
@@ -92,6 +115,20 @@ final class TuningCandidate {
 
     void prune(String why) {
         pruningReason = why;
+        isOutranked = false;
+    }
+
+    /// Prunes a candidate only because another one is better.
+    void outrank(String why) {
+        prune(why);
+        isOutranked = true;
+    }
+
+    /// Lets an outranked candidate compete again, because the better one has been rejected.
+    void reinstate() {
+        if (isOutranked) {
+            prune("");
+        }
     }
 
     /// Prunes a candidate whose runs measured nothing meaningful.

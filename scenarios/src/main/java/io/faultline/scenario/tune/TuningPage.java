@@ -55,6 +55,14 @@ record TuningPage(
         facts.put("Seeds", report.describeSeeds());
         facts.put("Version", report.faultlineVersion());
         CampaignHtml.writeFacts(facts, html);
+        var qualifications = report.qualifications();
+        if (!qualifications.isEmpty()) {
+            html.appendRaw("<div class=\"card\">");
+            qualifications.forEach(sentence -> html.appendElement("p", sentence + "."));
+            html.appendRaw("</div>\n");
+        }
+        var tradeoff = report.timeoutTradeoff();
+        tradeoff.ifPresent(it -> it.write(report.silences(), html));
         for (var timeout : plan().derived()) {
             CampaignHtml.writeSectionHeading("Latencies behind " + timeout.path(), html);
             timeout.histogram(
@@ -136,8 +144,8 @@ record TuningPage(
                 boolean isMissed =
                         plan().goals().stream()
                                 .filter(goal -> goal.metric().equals(figure))
-                                .anyMatch(goal -> !goal.isMetBy(trial));
-                var value = TuningReport.written(figure, trial.value(figure));
+                                .anyMatch(goal -> !goal.isMetBy(tuner.shownRuns(trial)));
+                var value = TuningReport.written(figure, tuner.shownRuns(trial).value(figure));
                 html.appendCell(isMissed ? "no" : "h-1", value);
             }
         });

@@ -3,9 +3,11 @@ package io.faultline.scenario.tune;
 import io.faultline.report.chart.ParetoChart.Role;
 import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.metric.Samples;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Confidence;
+import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.compare.ComparedMetric;
 import io.faultline.scenario.compare.Comparison;
@@ -48,6 +50,7 @@ public final class TuningReport {
     private final String faultlineVersion;
     private final ParetoSelection selection;
     private final Optional<HoldoutValidation> validation;
+    private Samples silences = Samples.of();
 
     /// @param tuner the candidates and their runs
     /// @param written the source text of the scenario
@@ -75,6 +78,48 @@ public final class TuningReport {
                                         tuner.holdoutCandidates().getLast(),
                                         plan))
                         : Optional.empty();
+    }
+
+    /// Reruns the best settings for the histogram of silences, if the report has one.
+    public void measureSilences(LocalEngine engine) {
+        if (isComplete) {
+            timeoutTradeoff().ifPresent(it -> silences = it.measureSilences(engine));
+        }
+    }
+
+    Samples silences() {
+        return silences;
+    }
+
+    Optional<TimeoutTradeoff> timeoutTradeoff() {
+        return TimeoutTradeoff.of(this, tuner);
+    }
+
+    /// The comparison of the best with the current settings, if they differ.
+    Optional<HoldoutValidation> comparison() {
+        return validation.filter(it -> !it.isOfCurrentSettings());
+    }
+
+    private List<GoalBound> goalBounds() {
+        return validation
+                .filter(it -> !it.best().isDisqualified())
+                .map(it ->
+                        GoalBound.of(
+                                plan.goals(),
+                                it.best(),
+                                tuner.rejected().size(),
+                                MeasuredCells.parse(it.best().cell().scenario()).phases().chaos()))
+                .orElse(List.of());
+    }
+
+    /// The bounds of the goals and the caveats, each without a full stop.
+    List<String> qualifications() {
+        return isComplete
+                ? Stream.concat(
+                                goalBounds().stream().map(GoalBound::sentence),
+                                new TuningCaveats(tuner).sentences().stream())
+                        .toList()
+                : List.of();
     }
 
     Verdict verdict() {
@@ -189,7 +234,7 @@ public final class TuningReport {
     ///
     /// @param howFar a description of the progress, if tuning is still running
     public String renderPage(Optional<String> howFar) {
-        return new TuningPage(this, tuner, validation, howFar).html();
+        return new TuningPage(this, tuner, comparison(), howFar).html();
     }
 
     private static void write(CampaignDirectory folder, String name, String text)
@@ -312,14 +357,13 @@ public final class TuningReport {
         }
         if (proof.missedGoal().isPresent()) {
             var goal = proof.missedGoal().get();
-            return "%s meets %s on the first %s, but measures %s on %s; use --repeat %s to choose with more seeds"
+            return "%s meets %s on the first %s, but measures %s on %s, and no other candidate was confirmed; try further values"
                     .formatted(
                             describeBest(),
                             goal,
                             Quantity.count(first, "seed"),
                             written(goal.metric(), proof.best().value(goal.metric())),
-                            Quantity.count(further, "fresh seed"),
-                            first + further);
+                            Quantity.count(further, "fresh seed"));
         }
         if (proof.differences().stream().allMatch(MetricChange::isUnchanged)) {
             return "%s looks best on the first %s, but is identical to the current settings on %s"
@@ -406,7 +450,8 @@ public final class TuningReport {
     /// The number of candidates that were run and then pruned.
     long prunedCount() {
         return tuner.candidates().stream()
-                .filter(trial -> trial.runs() > 0 && trial.isPruned())
+                .filter(trial ->
+                        trial.runs() > 0 && trial.isPruned() && tuner.holdoutRuns(trial).isEmpty())
                 .count();
     }
 
@@ -414,11 +459,12 @@ public final class TuningReport {
     public String text() {
         var lines = new ArrayList<String>();
         lines.add(verdictName() + "  " + plan.cells().name() + ": " + verdictExplanation());
+        qualifications().forEach(sentence -> lines.add("  " + sentence));
         lines.add("");
         lines.add(
                 "%s tried, %s pruned early%s"
                         .formatted(
-                                Quantity.count(triedCount(), "cell"),
+                                Quantity.count(triedCount(), "candidate"),
                                 Quantity.count(prunedCount()),
                                 plan.goals().isEmpty()
                                         ? ""
@@ -429,7 +475,7 @@ public final class TuningReport {
                                                         describeGoals())));
         if (tuner.candidates().size() > triedCount()) {
             lines.add(
-                    Quantity.count(tuner.candidates().size() - triedCount(), "cell")
+                    Quantity.count(tuner.candidates().size() - triedCount(), "candidate")
                             + " cannot be run: see tune.json");
         }
         plan.derived().forEach(it -> lines.addAll(it.explanationLines()));
@@ -437,21 +483,24 @@ public final class TuningReport {
         disqualificationNotes().forEach(lines::add);
         lines.add("");
         lines.addAll(candidateTable());
-        validation.ifPresent(it -> {
-            lines.add("");
-            var rows = new ArrayList<List<String>>();
-            var head =
-                    new ArrayList<>(
-                            List.of(Quantity.count(plan.confirming().count(), "fresh seed")));
-            head.addAll(COMPARISON_COLUMNS);
-            rows.add(head);
-            for (var difference : it.differences()) {
-                var row = new ArrayList<>(List.of(difference.metric().name()));
-                row.addAll(tableRow(it, difference));
-                rows.add(row);
-            }
-            lines.addAll(TextColumns.alignColumns(rows));
-        });
+        comparison()
+                .ifPresent(it -> {
+                    lines.add("");
+                    var rows = new ArrayList<List<String>>();
+                    var head =
+                            new ArrayList<>(
+                                    List.of(
+                                            Quantity.count(
+                                                    plan.confirming().count(), "fresh seed")));
+                    head.addAll(COMPARISON_COLUMNS);
+                    rows.add(head);
+                    for (var difference : it.differences()) {
+                        var row = new ArrayList<>(List.of(difference.metric().name()));
+                        row.addAll(tableRow(it, difference));
+                        rows.add(row);
+                    }
+                    lines.addAll(TextColumns.alignColumns(rows));
+                });
         if (!tuner.sensitivities().hasNothingToCompare()) {
             lines.add("");
             lines.addAll(tuner.sensitivities().textLines());
@@ -464,26 +513,37 @@ public final class TuningReport {
     List<ComparedMetric> decidingMetrics() {
         boolean isFailing =
                 tuner.candidates().stream()
-                        .anyMatch(trial -> trial.value(ComparedMetric.FAILURE_RATE).orElse(0) > 0);
+                        .anyMatch(trial ->
+                                tuner.shownRuns(trial).value(ComparedMetric.FAILURE_RATE).orElse(0)
+                                        > 0);
         return Stream.concat(
                         isFailing ? Stream.of(ComparedMetric.FAILURE_RATE) : Stream.empty(),
                         plan.comparedMetrics().stream())
                 .toList();
     }
 
-    /// Programs are tuned with few values, and the rejected ones show the reason for the choice.
+    /// Among few values, the rejected ones show the reason for the choice.
     boolean listsAllCandidates() {
-        return plan.ofPrograms() && triedCount() <= MAX_CANDIDATES_SHOWN;
+        return plan.ofPrograms() ? triedCount() <= MAX_CANDIDATES_SHOWN : plan.comparesEveryValue();
     }
 
     private List<String> candidateTable() {
         var rows = new ArrayList<List<String>>();
-        var head = new ArrayList<>(List.of(""));
+        var head =
+                new ArrayList<>(
+                        List.of(Quantity.count(tuner.shownRuns(tuner.current()).runs(), "seed")));
         head.addAll(tuner.current().cell().values().sequencedKeySet());
         decidingMetrics().forEach(figure -> head.add(figure.name()));
         rows.add(head);
         if (listsAllCandidates()) {
-            head.add("runs");
+            var tradeoff = timeoutTradeoff();
+            tradeoff.ifPresent(_ -> head.add("needless failovers/day"));
+            boolean hasPruned =
+                    measuredCandidates().stream()
+                            .anyMatch(it -> it.runs() < plan.cells().seeds().count());
+            if (hasPruned) {
+                head.add("runs");
+            }
             for (var trial : measuredCandidates()) {
                 var row =
                         tableRow(
@@ -493,7 +553,13 @@ public final class TuningReport {
                                     case FRONT, TRIED -> "";
                                 },
                                 trial);
-                row.add(Quantity.count(trial.runs()));
+                tradeoff.ifPresent(it ->
+                        row.add(
+                                ValueUnit.NUMBER.format(
+                                        it.needlessFailoversPerDay(trial).orElseThrow())));
+                if (hasPruned) {
+                    row.add(Quantity.count(trial.runs()));
+                }
                 rows.add(row);
             }
             return rows.size() == 1 ? List.of() : TextColumns.alignColumns(rows);
@@ -507,14 +573,15 @@ public final class TuningReport {
                 .filter(trial -> selection.chosen().filter(best -> best == trial).isEmpty())
                 .filter(trial -> trial != tuner.current())
                 .limit(MAX_CANDIDATES_SHOWN)
-                .forEach(trial -> rows.add(tableRow("front", trial)));
+                .forEach(trial -> rows.add(tableRow("trade-off", trial)));
         return TextColumns.alignColumns(rows);
     }
 
     private List<String> tableRow(String what, TuningCandidate trial) {
         var row = new ArrayList<>(List.of(what));
         row.addAll(trial.cell().values().sequencedValues());
-        decidingMetrics().forEach(figure -> row.add(written(figure, trial.value(figure))));
+        decidingMetrics()
+                .forEach(figure -> row.add(written(figure, tuner.shownRuns(trial).value(figure))));
         return row;
     }
 
@@ -547,7 +614,7 @@ public final class TuningReport {
 
     /// `tune.json` as a text.
     public String json() {
-        var differences = validation.map(HoldoutValidation::differences).orElse(List.of());
+        var differences = comparison().map(HoldoutValidation::differences).orElse(List.of());
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
                 .with("version", faultlineVersion)
@@ -560,10 +627,21 @@ public final class TuningReport {
                 .with("best", selection.chosen().map(it -> it.cell().number()))
                 .with("replay", selection.chosen().map(it -> it.cell().replay()))
                 .with("comparison", differences.stream().map(this::json))
+                .with("goalBounds", goalBounds().stream().map(TuningReport::json))
+                .with("caveats", isComplete ? new TuningCaveats(tuner).sentences() : List.of())
                 .with("influence", tuner.sensitivities().json())
                 .with("front", selection.paretoFront().stream().map(it -> it.cell().number()))
                 .with("cells", tuner.candidates().stream().map(this::json))
                 .toIndentedJson();
+    }
+
+    private static JsonObject json(GoalBound bound) {
+        return new JsonObject()
+                .with("goal", bound.goal().toString())
+                .with("missed", bound.missed())
+                .with("runs", bound.runs())
+                .with("atMost", bound.atMost())
+                .with("atMostPerDay", bound.atMostPerDay());
     }
 
     private JsonObject json(MetricChange difference) {

@@ -138,28 +138,28 @@ class TuneCommandTest {
     @Test
     void valuesEqualToTheCurrentSettingAreTriedOnceAndChangeNothing() {
         var tune = run("tune DIR/lossy.yaml --vary suspect=2s,2000ms --repeat 2 --out DIR/same");
-        assertThat(tune.out()).startsWith("TODAY  lossy: ").contains("1 cell tried");
+        assertThat(tune.out()).startsWith("TODAY  lossy: ").contains("1 candidate tried");
         assertThat(tune.code()).isZero();
     }
 
-    /// One of the first five runs fails with today's settings only. Of the further ones, as many do
-    /// with both.
+    /// The current settings raise a false suspicion on the first five seeds, but on none of the
+    /// next ten.
     @Test
     @Tag("extended")
     void aWinnerThatIsNoBetterOnFreshSeedsIsReportedAsUnsure() throws IOException {
         var tune =
                 run(
-                        "tune three-regions --vary heartbeat=250ms,500ms --repeat 5 --confirm 10"
-                                + " --out DIR/lucky");
+                        "tune DIR/lossy.yaml --set suspect=3s --vary suspect=3s,5s --repeat 5"
+                                + " --confirm 10 --out DIR/lucky");
         assertThat(tune.out())
                 .startsWith(
-                        "UNSURE  three-regions: heartbeat=250ms looks best on the first 5 seeds,"
+                        "UNSURE  lossy: suspect=5s looks best on the first 5 seeds,"
                                 + " but is identical to the current settings on 10 fresh seeds\n")
-                .containsPattern("current +500ms +20 %")
-                .containsPattern("best +250ms +0 %");
+                .containsPattern("current +3s +0 +0 +0.0667")
+                .containsPattern("best +5s +0 +0 +0\n");
         assertThat(Files.readString(folder.resolve("lucky/tuned.yaml")))
                 .startsWith("# found by 'faultline tune' for minimal false.failures,")
-                .contains(": UNSURE, heartbeat=250ms looks best");
+                .contains(": UNSURE, suspect=5s looks best");
     }
 
     /// One heartbeat in ten is lost, so that the hasty one is mistaken again and again.
@@ -180,7 +180,7 @@ class TuneCommandTest {
                                 + " --repeat 5 --confirm 20 --out DIR/kinds");
         assertThat(tune.out())
                 .startsWith("BETTER  lossy: protocol.detector={kind: phi-accrual, pause: 4s} is")
-                .contains("4 cells tried");
+                .contains("4 candidates tried");
         assertThat(Files.readString(folder.resolve("kinds/tuned.yaml")))
                 .contains("kind: phi-accrual", "pause: 4s");
         assertThat(run("run DIR/kinds/tuned.yaml --out DIR/kinds-run").code()).isZero();
