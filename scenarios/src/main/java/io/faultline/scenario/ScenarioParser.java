@@ -10,6 +10,7 @@ import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.format.Parameters;
+import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.format.Yaml;
@@ -109,6 +110,15 @@ public final class ScenarioParser {
     /// @throws ScenarioException if it is wrong with these settings
     public ParsedScenario read(Source source, Map<String, String> sets) {
         var problems = new Problems();
+        if (source.name().endsWith(".java") && !source.text().contains(API_VERSION)) {
+            problems.add(
+                    Place.whole(source.name()),
+                    "is Java source, not a scenario. To run it as a program, name it in a scenario,"
+                            + " as in 'programs: { server: { main: Server.java } }'; see"
+                            + " docs/guide/applications.md. For @Entity actors, see"
+                            + " README.md");
+            throw ScenarioException.invalid(problems);
+        }
         var read = YamlReader.read(source.name(), source.text(), problems);
         if (read.isEmpty()) {
             throw ScenarioException.invalid(problems);
@@ -116,6 +126,13 @@ public final class ScenarioParser {
         if (!(read.get() instanceof Mapping mapping)) {
             problems.add(
                     read.get().place(), "a scenario must be a mapping; got " + read.get().noun());
+            throw ScenarioException.invalid(problems);
+        }
+        if (mapping.get("services").isPresent() && mapping.get(API_VERSION).isEmpty()) {
+            problems.add(
+                    Place.whole(source.name()),
+                    "is a Compose file, not a scenario; run './faultline init' in its directory to"
+                            + " write a scenario for it");
             throw ScenarioException.invalid(problems);
         }
         return read(OVERRIDES.apply(mapping, sets, problems), source.folder(), problems);

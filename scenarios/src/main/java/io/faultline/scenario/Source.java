@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.UnicodeText;
@@ -10,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The text of a scenario and where it comes from.
 ///
@@ -37,7 +39,7 @@ public record Source(String name, String text, Optional<Path> folder) {
                                     : ""));
         }
         if (!Files.exists(file)) {
-            throw ScenarioException.missing(file.toString(), "no such file");
+            throw ScenarioException.missing(file.toString(), "no such file" + remedy(file));
         }
         try {
             var bytes = UnicodeText.readWithinLimit(file);
@@ -57,6 +59,21 @@ public record Source(String name, String text, Optional<Path> folder) {
                             ? "permission denied"
                             : "cannot be read: " + e.getMessage());
         }
+    }
+
+    /// A file with a similar name in the same directory, or how to get a scenario.
+    private static String remedy(Path missing) {
+        var siblings = missing.toAbsolutePath().resolveSibling("").toFile().list();
+        var hint =
+                siblings == null
+                        ? ""
+                        : Names.hint(
+                                missing.getFileName().toString(),
+                                Stream.of(siblings).sorted().toList());
+        return hint.isEmpty()
+                ? "; './faultline init' writes a scenario, and './faultline scenario list' shows"
+                        + " the bundled ones"
+                : hint;
     }
 
     static Source of(String name, byte[] bytes) {

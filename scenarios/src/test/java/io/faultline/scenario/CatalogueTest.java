@@ -110,9 +110,11 @@ class CatalogueTest {
 
     @Test
     void aFileThatIsMissingIsNamed() {
-        assertMissing("no/such/file.yaml").withMessage("no/such/file.yaml: no such file");
-        assertMissing("no/such/file").withMessage("no/such/file: no such file");
-        assertMissing("split-brain.yaml").withMessage("split-brain.yaml: no such file");
+        assertMissing("no/such/file.yaml")
+                .withMessageStartingWith("no/such/file.yaml: no such file; ");
+        assertMissing("no/such/file").withMessageStartingWith("no/such/file: no such file; ");
+        assertMissing("split-brain.yaml")
+                .withMessageStartingWith("split-brain.yaml: no such file; ");
         assertMissing("bad\u0000name.yaml").withMessageContaining("no such file");
     }
 

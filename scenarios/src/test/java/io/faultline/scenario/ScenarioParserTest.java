@@ -296,7 +296,7 @@ class ScenarioParserTest {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> parser.parse(folder.resolve("none.yaml")))
                 .satisfies(e -> assertThat(e.isMissing()).isTrue())
-                .withMessageEndingWith("none.yaml: no such file");
+                .withMessageContaining("none.yaml: no such file; './faultline init' writes");
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> parser.parse(folder))
                 .satisfies(e -> assertThat(e.isMissing()).isTrue())

@@ -89,6 +89,15 @@ public record Seeds(List<Range> ranges, int part, int parts, int block) implemen
                 throw new IllegalArgumentException(
                         "a seed range must have an end, as in 1..1000; got " + part);
             }
+            int dash = part.strip().indexOf('-', 1);
+            if (dots < 0 && dash > 0) {
+                throw new IllegalArgumentException(
+                        "a seed range is written with two dots, as in %s..%s; got %s"
+                                .formatted(
+                                        part.strip().substring(0, dash),
+                                        part.strip().substring(dash + 1),
+                                        part));
+            }
             long from = seed(dots < 0 ? part : part.substring(0, dots));
             long to = dots < 0 ? from : seed(part.substring(dots + 2));
             if (to < from) {

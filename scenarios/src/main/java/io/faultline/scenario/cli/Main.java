@@ -208,6 +208,15 @@ public final class Main implements Runnable {
             err.println(
                     "faultline: unknown command '%s'%s"
                             .formatted(arguments[0], Names.hint(arguments[0], known)));
+        } else if (misuse instanceof UnmatchedArgumentException unknown
+                && "run".equals(commands.getCommandName())
+                && unknown.getUnmatched().stream().anyMatch(it -> it.startsWith("--seeds"))) {
+            err.println(
+                    "faultline: run takes a single --seed; to run several: ./faultline search "
+                            + Stream.of(arguments)
+                                    .skip(1)
+                                    .map(ShellWords::quoted)
+                                    .collect(Collectors.joining(" ")));
         } else {
             err.println("faultline: " + misuse.getMessage());
             UnmatchedArgumentException.printSuggestions(misuse, err);

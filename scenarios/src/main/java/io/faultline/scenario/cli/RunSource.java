@@ -6,6 +6,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.Swarm;
+import io.faultline.scenario.index.ResultsIndex;
 import io.faultline.scenario.shrink.ShrinkReport;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignDirectory;
@@ -133,6 +134,28 @@ final class RunSource {
     /// The arguments that name another file, with the same class path.
     String arguments(Path file) {
         return source.arguments(file);
+    }
+
+    /// Uses the latest failure in the default results directory if nothing was named.
+    void defaultToLatestFailure() {
+        source.defaultTo(() -> {
+            try {
+                var failure =
+                        new ResultsIndex(ResultsIndex.DEFAULT_DIRECTORY)
+                                .latestFailure()
+                                .orElseThrow(() ->
+                                        new UsageException(
+                                                "no failed run in %s; name a scenario or a results directory"
+                                                        .formatted(
+                                                                ResultsIndex.DEFAULT_DIRECTORY)));
+                spec.commandLine()
+                        .getErr()
+                        .println("faultline: using the latest failure, " + failure);
+                return failure.toString();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     Meant read() {

@@ -9,6 +9,8 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.program.ClassPath;
 
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +41,14 @@ final class ScenarioSource {
         @Override
         public Iterator<String> iterator() {
             return Catalogue.load().names().iterator();
+        }
+    }
+
+    /// Makes SCENARIO optional. The command must call [#defaultTo] before it reads the scenario.
+    static final class OptionalName implements IDefaultValueProvider {
+        @Override
+        public String defaultValue(ArgSpec argument) {
+            return argument.isPositional() ? "" : null;
         }
     }
 
@@ -165,6 +176,13 @@ final class ScenarioSource {
         }
         all.putAll(further);
         return all;
+    }
+
+    /// Supplies the scenario of a command for which it is optional.
+    void defaultTo(Supplier<String> name) {
+        if (scenario.isEmpty()) {
+            scenario = name.get();
+        }
     }
 
     /// What was named on the command line.

@@ -5,6 +5,7 @@ import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.WholeFile;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.search.FirstFailureReports;
 
 import java.io.IOException;
 import java.net.URI;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -59,13 +61,35 @@ public record ResultsIndex(Path directory) {
         return WholeFile.write(directory.resolve(NAME), render());
     }
 
-    String render() throws IOException {
+    /// The results of the run that failed last. For a search, this is its failure with the lowest
+    /// seed.
+    public Optional<Path> latestFailure() throws IOException {
+        for (var entry : newestFirst()) {
+            if ("violated".equals(entry.readOutcome().verdictStyle())) {
+                var run =
+                        entry.kind() == IndexEntry.Kind.SEARCH
+                                ? FirstFailureReports.first(entry.directory())
+                                : Optional.of(entry.directory());
+                if (run.isPresent()) {
+                    return run;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<IndexEntry> newestFirst() {
         var all = new ArrayList<IndexEntry>();
         collectEntries(directory, 0, all);
         all.sort(
                 Comparator.comparing(IndexEntry::lastModified)
                         .reversed()
                         .thenComparing(IndexEntry::directory));
+        return all;
+    }
+
+    String render() throws IOException {
+        var all = newestFirst();
         var rows = new ArrayList<Row>();
         for (var entry : all.subList(0, Math.min(MAX_ROWS, all.size()))) {
             rows.add(new Row(entry, entry.readOutcome()));

@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -87,6 +89,31 @@ public final class FirstFailureReports {
     /// @param folder the search's output directory
     public static Path seedDirectory(Path folder, long seed) {
         return folder.resolve(DIRECTORY).resolve(SEED_PREFIX + seed);
+    }
+
+    /// The directory of the failure with the lowest seed.
+    ///
+    /// @param folder the search's output directory
+    public static Optional<Path> first(Path folder) throws IOException {
+        return seedDirectories(folder).stream()
+                .filter(place -> seedOf(place).isPresent())
+                .min(Comparator.comparing(place -> seedOf(place).orElseThrow()));
+    }
+
+    /// The seed of a directory that [#seedDirectory] has named.
+    public static Optional<Long> seedOf(Path directory) {
+        var place = directory.toAbsolutePath().normalize();
+        if (place.getNameCount() < 2 || !place.getParent().endsWith(DIRECTORY)) {
+            return Optional.empty();
+        }
+        var name = place.getFileName().toString();
+        try {
+            return name.startsWith(SEED_PREFIX)
+                    ? Optional.of(Long.parseLong(name.substring(SEED_PREFIX.length())))
+                    : Optional.empty();
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
     }
 
     /// The path of a seed's report, relative to the search's output directory.

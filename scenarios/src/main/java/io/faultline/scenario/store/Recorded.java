@@ -10,6 +10,7 @@ import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.VersionStamp;
+import io.faultline.scenario.search.FirstFailureReports;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A run that was made before: what it was a run of, and what is known of how it went.
 ///
@@ -43,16 +45,24 @@ public record Recorded(
 
     /// The run that is recorded in a folder of results, or of a search.
     ///
-    /// @param path the folder, or its `result.json`
+    /// @param path the folder, or its `result.json` or HTML report
     /// @param seed the seed, if it is to be another than that of the results; a search needs one
     /// @return nothing if no run is recorded there
     /// @throws IllegalArgumentException if it does not say which run is meant
     /// @throws DamagedResults if what was recorded cannot be read
     public static Optional<Recorded> find(Path path, Optional<Long> seed) {
-        var folder = path.endsWith(RESULT) ? path.resolveSibling("") : path;
+        var folder =
+                Stream.of(RESULT, "report.html", "summary.html").anyMatch(path::endsWith)
+                        ? path.resolveSibling("")
+                        : path;
         var scenario = folder.resolve(CampaignDirectory.Kind.SEARCH.planFile());
         if (!Files.exists(scenario)) {
-            return Optional.empty();
+            // A search of a model keeps only the report in the directory of a failure.
+            return FirstFailureReports.seedOf(folder)
+                    .flatMap(failed ->
+                            find(
+                                    folder.resolve("../..").normalize(),
+                                    seed.or(() -> Optional.of(failed))));
         }
         try {
             var result = folder.resolve(RESULT);

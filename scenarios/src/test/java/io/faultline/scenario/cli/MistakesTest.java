@@ -47,6 +47,8 @@ class MistakesTest {
                 folder.resolve("verdict.yaml"),
                 SCENARIO.replace("suspicion-withdrawn", "suspicion-withdrawnn"));
         Files.createDirectory(folder.resolve("empty"));
+        Files.writeString(folder.resolve("compose.yaml"), "services: { web: { image: web } }");
+        Files.writeString(folder.resolve("Raft.java"), "class Raft { int term = true ? 1 : 2; }");
         run("search DIR/lossy.yaml --seeds 1..5 --out DIR/search");
         run("run DIR/lossy.yaml --seed 3 --out DIR/run");
         copy("run", "changed", "scenario.resolved.yaml", "chance: 25%", "chance: 26%");
@@ -88,6 +90,12 @@ class MistakesTest {
                     run nosuchthing                                         | 66 | nosuchthing: no such scenario or file; see './faultline scenario list'
                     run failures/half-lots                                  | 66 | failures/half-lots: no such scenario or file — did you mean 'failures/half-lost'?
                     run DIR/run                                             | 66 | DIR/run: is a directory, not a scenario file — did you mean 'DIR/run/scenario.resolved.yaml'?
+                    run DIR/losy.yaml                                       | 66 | DIR/losy.yaml: no such file — did you mean 'lossy.yaml'?
+                    run DIR/empty/system.yaml                               | 66 | DIR/empty/system.yaml: no such file; './faultline init' writes a scenario
+                    run DIR/compose.yaml                                    | 65 | DIR/compose.yaml: is a Compose file, not a scenario; run './faultline init'
+                    run DIR/Raft.java                                       | 65 | DIR/Raft.java: is Java source, not a scenario. To run it as a program
+                    run three-regions --seeds 1..10                         | 64 | faultline: run takes a single --seed; to run several: ./faultline search three-regions --seeds 1..10
+                    search DIR/lossy.yaml --seeds 1-100                     | 64 | faultline: Invalid value for option '--seeds': a seed range is written with two dots, as in 1..100; got 1-100
                     run DIR/lossy.yaml --set suspect                        | 64 | faultline: --set must have the form PATH=VALUE, as in --set protocol.detector.suspect=3s; got 'suspect'
                     run DIR/lossy.yaml --set protocol.detektor.failure=6s   | 65 | --set protocol.detektor.failure=6s: unknown key 'detektor'
                     run DIR/lossy.yaml --out DIR/lossy.yaml/x               | 74 | faultline: cannot write DIR/lossy.yaml/x: Not a directory
@@ -149,6 +157,13 @@ class MistakesTest {
         assertThat(folder.resolve("misspelt")).doesNotExist();
         var unlike = run("sweep DIR/lossy.yaml --vary suspect=8s,9s --out DIR/misspelt");
         assertThat(unlike.err().lines()).hasSize(3).anyMatch(it -> it.startsWith("  suspect=9s: "));
+    }
+
+    @Test
+    void aReportStandsForItsDirectory() {
+        var replay = run("replay DIR/run/report.html");
+
+        assertThat(replay.out()).contains("as recorded").isEqualTo(run("replay DIR/run").out());
     }
 
     @Test
@@ -255,7 +270,7 @@ class MistakesTest {
         var one = "search DIR/lossy.yaml --set suspect=4s --seeds 1 --recheck 100% --out DIR/one";
         assertThat(run(one).out())
                 .contains("1 run rerun, none diverged")
-                .contains("1 clean independent seed: fewer than 95 % fail");
+                .contains("1 clean independent seed: fewer than 98 % fail");
         var all = "search DIR/lossy.yaml --set suspect=1100ms --seeds 1..9 --out DIR/all";
         assertThat(run(all).out()).doesNotContain("e+02");
     }

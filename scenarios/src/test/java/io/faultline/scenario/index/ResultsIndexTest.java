@@ -83,6 +83,22 @@ class ResultsIndexTest {
     }
 
     @Test
+    void theLatestFailureIsTheNewestViolatedRunOrTheFirstFailureOfASearch() throws IOException {
+        var index = new ResultsIndex(folder);
+        writeResults("a/1/result.json", "{\"scenario\": \"a\", \"verdict\": \"held\"}");
+        assertThat(index.latestFailure()).isEmpty();
+
+        writeResults("a/2/result.json", "{\"scenario\": \"a\", \"verdict\": \"violated\"}");
+        writeResults("a/3/result.json", "{\"scenario\": \"a\", \"verdict\": \"held\"}");
+        assertThat(index.latestFailure()).contains(folder.resolve("a/2"));
+
+        writeResults("b/search/failures/seed-10/report.html", "page");
+        writeResults("b/search/failures/seed-9/report.html", "page");
+        writeResults("b/search/summary.json", "{\"scenario\": \"b\", \"runs\": {\"failed\": 2}}");
+        assertThat(index.latestFailure()).contains(folder.resolve("b/search/failures/seed-9"));
+    }
+
+    @Test
     void directoryNamesAreEscapedInTextAndEncodedInLinks() throws IOException {
         writeResults("50% <b>#1?/result.json", "{}");
         assertThat(writeIndexAndReadRows())
