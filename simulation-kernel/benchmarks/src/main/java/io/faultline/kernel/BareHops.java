@@ -3,13 +3,14 @@ package io.faultline.kernel;
 import io.faultline.benchmark.Subject;
 import io.faultline.benchmark.hold.Arrival;
 import io.faultline.benchmark.hold.Hops;
+import io.faultline.benchmark.hold.Place;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /// The hold model on nothing but a list of events and a loop. In the package of the kernel, because
 /// its event lists are not for others.
-public final class BareHops implements Subject, Arrival.World {
+public final class BareHops implements Subject, Place.World {
 
     /// All that the loop needs of a list.
     interface Pending {
@@ -26,14 +27,14 @@ public final class BareHops implements Subject, Arrival.World {
 
     private final Hops hops;
     private final Pending pending;
-    private final Arrival.Place[] places;
+    private final Place[] places;
     private long clock;
     private long sequence;
 
     private BareHops(Hops hops, Pending pending) {
         this.hops = hops;
         this.pending = pending;
-        places = Arrival.Place.all(this, hops.places());
+        places = Place.all(this, hops.places());
         for (int token = 0; token < hops.tokens(); token++) {
             post(hops.first(token), hops.start(token));
         }
@@ -60,7 +61,7 @@ public final class BareHops implements Subject, Arrival.World {
     }
 
     private void post(long time, int place) {
-        PostedEvent event = places[place].arrival();
+        PostedEvent event = Arrival.at(places[place]);
         event.time = time;
         event.order = sequence++;
         pending.add(event);

@@ -2,38 +2,9 @@ package io.faultline.benchmark.hold;
 
 import io.faultline.kernel.PostedEvent;
 
-import java.util.Arrays;
-
 /// The event of the hold model, written by hand: four classes of it, as many as there are entity
 /// classes.
 public abstract class Arrival extends PostedEvent {
-
-    /// Whatever runs the events.
-    public interface World {
-        /// Does what happens when something arrives at a place.
-        void arrive(int place);
-    }
-
-    /// Where something arrives.
-    public record Place(World world, int index) {
-
-        /// The places of a world.
-        public static Place[] all(World world, int count) {
-            var places = new Place[count];
-            Arrays.setAll(places, index -> new Place(world, index));
-            return places;
-        }
-
-        /// A new event.
-        public Arrival arrival() {
-            return switch (index % 4) {
-                case 0 -> new North(this);
-                case 1 -> new East(this);
-                case 2 -> new South(this);
-                default -> new West(this);
-            };
-        }
-    }
 
     private final Place place;
 
@@ -41,8 +12,18 @@ public abstract class Arrival extends PostedEvent {
         this.place = place;
     }
 
+    /// A new event at a place.
+    public static Arrival at(Place place) {
+        return switch (place.index() % 4) {
+            case 0 -> new North(place);
+            case 1 -> new East(place);
+            case 2 -> new South(place);
+            default -> new West(place);
+        };
+    }
+
     final void arrive() {
-        place.world().arrive(place.index());
+        place.arrive();
     }
 
     static final class North extends Arrival {

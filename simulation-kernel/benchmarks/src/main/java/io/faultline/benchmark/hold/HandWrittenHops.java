@@ -5,18 +5,18 @@ import io.faultline.kernel.Simulation;
 
 /// The hold model on the same simulation, but with events written by hand and the simulation in a
 /// field: what weaving costs is the difference.
-public final class HandWrittenHops implements Subject, Arrival.World {
+public final class HandWrittenHops implements Subject, Place.World {
 
     private final Simulation simulation = new Simulation(1);
     private final Hops hops;
-    private final Arrival.Place[] places;
+    private final Place[] places;
 
     public HandWrittenHops(Hops hops) {
         this.hops = hops;
-        places = Arrival.Place.all(this, hops.places());
+        places = Place.all(this, hops.places());
         simulation.within(() -> {
             for (int token = 0; token < hops.tokens(); token++) {
-                var first = places[hops.start(token)].arrival();
+                var first = Arrival.at(places[hops.start(token)]);
                 simulation.after(hops.first(token), 0, () -> simulation.post(first));
             }
         });
@@ -28,7 +28,7 @@ public final class HandWrittenHops implements Subject, Arrival.World {
             simulation.stop();
         }
         simulation.sleep(hops.increment());
-        simulation.post(places[hops.next(place)].arrival());
+        simulation.post(Arrival.at(places[hops.next(place)]));
     }
 
     @Override

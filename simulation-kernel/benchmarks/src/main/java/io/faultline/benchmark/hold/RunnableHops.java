@@ -4,13 +4,15 @@ import io.faultline.benchmark.Subject;
 import io.faultline.kernel.Simulation;
 
 /// The hold model on the same simulation, with a lambda for each event.
-public final class RunnableHops implements Subject {
+public final class RunnableHops implements Subject, Place.World {
 
     private final Simulation simulation = new Simulation(1);
     private final Hops hops;
+    private final Place[] places;
 
     public RunnableHops(Hops hops) {
         this.hops = hops;
+        places = Place.all(this, hops.places());
         simulation.within(() -> {
             for (int token = 0; token < hops.tokens(); token++) {
                 int start = hops.start(token);
@@ -19,16 +21,18 @@ public final class RunnableHops implements Subject {
         });
     }
 
-    private void post(int place) {
-        switch (place % 4) {
-            case 0 -> simulation.post(() -> arrive(place));
-            case 1 -> simulation.post(() -> arrive(place));
-            case 2 -> simulation.post(() -> arrive(place));
-            default -> simulation.post(() -> arrive(place));
+    private void post(int index) {
+        var place = places[index];
+        switch (place.index() % 4) {
+            case 0 -> simulation.post(place::arrive);
+            case 1 -> simulation.post(place::arrive);
+            case 2 -> simulation.post(place::arrive);
+            default -> simulation.post(place::arrive);
         }
     }
 
-    private void arrive(int place) {
+    @Override
+    public void arrive(int place) {
         if (hops.arrive(place)) {
             simulation.stop();
         }

@@ -2,6 +2,7 @@ package io.faultline.benchmark.peer;
 
 import io.faultline.benchmark.Subject;
 import io.faultline.benchmark.hold.Hops;
+import io.faultline.benchmark.hold.Place;
 
 import nl.tudelft.simulation.dsol.experiment.SingleReplication;
 import nl.tudelft.simulation.dsol.formalisms.eventscheduling.Executable;
@@ -11,15 +12,17 @@ import nl.tudelft.simulation.dsol.simulators.RunState;
 
 /// The hold model in DSOL, with a lambda for each event, on its default event list, a red-black
 /// tree. Its time is a Double, here of nanoseconds.
-public final class DsolHops implements Subject {
+public final class DsolHops implements Subject, Place.World {
 
     private static final double FOREVER = Double.MAX_VALUE;
 
     private final InCallersThread simulator = new InCallersThread();
     private final Hops hops;
+    private final Place[] places;
 
     public DsolHops(Hops hops) {
         this.hops = hops;
+        places = Place.all(this, hops.places());
         simulator.initialize(new Model(), new SingleReplication<>("hold", 0.0, 0.0, FOREVER));
     }
 
@@ -39,18 +42,20 @@ public final class DsolHops implements Subject {
         simulator.cleanUp();
     }
 
-    private void schedule(double delay, int place) {
+    private void schedule(double delay, int index) {
+        var place = places[index];
         Executable arrival =
-                switch (place % 4) {
-                    case 0 -> () -> arrive(place);
-                    case 1 -> () -> arrive(place);
-                    case 2 -> () -> arrive(place);
-                    default -> () -> arrive(place);
+                switch (place.index() % 4) {
+                    case 0 -> place::arrive;
+                    case 1 -> place::arrive;
+                    case 2 -> place::arrive;
+                    default -> place::arrive;
                 };
         simulator.scheduleEventRel(delay, arrival);
     }
 
-    private void arrive(int place) {
+    @Override
+    public void arrive(int place) {
         if (hops.arrive(place)) {
             simulator.stopHere();
         }

@@ -2,6 +2,7 @@ package io.faultline.benchmark.peer;
 
 import io.faultline.benchmark.Subject;
 import io.faultline.benchmark.hold.Hops;
+import io.faultline.benchmark.hold.Place;
 
 import umontreal.ssj.simevents.Event;
 import umontreal.ssj.simevents.Simulator;
@@ -9,13 +10,15 @@ import umontreal.ssj.simevents.eventlist.EventList;
 
 /// The hold model in the event view of SSJ: a new event object for each arrival, as its tutorials
 /// do. Its time is a double, here of nanoseconds.
-public final class SsjHops implements Subject {
+public final class SsjHops implements Subject, Place.World {
 
     private final Simulator simulator;
     private final Hops hops;
+    private final Place[] places;
 
     public SsjHops(Hops hops, EventList events) {
         this.hops = hops;
+        places = Place.all(this, hops.places());
         simulator = new Simulator(events);
         for (int token = 0; token < hops.tokens(); token++) {
             arrivalAt(hops.start(token)).schedule(hops.first(token));
@@ -33,8 +36,18 @@ public final class SsjHops implements Subject {
         return hops.checksum();
     }
 
-    private Arrival arrivalAt(int place) {
-        return switch (place % 4) {
+    @Override
+    public void arrive(int index) {
+        if (hops.arrive(index)) {
+            simulator.stop();
+        }
+        var increment = hops.increment();
+        arrivalAt(hops.next(index)).schedule(increment);
+    }
+
+    private Arrival arrivalAt(int index) {
+        var place = places[index];
+        return switch (place.index() % 4) {
             case 0 -> new North(place);
             case 1 -> new East(place);
             case 2 -> new South(place);
@@ -43,24 +56,20 @@ public final class SsjHops implements Subject {
     }
 
     private abstract class Arrival extends Event {
-        private final int place;
+        private final Place place;
 
-        Arrival(int place) {
+        Arrival(Place place) {
             super(simulator);
             this.place = place;
         }
 
         final void arrive() {
-            if (hops.arrive(place)) {
-                sim.stop();
-            }
-            var increment = hops.increment();
-            arrivalAt(hops.next(place)).schedule(increment);
+            place.arrive();
         }
     }
 
     private final class North extends Arrival {
-        North(int place) {
+        North(Place place) {
             super(place);
         }
 
@@ -71,7 +80,7 @@ public final class SsjHops implements Subject {
     }
 
     private final class East extends Arrival {
-        East(int place) {
+        East(Place place) {
             super(place);
         }
 
@@ -82,7 +91,7 @@ public final class SsjHops implements Subject {
     }
 
     private final class South extends Arrival {
-        South(int place) {
+        South(Place place) {
             super(place);
         }
 
@@ -93,7 +102,7 @@ public final class SsjHops implements Subject {
     }
 
     private final class West extends Arrival {
-        West(int place) {
+        West(Place place) {
             super(place);
         }
 
