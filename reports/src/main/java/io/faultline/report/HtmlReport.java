@@ -110,6 +110,14 @@ public record HtmlReport() implements Report {
         html.write(
                 "<h1><span class=\"word\">%s</span> %s</h1>\n",
                 Html.capitalise(answer), result.scenario());
+        if (result.impact().isPresent() && verdict.answer() == Answer.VIOLATED) {
+            new Headline(result, List.of())
+                    .sentence(Headline.MAX_LENGTH - 1)
+                    .ifPresent(it ->
+                            html.write(
+                                    "<p class=\"why\"><b>%s</b></p>\n",
+                                    Html.withFullStop(times.in(Html.capitalise(it)))));
+        }
         result.reason()
                 .ifPresentOrElse(
                         reason -> reason(reason, times, html),
@@ -118,7 +126,7 @@ public record HtmlReport() implements Report {
         if (!grave.isEmpty()) {
             found(
                     "Unresolved at the end of the run:",
-                    String.join("; ", grave.stream().map(Finding::inShort).toList()),
+                    String.join("; ", grave.stream().map(Finding::summary).distinct().toList()),
                     times,
                     html);
         } else {
@@ -256,7 +264,8 @@ public record HtmlReport() implements Report {
                 " the most severe first. A finding affects the verdict only if the scenario");
         html.appendRaw(
                 " has an expectation about it. The timeline uses the same numbers. B is the");
-        html.appendRaw(" upper bound on recovery time with these settings. <code>result.json");
+        html.appendRaw(
+                " time that these settings allow for recovering a few shards. <code>result.json");
         html.appendRaw("</code> contains the full certificates.</p>\n");
     }
 

@@ -15,12 +15,8 @@ import io.faultline.report.metric.Tag;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.CheckKind;
-import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
-import io.faultline.report.verdict.Occurrence;
-import io.faultline.report.verdict.Severity;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A run on one screen, for a terminal: at most [#MAX_LINES] lines besides stack traces, what calls
@@ -69,11 +64,11 @@ public record TextSummary(boolean colour) {
     private List<String> lines(Result result) {
         var failures = ThreadFailure.in(result.trace());
         var lines = new ArrayList<String>();
+        var answer = result.answerInWords().toUpperCase(Locale.ROOT);
         lines.add(
-                painted(result.verdict().answer(), result.answerInWords().toUpperCase(Locale.ROOT))
+                painted(result.verdict().answer(), answer)
                         + "  "
-                        + result.scenario()
-                        + reason(result, failures));
+                        + new Headline(result, failures).withScenario(answer.length() + 2));
         result.verdict().notes().stream()
                 .filter(TextSummary::isFallback)
                 .forEach(note -> lines.add(line(note)));
@@ -115,70 +110,6 @@ public record TextSummary(boolean colour) {
 
     private static String line(Note note) {
         return "  note  " + note.topic() + ": " + note.text();
-    }
-
-    /// The headline: a violated expectation, then the severe findings. Without either, it says why
-    /// the run is inconclusive, or what went wrong in a run that held.
-    private static String reason(Result result, List<ThreadFailure> failures) {
-        var grave = Finding.grave(result.findings(), result.outcome().clock());
-        return result.reason()
-                .filter(it -> grave.isEmpty() || precedes(it, grave.getFirst()))
-                .map(it -> sentence(it) + alsoFound(grave))
-                .or(() ->
-                        grave.stream()
-                                .findFirst()
-                                .map(it -> it.inShort() + others(grave.size() - 1)))
-                .or(() -> harmToData(result))
-                .or(() -> uncaught(failures))
-                .or(() -> unplannedExit(result))
-                .map(it -> ": " + Quantity.inMilliseconds(it))
-                .orElse("");
-    }
-
-    /// A violation precedes a severe finding, unless both describe the same failure.
-    private static boolean precedes(Judgement reason, Finding finding) {
-        return reason.answer() == Answer.VIOLATED
-                && !(reason.is(CheckKind.NEVER) && finding.is(reason.check().key()));
-    }
-
-    private static String alsoFound(List<Finding> grave) {
-        var labels = grave.stream().map(Finding::label).distinct().toList();
-        return labels.isEmpty() ? "" : "; unresolved at the end: " + String.join(", ", labels);
-    }
-
-    /// The cause of an incomplete run says more than the name of its check, which it contradicts.
-    private static String sentence(Judgement reason) {
-        return reason.concern() == Concern.COMPLETION
-                ? reason.finding()
-                : reason.name() + ", " + reason.remark();
-    }
-
-    private static Optional<String> harmToData(Result result) {
-        return result.found().stream()
-                .filter(found -> found.harm() == Severity.DATA)
-                .findFirst()
-                .map(found ->
-                        "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));
-    }
-
-    private static Optional<String> uncaught(List<ThreadFailure> failures) {
-        int count =
-                failures.stream()
-                        .filter(ThreadFailure::isUncaught)
-                        .mapToInt(ThreadFailure::count)
-                        .sum();
-        return Optional.of(Quantity.count(count, "uncaught exception")).filter(_ -> count > 0);
-    }
-
-    private static Optional<String> unplannedExit(Result result) {
-        return result.found().stream()
-                .filter(found -> found.name().equals(Occurrence.UNPLANNED_EXIT.label()))
-                .findFirst()
-                .map(found -> "unplanned exit at " + found.from());
-    }
-
-    private static String others(int count) {
-        return count == 0 ? "" : ", and " + count + " more";
     }
 
     /// What repeats the run, and what it took.

@@ -79,11 +79,12 @@ class ImpactDistributionTest {
                                 singleRunImpact(3, "crash", "n1", ServiceBack.RECOVERED, 4000)));
         assertThat(tableLines(all, 3))
                 .containsExactly(
-                        "  fault     detected  service back  shards  down for  failed",
-                        "  crash n1  2s / 25s  never (1×)    1       4s / 50s  40 / 500",
-                        "    service back: 2 × after 2s / 4s; 1 × never",
-                        "  median / worst of 3 runs: availability 99.6 % / 95 %; longest outage 4s"
-                                + " / 50s (seed 2);",
+                        "  fault     detected       service back  shards  down for       failed",
+                        "  crash n1  2s, worst 25s  never (1×)    1       4s, worst 50s  40, worst"
+                                + " 500",
+                        "    service back: 2 × after 2s, worst 4s; 1 × never",
+                        "  median of 3 runs: availability 99.6 %, worst 95 %; longest outage 4s,"
+                                + " worst 50s (seed 2);",
                         "    SLO 5s exceeded in 1 run; 560 requests failed in total; no data lost");
     }
 

@@ -107,10 +107,10 @@ class ClientVerdictsTest {
 
     @Test
     void writesThatFailUntilAShortRunEndsAreInconclusive() {
-        assertResult(
-                runItemOperations(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT_PHASES),
-                2,
-                "raise phases.quiet");
+        var run = runItemOperations(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT_PHASES);
+
+        assertResult(run, 2, "buyer had no successful write");
+        assertThat(run.summary()).contains("raise phases.quiet");
     }
 
     @Test

@@ -46,7 +46,7 @@ class PromisesTest {
 
         assertThat(verdict.exitCode()).isZero();
         assertThat(judgement(verdict, "breaks redistribution-at-rest"))
-                .startsWith("HELD: violated 1 time: at 0.650s: ");
+                .startsWith("HELD: broken as expected 1 time, first at 0.650s: ");
     }
 
     @Test
@@ -65,7 +65,7 @@ class PromisesTest {
         var tolerant = "expect: { tolerates: [redistribution-at-rest] }";
 
         assertThat(judgement(verdict(BREAKS + tolerant), "tolerates redistribution-at-rest"))
-                .startsWith("HELD: violated 1 time: at 0.650s: ");
+                .startsWith("HELD: tolerated 1 time, first at 0.650s: ");
         assertThat(judgement(verdict(KEEPS + tolerant), "tolerates redistribution-at-rest"))
                 .isEqualTo("HELD: the guarantee held");
     }

@@ -61,10 +61,8 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
         assertThat(run.summary().lines().findFirst())
                 .get()
                 .asString()
-                .contains(
-                        "app needs semget",
-                        "programs.allowUnsupported: [semget]",
-                        "afterwards, no printed {line: broken} was violated");
+                .contains("app needs semget", "programs.allowUnsupported: [semget]");
+        assertThat(run.summary()).contains("afterwards, no printed {line: broken} was violated");
     }
 
     @Test

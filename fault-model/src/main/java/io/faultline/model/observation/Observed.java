@@ -347,8 +347,8 @@ public sealed interface Observed extends Observation {
     @Sentence(
             about = QUORUM,
             value =
-                    "quorum state {state} for {partition}: {active} of {total} active, {inProgress}"
-                            + " in progress")
+                    "quorum check for {partition} [state=1?passes:fails]: {active} of {total}"
+                            + " active, {inProgress} in progress")
     record QuorumJudged(PartitionId partition, int state, int active, int inProgress, int total)
             implements Observed, ByAuthority {}
 

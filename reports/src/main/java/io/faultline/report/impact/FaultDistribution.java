@@ -148,11 +148,11 @@ record FaultDistribution(
                 how, formatMedianAndMax(timeToServiceBack.get(how), ImpactWording::formatTime));
     }
 
-    /// `median / maximum`, or one value if they read the same.
+    /// `median, worst maximum`, or one value if they read the same.
     static String formatMedianAndMax(Samples samples, LongFunction<String> words) {
         var median = words.apply(samples.percentile(50));
         var worst = words.apply(samples.percentile(100));
-        return median.equals(worst) ? median : median + " / " + worst;
+        return median.equals(worst) ? median : median + ", worst " + worst;
     }
 
     JsonObject toJson(JsonObject named) {

@@ -180,7 +180,7 @@ public final class ImpactDistribution {
                 new ImpactTable(
                         rows,
                         List.of(
-                                "median / worst of %s: availability %s; %s%s; %s"
+                                "median of %s: availability %s; %s%s; %s"
                                         .formatted(
                                                 scope,
                                                 availability,

@@ -35,6 +35,29 @@ public final class ImpactWording {
                 List.of(totals));
     }
 
+    /// What the faults cost, in a few words; empty if they cost nothing.
+    ///
+    /// @param withOutage whether the availability is followed by how long the outage lasted
+    public static Optional<String> cost(Impact impact, boolean withOutage) {
+        if (!impact.lost().isNone()) {
+            return Optional.of("lost " + formatLoss(impact.lost()));
+        }
+        if (impact.longestOutage().isZero()) {
+            return Optional.of(Quantity.count(impact.failedRequests(), "request") + " failed")
+                    .filter(_ -> impact.failedRequests() > 0);
+        }
+        boolean isDownAtEnd =
+                impact.faults().stream().anyMatch(it -> it.serviceBack() == ServiceBack.NEVER);
+        var outage =
+                isDownAtEnd
+                        ? ", not restored"
+                        : ", longest outage " + formatTime(impact.longestOutage());
+        return Optional.of(
+                "availability "
+                        + formatPercent(impact.availability())
+                        + (withOutage ? outage : ""));
+    }
+
     private static String formatLongestOutage(Impact impact) {
         return impact.longestOutage().isZero()
                 ? "no outage"

@@ -24,6 +24,10 @@ final class Shard {
     boolean isRestoring;
     boolean isDeclaredFailed;
 
+    // Tracked only in a run without clients.
+    boolean isBeingRecovered;
+    boolean isLeftFailed;
+
     /// Why its node is unavailable; null while the node is up.
     DownCause downCause;
 

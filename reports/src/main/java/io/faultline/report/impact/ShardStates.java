@@ -3,6 +3,7 @@ package io.faultline.report.impact;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Refusal;
 import io.faultline.model.observation.BucketObserved.BucketPlaced;
 import io.faultline.model.observation.BucketObserved.BucketTaken;
@@ -17,14 +18,21 @@ import io.faultline.model.observation.Observed.EntitiesMoved;
 import io.faultline.model.observation.Observed.EntitiesRestored;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.LockGranted;
+import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.MandateTaken;
 import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.OperationCompleted;
+import io.faultline.model.observation.Observed.OperationRejected;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.Resumed;
+import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.model.observation.ReplicaObserved.KeyRead;
+import io.faultline.model.observation.ReplicaObserved.KeyWritten;
+import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.report.course.Buckets;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.InjectionId;
@@ -73,6 +81,13 @@ final class ShardStates {
         subscribeToNodes();
         subscribeToData();
         subscribeToRecoveries();
+        if (!course.has(OperationCompleted.class)
+                && !course.has(OperationRejected.class)
+                && !course.has(RequestAnswered.class)
+                && !course.has(KeyWritten.class)
+                && !course.has(KeyRead.class)) {
+            subscribeToFailuresWithoutClients();
+        }
     }
 
     private void onShardPlaced(PartitionPlaced placed) {
@@ -153,6 +168,35 @@ final class ShardStates {
         course.on(Resumed.class).then((at, _) -> setPaused(at, false));
         // A new controller does not inherit the pause of its predecessor.
         course.on(MandateTaken.class).then((at, _) -> setPaused(at, false));
+    }
+
+    /// With clients, their requests show whether a shard that was declared failed still serves.
+    private void subscribeToFailuresWithoutClients() {
+        course.on(LockGranted.class)
+                .then((at, it) ->
+                        updateShards(
+                                at,
+                                it.partition(),
+                                shard -> shard.isBeingRecovered = shard.isDeclaredFailed));
+        course.on(LockReleased.class)
+                .then((at, it) ->
+                        updateShards(at, it.partition(), shard -> shard.isBeingRecovered = false));
+        var lastChanges = new HashMap<PartitionId, Integer>(); // never iterated
+        for (var entry : course.trace().only(StatusChanged.class)) {
+            lastChanges.put(((StatusChanged) entry.what()).partition(), entry.index());
+        }
+        course.on(StatusChanged.class)
+                .then((at, it) -> {
+                    boolean isFailed = it.to() == PartitionStatus.FAILED;
+                    boolean isLast = at.index() == lastChanges.get(it.partition());
+                    updateShards(
+                            at,
+                            it.partition(),
+                            shard -> {
+                                shard.isLeftFailed = isFailed && isLast;
+                                shard.isBeingRecovered &= isFailed;
+                            });
+                });
     }
 
     private void setPaused(Trace.Entry at, boolean isPause) {
@@ -323,14 +367,14 @@ final class ShardStates {
                     .succeedingFault(shard.id)
                     .ifPresent(fault -> assignBlame(shard, fault, now));
         }
-        boolean isUnavailable =
-                !shard.hasReleasedAllData && (areOperationsPaused || shard.isImpaired());
+        boolean isImpaired = shard.isImpaired() || shard.isBeingRecovered || shard.isLeftFailed;
+        boolean isUnavailable = !shard.hasReleasedAllData && (areOperationsPaused || isImpaired);
         if (isUnavailable) {
             if (!shard.isUnavailable) {
                 outages.open(shard, firstChange, originatingFault(shard, now));
             }
             shard.latestOutage.isCertainOutage |= shard.isCertainlyImpaired();
-            shard.latestOutage.isRecoveryPause &= !shard.isImpaired();
+            shard.latestOutage.isRecoveryPause &= !isImpaired;
         } else if (shard.isUnavailable) {
             outages.close(shard, now);
         } else if (shard.hasReleasedAllData

@@ -128,7 +128,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                         violations.isEmpty()
                                 ? "the guarantee held, so the run did not show the expected"
                                         + " violation"
-                                : times(violations));
+                                : times("broken as expected", violations));
         return violations.isEmpty() ? judgement : withAnomaly(judgement, mandates);
     }
 
@@ -139,12 +139,13 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                 CheckKind.TOLERATES.idWithKey(key()),
                 Concern.SAFETY,
                 Answer.HELD,
-                violations.isEmpty() ? "the guarantee held" : times(violations));
+                violations.isEmpty() ? "the guarantee held" : times("tolerated", violations));
     }
 
-    private static String times(List<Violation> violations) {
-        return "violated %s: %s"
+    private static String times(String how, List<Violation> violations) {
+        return "%s %s, first %s"
                 .formatted(
+                        how,
                         Quantity.count(violations.size(), "time"),
                         Violation.sentence(violations.subList(0, 1)));
     }

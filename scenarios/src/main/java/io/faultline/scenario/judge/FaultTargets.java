@@ -4,6 +4,7 @@ import io.faultline.kernel.Accessor;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Mode;
 import io.faultline.model.fault.NodeRole;
@@ -17,6 +18,7 @@ import io.faultline.model.fault.ZoneOutage;
 import io.faultline.model.fault.ZoneSplit;
 import io.faultline.report.impact.ImpactReader;
 import io.faultline.report.text.NameRanges;
+import io.faultline.report.text.Ranks;
 import io.faultline.scenario.Scenario;
 
 import java.util.List;
@@ -53,6 +55,9 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
                         .stream().map(NodeId::toString).toList();
         var ranges = NameRanges.abbreviate(names, MAX_NAMES);
         var hit = ranges.endsWith("…") ? names.size() + " nodes" : ranges;
+        if (fault instanceof Crash crash && !crash.partitions().isEmpty() && selector.isEmpty()) {
+            return Ranks.abbreviate(crash.partitions(), MAX_NAMES) + " on " + hit;
+        }
         return selector.role()
                 .map(FaultTargets::describeTarget)
                 .map(role -> hit.isEmpty() ? role : role + " " + hit)

@@ -72,8 +72,8 @@ class SevereFindingCheckTest {
         var dead = run(ALL_DEAD);
         assertThat(dead.summary().lines().findFirst())
                 .contains(
-                        "INCONCLUSIVE  bad-end: the quorum is permanently lost"
-                                + " (quorum-loss{permanent} since 1.000s)");
+                        "INCONCLUSIVE  bad-end: quorum-loss from 1.000s: the quorum is permanently"
+                                + " lost; availability 1.11 %, not restored");
         assertThat(json(dead)).contains("\"grave\": [\n    \"quorum-loss{permanent}\"\n  ]");
         var well = run(ONE_DEAD);
         assertThat(well.summary().lines().findFirst()).contains("HELD  bad-end");
@@ -84,18 +84,18 @@ class SevereFindingCheckTest {
     void aViolatedExpectationPrecedesASevereFinding() {
         assertThat(headline("expect: { never: [partition-failed] }"))
                 .startsWith("VIOLATED (SAFETY)  bad-end: never partition-failed, at ")
-                .endsWith("; unresolved at the end: quorum-loss{permanent}");
+                .contains("; the quorum is permanently lost; availability 1.11 %");
         assertThat(headline("thresholds: { suspicion.latency: [max<1s] }"))
                 .startsWith("VIOLATED (THRESHOLD)  bad-end: suspicion.latency max<1s, ")
-                .endsWith("; unresolved at the end: quorum-loss{permanent}");
+                .contains("; the quorum is permanently lost; availability 1.11 %");
     }
 
     @Test
     void aSevereFindingThatViolatesTheExpectationIsNamedOnce() {
         assertThat(headline("expect: { never: [quorum-loss] }"))
                 .isEqualTo(
-                        "VIOLATED (LIVENESS)  bad-end: the quorum is permanently lost"
-                                + " (quorum-loss{permanent} since 1.000s)");
+                        "VIOLATED (LIVENESS)  bad-end: quorum-loss from 1.000s: the quorum is"
+                                + " permanently lost; availability 1.11 %, not restored");
     }
 
     private static String headline(String expectations) {

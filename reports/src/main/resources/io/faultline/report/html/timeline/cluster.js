@@ -71,8 +71,9 @@ const cluster = (function () {
 
   return {
     show(nanos) {
-      now = Math.max(0, nanos);
-      set(title, now === 0 ? "At the start" : "At " + time(now));
+      // Without a cursor it shows the end, as the timeline's readout does.
+      now = nanos < 0 ? END : nanos;
+      set(title, nanos < 0 ? "At the end" : now === 0 ? "At the start" : "At " + time(now));
       slider.value = now / END * 1000;
       slider.setAttribute("aria-valuetext", time(now));
       const leader = charge[last(charge, 2, now) + 1], inCharge = leader.split(" ")[0];

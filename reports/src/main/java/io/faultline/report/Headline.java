@@ -1,0 +1,158 @@
+package io.faultline.report;
+
+import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.impact.ImpactWording;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.report.verdict.Severity;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The first line of a verdict: what failed and what it cost, in plain words. The lines of the
+/// checks and findings have the details.
+///
+/// It names a violated expectation, or else a severe finding. Without either, it says why the run
+/// is inconclusive, or what went wrong in a run that held.
+///
+/// @param failures the exceptions of the run's programs
+record Headline(Result result, List<ThreadFailure> failures) {
+
+    /// The most characters in the first line of a verdict.
+    static final int MAX_LENGTH = 160;
+
+    /// The cost is left out before what failed gets shorter than this.
+    private static final int MIN_REASON = 40;
+
+    private static final int MAX_SCENARIO_NAME = 50;
+
+    /// The scenario's name and the sentence.
+    ///
+    /// @param used how many characters precede it in the line
+    String withScenario(int used) {
+        var name = shorten(result.scenario(), MAX_SCENARIO_NAME);
+        return name + sentence(MAX_LENGTH - used - name.length() - 2).map(": "::concat).orElse("");
+    }
+
+    /// Empty if nothing went wrong.
+    Optional<String> sentence(int room) {
+        var grave = Finding.grave(result.findings(), result.outcome().clock());
+        var reason =
+                result.reason().filter(it -> grave.isEmpty() || it.answer() == Answer.VIOLATED);
+        var named =
+                reason.isPresent()
+                        ? reason.flatMap(this::forbiddenFinding)
+                        : grave.stream().findFirst();
+        var what =
+                named.filter(it -> result.programs().isEmpty() || grave.contains(it))
+                        .map(it -> it.diagnosis() + " from " + it.from() + ": " + it.summary())
+                        .or(() -> reason.map(Headline::describe))
+                        .or(() -> harmToData(result))
+                        .or(() -> uncaught(failures))
+                        .or(() -> unplannedExit(result));
+        var unresolved =
+                grave.stream()
+                        .filter(it -> !named.map(Finding::label).equals(Optional.of(it.label())))
+                        .findFirst();
+        var impact =
+                result.impact()
+                        .filter(_ ->
+                                !grave.isEmpty() || result.verdict().answer() == Answer.VIOLATED);
+        var cost = clause(impact.flatMap(it -> ImpactWording.cost(it, true)));
+        var shortCost = clause(impact.flatMap(it -> ImpactWording.cost(it, false)));
+        var end = clause(unresolved.map(Finding::summary));
+        var shortEnd = clause(unresolved.map(it -> "then " + it.diagnosis()));
+        var endings = List.of(end + cost, end + shortCost, shortEnd + shortCost);
+        return what.map(Quantity::inMilliseconds).map(it -> fit(it, endings, room));
+    }
+
+    private static String clause(Optional<String> text) {
+        return text.map("; "::concat).orElse("");
+    }
+
+    /// Takes the first ending that fits. The last one displaces the end of what failed.
+    private String fit(String what, List<String> endings, int room) {
+        for (var ending : endings) {
+            if (what.length() + ending.length() <= room) {
+                return what + ending;
+            }
+        }
+        int left = room - endings.getLast().length();
+        if (left >= MIN_REASON && !endings.getLast().isEmpty()) {
+            return shorten(what, left) + endings.getLast();
+        }
+        // The first clause of an inconclusive check can read like a violation.
+        return result.verdict().answer() == Answer.INCONCLUSIVE
+                ? shortenToWord(what, room)
+                : shorten(what, room);
+    }
+
+    /// The finding that violates a check, if a diagnosis is forbidden.
+    private Optional<Finding> forbiddenFinding(Judgement reason) {
+        return Optional.of(reason)
+                .filter(it -> it.is(CheckKind.NEVER) && it.answer() == Answer.VIOLATED)
+                .flatMap(it -> Diagnosis.first(it.check().key(), result.findings()));
+    }
+
+    /// The cause of an incomplete run says more than the name of its check, which it contradicts.
+    private static String describe(Judgement reason) {
+        if (reason.concern() == Concern.COMPLETION) {
+            return reason.finding();
+        }
+        var name =
+                Diagnosis.named(reason.check().key())
+                        .map(kind -> reason.check().kind().idWithKey(kind.name()).name())
+                        .orElse(reason.name());
+        return name + ", " + reason.remark();
+    }
+
+    private static Optional<String> harmToData(Result result) {
+        return result.found().stream()
+                .filter(found -> found.harm() == Severity.DATA)
+                .findFirst()
+                .map(found ->
+                        "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));
+    }
+
+    private static Optional<String> uncaught(List<ThreadFailure> failures) {
+        int count =
+                failures.stream()
+                        .filter(ThreadFailure::isUncaught)
+                        .mapToInt(ThreadFailure::count)
+                        .sum();
+        return Optional.of(Quantity.count(count, "uncaught exception")).filter(_ -> count > 0);
+    }
+
+    private static Optional<String> unplannedExit(Result result) {
+        return result.found().stream()
+                .filter(found -> found.name().equals(Occurrence.UNPLANNED_EXIT.label()))
+                .findFirst()
+                .map(found -> "unplanned exit at " + found.from());
+    }
+
+    /// Ends a text after a clause if that keeps half of what fits, and otherwise after a word.
+    static String shorten(String text, int most) {
+        if (text.length() <= most) {
+            return text;
+        }
+        int clause = Math.max(text.lastIndexOf("; ", most), text.lastIndexOf(" (", most));
+        return clause >= most / 2 ? text.substring(0, clause) : shortenToWord(text, most);
+    }
+
+    private static String shortenToWord(String text, int most) {
+        if (text.length() <= most) {
+            return text;
+        }
+        int word = text.lastIndexOf(' ', most - 2);
+        if (word >= most / 2) {
+            return text.substring(0, word) + " …";
+        }
+        int end = Character.isLowSurrogate(text.charAt(most - 1)) ? most - 2 : most - 1;
+        return text.substring(0, end) + "…";
+    }
+}

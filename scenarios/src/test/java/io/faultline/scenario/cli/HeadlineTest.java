@@ -1,0 +1,50 @@
+package io.faultline.scenario.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+
+/// The first line of a verdict says what failed and what it cost.
+class HeadlineTest {
+
+    @TempDir private Path folder;
+
+    private String firstLine(String scenario, String setting) {
+        return Cli.run("run", scenario, "--set", setting, "--out", folder.toString())
+                .out()
+                .lines()
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cascade, failures spread from 5 shards to",
+        "quorum-loss, the quorum is permanently lost",
+        "recovery-livelock, recoveries repeat without progress"
+    })
+    void aFailureIsNamedInPlainWordsWithItsCost(String failure, String summary) {
+        assertThat(firstLine("scale/" + failure, "shards=100"))
+                .startsWith("VIOLATED (LIVENESS)  " + failure)
+                .contains(summary, "; availability ")
+                .doesNotContain("(R)", "depth", "{")
+                .hasSizeLessThanOrEqualTo(160);
+    }
+
+    @Test
+    void aLongScenarioNameDoesNotDisplaceTheCost() {
+        assertThat(firstLine("scale/cascade", "name=" + "a".repeat(90)))
+                .contains("cascade from", "; availability ")
+                .hasSizeLessThanOrEqualTo(160);
+    }
+
+    @Test
+    void aHealthyRunHasNothingToAdd() {
+        assertThat(firstLine("scale/cascade-fixed", "shards=12")).isEqualTo("HELD  cascade-fixed");
+    }
+}
