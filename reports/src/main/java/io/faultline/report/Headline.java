@@ -13,6 +13,7 @@ import io.faultline.report.verdict.Severity;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The first line of a verdict: what failed and what it cost, in plain words. The lines of the
 /// checks and findings have the details.
@@ -140,7 +141,11 @@ record Headline(Result result, List<ThreadFailure> failures) {
         if (text.length() <= most) {
             return text;
         }
-        int clause = Math.max(text.lastIndexOf("; ", most), text.lastIndexOf(" (", most));
+        int clause =
+                Stream.of("; ", " (", ", and ")
+                        .mapToInt(separator -> text.lastIndexOf(separator, most))
+                        .max()
+                        .orElseThrow();
         return clause >= most / 2 ? text.substring(0, clause) : shortenToWord(text, most);
     }
 

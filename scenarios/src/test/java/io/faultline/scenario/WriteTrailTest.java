@@ -27,10 +27,9 @@ class WriteTrailTest {
         assertThat(run.summary().lines().findFirst())
                 .get()
                 .asString()
-                .endsWith(
-                        "its request was sent 2 times, to shop1, then shop2, and the endpoint is"
-                                + " not idempotent")
+                .endsWith("its request was sent 2 times, to shop1, then shop2")
                 .doesNotContain("db");
+        assertThat(run.summary()).contains("then shop2, and the endpoint is not idempotent");
         for (var text :
                 List.of(
                         run.summary(),
