@@ -125,14 +125,15 @@ class RunPageTest {
     @Test
     void theClusterViewAndTheTimelineCursorStayInSync() throws IOException {
         try (var tab = browser.open(reportFor("museum/redis-jepsen"), WIDE_WIDTH, false)) {
+            assertThat(elementText(tab, "#cluster h4")).isEqualTo("At the end");
+            tab.evaluate("document.querySelector('#cluster input').focus()");
+            tab.press("Home");
+            assertThat(elementText(tab, "#cluster h4")).isEqualTo("At the start");
             assertThat(elementText(tab, "#cluster .cut")).isEqualTo("connected");
             tab.click("#cluster button[aria-label=\"Go to the next change\"]");
             assertThat(elementText(tab, "#cluster .cut")).startsWith("split, A ✕ B");
             assertThat(elementText(tab, "#cluster h4")).isEqualTo("At 10.000s");
             assertThat(elementText(tab, "#stage .cursor")).isEqualTo("10.000s");
-            tab.evaluate("document.querySelector('#cluster input').focus()");
-            tab.press("Home");
-            assertThat(elementText(tab, "#cluster h4")).isEqualTo("At the start");
             assertThat(tab.consoleErrors()).isEmpty();
         }
     }

@@ -207,10 +207,12 @@ class ExplainProgramsTest {
     @Tag("slow")
     @Tag("commands")
     void aRerunWithOtherRandomNumbersMayBeginAfterTheDeadline() throws IOException {
+        // Later times are tested only if the outcome depends on the seed.
         var late =
                 writeScenario(
-                        HANGING_PROGRAM,
-                        RESTART_SCENARIO + "expect: { eventually: [programs-up: { within: 2s }] }");
+                        HANGING_PROGRAM.replace("5000", "Math.random() < 0.5 ? 5000 : 0"),
+                        RESTART_SCENARIO
+                                + "seed: 6\nexpect: { eventually: [programs-up: { within: 2s }] }");
 
         var explained =
                 Cli.run("explain", late, "--no-return", "--rolls", "1", "--out", pathOf("why"));
