@@ -63,7 +63,7 @@ public final class Course {
     /// @param servers the hosts whose output is not part of the [#clientHistory]
     /// @param requests the requests behind the history's calls
     public Course(Trace trace, Servers servers, RecordedRequests requests) {
-        this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers, requests);
+        this(() -> trace, kindsIn(trace), servers, requests);
     }
 
     /// @param mayOccur whether there can be observations of a kind
@@ -76,6 +76,16 @@ public final class Course {
         this.servers = servers;
         this.trace = trace;
         this.mayOccur = mayOccur;
+    }
+
+    /// Tests whether a finished run has observations of a kind, by any controller.
+    private static Predicate<Class<?>> kindsIn(Trace trace) {
+        if (!trace.has(Aside.class)) {
+            return trace::has;
+        }
+        var ofOthers =
+                trace.all(Aside.class).map(Aside::unwrap).map(Object::getClass).distinct().toList();
+        return kind -> trace.has(kind) || ofOthers.stream().anyMatch(kind::isAssignableFrom);
     }
 
     /// Replays a run from the viewpoint of one authority.
@@ -108,7 +118,7 @@ public final class Course {
         return clientHistory;
     }
 
-    /// Whether there may be observations of a kind.
+    /// Whether there are observations of a kind; always true while the run is in progress.
     ///
     /// @param kind an observation class or a common supertype
     public boolean has(Class<?> kind) {

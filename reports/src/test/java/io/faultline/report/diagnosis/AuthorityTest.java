@@ -279,11 +279,8 @@ class AuthorityTest {
                 .allMatch(judgement -> judgement.witness().isEmpty());
     }
 
-    /// Without outages, which are a property of the whole run and not of one controller.
     private static List<Finding> findings(Trace trace) {
-        return Diagnosis.of(new History(trace, Story.circumstances(trace))).stream()
-                .filter(finding -> !"outage".equals(finding.diagnosis()))
-                .toList();
+        return Diagnosis.of(new History(trace, Story.circumstances(trace)));
     }
 
     @ParameterizedTest
