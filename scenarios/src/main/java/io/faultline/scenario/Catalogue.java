@@ -130,6 +130,17 @@ public final class Catalogue {
     /// `'failures/half-lost' (quorum-loss{permanent})` for *quorum*. Such a scenario forbids the
     /// failure and has a fixed version.
     public List<String> demonstrating(String word) {
+        return demonstrations(word).stream().map(Demonstration::toString).toList();
+    }
+
+    private record Demonstration(String scenario, String failure) {
+        @Override
+        public String toString() {
+            return "'%s' (%s)".formatted(scenario, failure);
+        }
+    }
+
+    private List<Demonstration> demonstrations(String word) {
         return all().stream()
                 .filter(it -> byName.containsKey(it.name() + "-fixed") && it.text().contains(word))
                 .flatMap(it ->
@@ -137,20 +148,21 @@ public final class Catalogue {
                                 .parse(it, Map.of()).expect().never().stream()
                                         .filter(failure -> Names.hasWord(failure, word))
                                         .limit(1)
-                                        .map(failure -> "'%s' (%s)".formatted(it.name(), failure)))
+                                        .map(failure -> new Demonstration(it.name(), failure)))
                 .limit(MAX_SUGGESTIONS)
                 .toList();
     }
 
     /// An unknown name may lack its pack, name a failure, or be misspelt.
     private String known(String name) {
-        var shown = demonstrating(name);
+        var shown = demonstrations(name);
         var inPacks =
                 names().stream()
                         .filter(it -> it.endsWith("/" + name))
-                        .map("'%s'"::formatted)
-                        .filter(it -> shown.stream().noneMatch(other -> other.startsWith(it)));
-        var meant = Stream.concat(inPacks, shown.stream()).toList();
+                        .filter(it ->
+                                shown.stream().map(Demonstration::scenario).noneMatch(it::equals))
+                        .map("'%s'"::formatted);
+        var meant = Stream.concat(inPacks, shown.stream().map(Demonstration::toString)).toList();
         if (!meant.isEmpty()) {
             return " — did you mean " + String.join(" or ", meant) + "?";
         }
