@@ -197,6 +197,20 @@ class InstalledTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("commands")
+    void explainWithoutAScenarioExplainsTheLatestFailure() throws Exception {
+        var launcher = installDirectory.resolve("faultline").toString();
+        assertThat(readOutput(start(folder, launcher, "explain"))).contains("no failed run in out");
+        readOutput(start(folder, launcher, "run", "failures/half-lost"));
+
+        var explain = start(folder, launcher, "explain", "--rolls", "1");
+
+        assertThat(readOutput(explain)).contains("half-lost, seed 1: ", "Causal chain");
+        assertThat(explain.waitFor()).isZero();
+    }
+
+    @Test
     void c2IsDisabledForModelsOnlyIfTheCommandIsKnownToBeShort() throws Exception {
         var firstOnly = "-XX:TieredStopAtLevel=1";
         var example = installDirectory.resolve("example.yaml").toString();

@@ -46,7 +46,7 @@ import java.util.function.BooleanSupplier;
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
                     + " if it diverges from the recorded run."
         },
-        defaultValueProvider = ScenarioSource.OptionalName.class,
+        modelTransformer = ScenarioSource.OptionalName.class,
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
 

@@ -184,7 +184,8 @@ public final class Main implements Runnable {
                 .filter(type -> type.getSimpleName().toLowerCase(Locale.ROOT).equals(name))
                 .findFirst()
                 .map(type ->
-                        new CommandLine(CommandSpec.create().name("faultline")).addSubcommand(type))
+                        new CommandLine(CommandSpec.create().name("faultline"))
+                                .addSubcommand(new CommandLine(type)))
                 .orElseGet(Main::commands);
     }
 

@@ -9,9 +9,9 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.program.ClassPath;
 
-import picocli.CommandLine.IDefaultValueProvider;
-import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -45,10 +45,22 @@ final class ScenarioSource {
     }
 
     /// Makes SCENARIO optional. The command must call [#defaultTo] before it reads the scenario.
-    static final class OptionalName implements IDefaultValueProvider {
+    static final class OptionalName implements IModelTransformer {
         @Override
-        public String defaultValue(ArgSpec argument) {
-            return argument.isPositional() ? "" : null;
+        public CommandSpec transform(CommandSpec command) {
+            var name = command.positionalParameters().getFirst();
+            // The synopsis ignores a new arity of a copy from toBuilder().
+            var optional =
+                    PositionalParamSpec.builder()
+                            .index("0")
+                            .arity("0..1")
+                            .paramLabel(name.paramLabel())
+                            .description(name.description())
+                            .completionCandidates(name.completionCandidates())
+                            .type(String.class)
+                            .getter(name.getter())
+                            .setter(name.setter());
+            return command.remove(name).addPositional(optional.build());
         }
     }
 
@@ -180,7 +192,7 @@ final class ScenarioSource {
 
     /// Supplies the scenario of a command for which it is optional.
     void defaultTo(Supplier<String> name) {
-        if (scenario.isEmpty()) {
+        if (scenario == null) {
             scenario = name.get();
         }
     }

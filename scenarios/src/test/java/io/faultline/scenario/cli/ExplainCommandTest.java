@@ -46,6 +46,13 @@ class ExplainCommandTest {
     }
 
     @Test
+    void theHelpShowsThatTheScenarioIsOptional() {
+        assertThat(Cli.run("explain", "--help").out()).contains("[SCENARIO]");
+        assertThat(Cli.run("help", "explain").out()).contains("[SCENARIO]");
+        assertThat(Cli.run("replay", "--help").out()).doesNotContain("[SCENARIO]");
+    }
+
+    @Test
     void itSaysWhatLedToItWhatItWasDueToAndWhenItWasDecided() throws IOException {
         var explain = Cli.run("explain", file, "--rolls", "3", "--out", out("explained"));
         assertThat(explain.code()).isZero();
