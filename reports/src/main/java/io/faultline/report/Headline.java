@@ -3,6 +3,7 @@ package io.faultline.report;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.ImpactWording;
+import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -13,7 +14,6 @@ import io.faultline.report.verdict.Severity;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The first line of a verdict: what failed and what it cost, in plain words. The lines of the
 /// checks and findings have the details.
@@ -50,12 +50,9 @@ record Headline(Result result, List<ThreadFailure> failures) {
                         ? reason.flatMap(this::forbiddenFinding)
                         : grave.stream().findFirst();
         var what =
-                named.filter(it -> result.programs().isEmpty() || grave.contains(it))
-                        .map(it -> it.diagnosis() + " from " + it.from() + ": " + it.summary())
-                        .or(() -> reason.map(Headline::describe))
-                        .or(() -> harmToData(result))
-                        .or(() -> uncaught(failures))
-                        .or(() -> unplannedExit(result));
+                named.map(it -> List.of(describe(it)))
+                        .or(() -> reason.map(it -> List.of(describe(it), summarize(it))))
+                        .or(() -> uncheckedHarm().map(List::of));
         var unresolved =
                 grave.stream()
                         .filter(it -> !named.map(Finding::label).equals(Optional.of(it.label())))
@@ -64,33 +61,42 @@ record Headline(Result result, List<ThreadFailure> failures) {
                 result.impact()
                         .filter(_ ->
                                 !grave.isEmpty() || result.verdict().answer() == Answer.VIOLATED);
-        var cost = clause(impact.flatMap(it -> ImpactWording.cost(it, true)));
-        var shortCost = clause(impact.flatMap(it -> ImpactWording.cost(it, false)));
+        var failedCalls = reason.flatMap(this::costToClients);
+        var cost = clause(impact.flatMap(it -> ImpactWording.cost(it, true)).or(() -> failedCalls));
+        var shortCost =
+                clause(impact.flatMap(it -> ImpactWording.cost(it, false)).or(() -> failedCalls));
         var end = clause(unresolved.map(Finding::summary));
         var shortEnd = clause(unresolved.map(it -> "then " + it.diagnosis()));
         var endings = List.of(end + cost, end + shortCost, shortEnd + shortCost);
-        return what.map(Quantity::inMilliseconds).map(it -> fit(it, endings, room));
+        return what.map(
+                it -> fit(it.stream().map(Quantity::inMilliseconds).toList(), endings, room));
+    }
+
+    /// A violation of safety or of a threshold states its own cost.
+    private Optional<String> costToClients(Judgement reason) {
+        return reason.answer() == Answer.VIOLATED && reason.concern() == Concern.LIVENESS
+                ? result.programs().flatMap(ProgramRun::cost)
+                : Optional.empty();
     }
 
     private static String clause(Optional<String> text) {
         return text.map("; "::concat).orElse("");
     }
 
-    /// Takes the first ending that fits. The last one displaces the end of what failed.
-    private String fit(String what, List<String> endings, int room) {
-        for (var ending : endings) {
-            if (what.length() + ending.length() <= room) {
-                return what + ending;
+    /// Takes the first wording and ending that fit. If none do, the last ending displaces the end
+    /// of the last wording.
+    private static String fit(List<String> wordings, List<String> endings, int room) {
+        for (var what : wordings) {
+            for (var ending : endings) {
+                if (what.length() + ending.length() <= room) {
+                    return what + ending;
+                }
             }
         }
         int left = room - endings.getLast().length();
-        if (left >= MIN_REASON && !endings.getLast().isEmpty()) {
-            return shorten(what, left) + endings.getLast();
-        }
-        // The first clause of an inconclusive check can read like a violation.
-        return result.verdict().answer() == Answer.INCONCLUSIVE
-                ? shortenToWord(what, room)
-                : shorten(what, room);
+        return left >= MIN_REASON
+                ? shorten(wordings.getLast(), left) + endings.getLast()
+                : shorten(wordings.getLast(), room);
     }
 
     /// The finding that violates a check, if a diagnosis is forbidden.
@@ -98,6 +104,10 @@ record Headline(Result result, List<ThreadFailure> failures) {
         return Optional.of(reason)
                 .filter(it -> it.is(CheckKind.NEVER) && it.answer() == Answer.VIOLATED)
                 .flatMap(it -> Diagnosis.first(it.check().key(), result.findings()));
+    }
+
+    private static String describe(Finding finding) {
+        return finding.diagnosis() + " from " + finding.from() + ": " + finding.summary();
     }
 
     /// The cause of an incomplete run says more than the name of its check, which it contradicts.
@@ -110,6 +120,18 @@ record Headline(Result result, List<ThreadFailure> failures) {
                         .map(kind -> reason.check().kind().idWithKey(kind.name()).name())
                         .orElse(reason.name());
         return name + ", " + reason.remark();
+    }
+
+    /// The error of a program that failed to start needs the room of the check's name.
+    private static String summarize(Judgement reason) {
+        return reason.is(CheckKind.STARTUP)
+                ? reason.summary()
+                : describe(reason.withFinding(reason.summary()));
+    }
+
+    /// What went wrong in a run whose checks held.
+    private Optional<String> uncheckedHarm() {
+        return harmToData(result).or(() -> uncaught(failures)).or(() -> unplannedExit(result));
     }
 
     private static Optional<String> harmToData(Result result) {
@@ -136,20 +158,8 @@ record Headline(Result result, List<ThreadFailure> failures) {
                 .map(found -> "unplanned exit at " + found.from());
     }
 
-    /// Ends a text after a clause if that keeps half of what fits, and otherwise after a word.
-    static String shorten(String text, int most) {
-        if (text.length() <= most) {
-            return text;
-        }
-        int clause =
-                Stream.of("; ", " (", ", and ")
-                        .mapToInt(separator -> text.lastIndexOf(separator, most))
-                        .max()
-                        .orElseThrow();
-        return clause >= most / 2 ? text.substring(0, clause) : shortenToWord(text, most);
-    }
-
-    private static String shortenToWord(String text, int most) {
+    /// Ends a text after a word, if that keeps half of what fits.
+    private static String shorten(String text, int most) {
         if (text.length() <= most) {
             return text;
         }

@@ -110,7 +110,7 @@ class ClientVerdictsTest {
         var run = runItemOperations(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT_PHASES);
 
         assertResult(run, 2, "buyer had no successful write");
-        assertThat(run.summary()).contains("raise phases.quiet");
+        assertResult(run, 2, "raise phases.quiet");
     }
 
     @Test

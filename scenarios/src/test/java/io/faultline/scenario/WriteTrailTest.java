@@ -27,9 +27,10 @@ class WriteTrailTest {
         assertThat(run.summary().lines().findFirst())
                 .get()
                 .asString()
-                .endsWith("its request was sent 2 times, to shop1, then shop2")
+                .endsWith("was stored 2 times: its request was sent 2 times")
                 .doesNotContain("db");
-        assertThat(run.summary()).contains("then shop2, and the endpoint is not idempotent");
+        assertThat(run.summary())
+                .contains("to shop1, then shop2, and the endpoint is not idempotent");
         for (var text :
                 List.of(
                         run.summary(),

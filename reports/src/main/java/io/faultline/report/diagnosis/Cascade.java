@@ -449,6 +449,10 @@ public record Cascade() implements Diagnosis {
 
     @Override
     public String summary(Finding finding) {
+        if (finding.certificate() instanceof FailureChain.Chain chain) {
+            return "failures spread to %s that no fault had hit"
+                    .formatted(Quantity.count(chain.failures().size(), "host"));
+        }
         return finding.certificate() instanceof Spread spread
                 ? "failures spread from %s to %s more"
                         .formatted(

@@ -6,6 +6,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.course.Authority;
 import io.faultline.report.text.Kinds;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.GroundTruthBased;
@@ -169,17 +170,7 @@ public sealed interface Diagnosis
     default Judgement never(String label, List<Finding> findings, History history) {
         var check = CheckKind.NEVER.idWithKey(label);
         return first(label, findings)
-                .map(found ->
-                        new Judgement(
-                                check,
-                                concern().orElseThrow(),
-                                found.isCertain() ? Answer.VIOLATED : Answer.INCONCLUSIVE,
-                                (found.isCertain() ? "" : "suspected ")
-                                        + "from "
-                                        + found.from()
-                                        + ": "
-                                        + found.sentence(),
-                                OptionalInt.of(found.witness())))
+                .map(found -> forbidden(check, found))
                 .orElseGet(() -> {
                     var search = scope(history);
                     return search.isNowhere()
@@ -188,6 +179,17 @@ public sealed interface Diagnosis
                             : new Judgement(
                                     check, concern().orElseThrow(), Answer.HELD, search.toString());
                 });
+    }
+
+    private Judgement forbidden(CheckId check, Finding found) {
+        var since = (found.isCertain() ? "from " : "suspected from ") + found.from();
+        return new Judgement(
+                        check,
+                        concern().orElseThrow(),
+                        found.isCertain() ? Answer.VIOLATED : Answer.INCONCLUSIVE,
+                        since + ": " + found.sentence(),
+                        OptionalInt.of(found.witness()))
+                .withSummary(found.isCertain() ? since : since + ", but not proven");
     }
 
     /// Judges a run that proves nothing unless it has it.

@@ -57,6 +57,14 @@ public record Metastable() implements Diagnosis {
     private static final MathContext TWO_DIGITS = new MathContext(2);
 
     @Override
+    public String summary(Finding finding) {
+        return finding.certificate() instanceof GoodputCollapse.Collapse
+                ? "goodput stayed low for %s after its trigger had gone"
+                        .formatted(Quantity.time(finding.length().toNanos()))
+                : Diagnosis.super.summary(finding);
+    }
+
+    @Override
     public DiagnosisScope searched(History history) {
         var found = history.throughput();
         if (found.isEmpty()) {

@@ -65,6 +65,7 @@ public record ProgramsUp() implements Goal {
                                 judgement.finding()
                                         + ": "
                                         + String.join(", ", state.describeDifferences()))
+                        .withSummary(state.describeDifferences().getFirst())
                         .about(state.failedPrograms());
     }
 

@@ -3,6 +3,7 @@ package io.faultline.report.invariant;
 import io.faultline.kernel.Trace;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
+import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.text.Kinds;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -84,16 +85,20 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                     breaches.defaultResult(),
                     breaches.explanation("checked " + Quantity.count(trace.size(), "observation")));
         }
-        return withAnomaly(
+        var first = violations.getFirst();
+        var anomaly = mandates.lastTermBreaches(this).anomaly();
+        var judgement =
                 new Judgement(
                         CheckKind.INVARIANT.idWithKey(key()),
                         Concern.SAFETY,
                         Answer.VIOLATED,
-                        mandates.lastTermBreaches(this).anomaly().isPresent()
-                                ? anomalies(violations)
-                                : sentence(violations, trace),
-                        OptionalInt.of(violations.getFirst().entry())),
-                mandates);
+                        anomaly.isPresent() ? anomalies(violations) : sentence(violations, trace),
+                        OptionalInt.of(first.entry()));
+        var summary =
+                anomaly.filter(it -> it.entry() == first.entry())
+                        .map(Anomaly::summary)
+                        .orElse(first.sentence());
+        return withAnomaly(judgement, mandates).withSummary("at " + first.time() + ": " + summary);
     }
 
     private static String anomalies(List<Violation> violations) {

@@ -88,13 +88,11 @@ final class ClientImpact {
     }
 
     /// Empty unless a fault took effect and a client made a call after it began.
-    static Optional<ImpactTable> of(ProgramRun run) {
+    static Optional<ClientImpact> of(ProgramRun run) {
         var faults = run.faults().stream().filter(InjectedFault::tookEffect).toList();
         return faults.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ClientImpact(run, faults))
-                        .filter(it -> !it.calls.isEmpty())
-                        .map(ClientImpact::buildTable);
+                : Optional.of(new ClientImpact(run, faults)).filter(it -> !it.calls.isEmpty());
     }
 
     private static boolean mayBlock(ClientCall call) {
@@ -175,9 +173,28 @@ final class ClientImpact {
         }
     }
 
-    private ImpactTable buildTable() {
-        long succeeded = calls.stream().filter(it -> it.status() == Status.OK).count();
-        long ended = succeeded + calls.stream().filter(ClientImpact::hasFailed).count();
+    private long successCount() {
+        return calls.stream().filter(it -> it.status() == Status.OK).count();
+    }
+
+    private long failureCount() {
+        return calls.stream().filter(ClientImpact::hasFailed).count();
+    }
+
+    /// The availability, as in the table; empty if no call failed.
+    Optional<String> cost() {
+        long succeeded = successCount();
+        long failed = failureCount();
+        return failed == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "availability "
+                                + Quantity.share((double) succeeded / (succeeded + failed)));
+    }
+
+    ImpactTable buildTable() {
+        long succeeded = successCount();
+        long ended = succeeded + failureCount();
         var availability =
                 ended == 0
                         ? "no call ended after the first fault"

@@ -82,7 +82,12 @@ public final class ProgramRun {
 
     /// Tabulates the impact of each fault on the clients; empty without faults or calls.
     public Optional<ImpactTable> impactTable() {
-        return ClientImpact.of(this);
+        return ClientImpact.of(this).map(ClientImpact::buildTable);
+    }
+
+    /// What the faults cost the clients, in a few words; empty if no call failed.
+    public Optional<String> cost() {
+        return ClientImpact.of(this).flatMap(ClientImpact::cost);
     }
 
     /// Summarizes the log for a search.

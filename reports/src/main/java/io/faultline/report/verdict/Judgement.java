@@ -18,6 +18,7 @@ import java.util.Set;
 ///   that does
 /// @param hosts the hosts that it blames
 /// @param anomaly the first anomaly that a check of the client history found
+/// @param summary the finding without its details, for the first line of a verdict
 public record Judgement(
         CheckId check,
         Concern concern,
@@ -25,7 +26,8 @@ public record Judgement(
         String finding,
         OptionalInt witness,
         Set<String> hosts,
-        Optional<Anomaly> anomaly) {
+        Optional<Anomaly> anomaly,
+        String summary) {
 
     /// A judgement that no single observation led to.
     public Judgement(CheckId check, Concern concern, Answer answer, String finding) {
@@ -35,12 +37,13 @@ public record Judgement(
     /// A judgement that blames no host.
     public Judgement(
             CheckId check, Concern concern, Answer answer, String finding, OptionalInt witness) {
-        this(check, concern, answer, finding, witness, Set.of(), Optional.empty());
+        this(check, concern, answer, finding, witness, Set.of(), Optional.empty(), finding);
     }
 
     public Judgement {
         hosts = Set.copyOf(hosts); // looked up, never iterated
         finding = Printable.sanitize(finding);
+        summary = Printable.sanitize(summary);
         boolean isAboutTheRun = concern == Concern.COVERAGE || concern == Concern.COMPLETION;
         if (isAboutTheRun && answer == Answer.VIOLATED) {
             throw new IllegalArgumentException(
@@ -65,18 +68,30 @@ public record Judgement(
 
     /// The same result, blaming some hosts.
     public Judgement about(Collection<String> blamed) {
-        return new Judgement(check, concern, answer, finding, witness, Set.copyOf(blamed), anomaly);
+        return new Judgement(
+                check, concern, answer, finding, witness, Set.copyOf(blamed), anomaly, summary);
     }
 
     /// The same result with the anomaly behind it, whose hosts it blames.
     public Judgement showing(Anomaly found) {
         return new Judgement(
-                check, concern, answer, finding, witness, found.hosts(), Optional.of(found));
+                check,
+                concern,
+                answer,
+                finding,
+                witness,
+                found.hosts(),
+                Optional.of(found),
+                summary);
     }
 
-    /// The same result in other words.
+    /// The same result with more or fewer details. Its summary stays.
     public Judgement withFinding(String other) {
-        return new Judgement(check, concern, answer, other, witness, hosts, anomaly);
+        return new Judgement(check, concern, answer, other, witness, hosts, anomaly, summary);
+    }
+
+    public Judgement withSummary(String other) {
+        return new Judgement(check, concern, answer, finding, witness, hosts, anomaly, other);
     }
 
     /// The same check, left undecided for a reason.

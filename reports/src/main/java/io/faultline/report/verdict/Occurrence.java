@@ -9,9 +9,12 @@ import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.Narration;
 import io.faultline.report.course.Authority;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -115,16 +118,29 @@ public enum Occurrence {
 
     /// Judges a run in which it must not come to pass.
     public Judgement never(Trace trace) {
-        var first = first(trace);
+        var check = CheckKind.NEVER.idWithKey(label());
+        return first(trace)
+                .map(entry -> violation(check, entry))
+                .orElseGet(
+                        () -> new Judgement(check, Concern.SAFETY, Answer.HELD, "did not occur"));
+    }
+
+    private Judgement violation(CheckId check, Trace.Entry entry) {
+        var time = "at " + entry.time() + ": ";
+        var summary =
+                switch (entry.what()) {
+                    case AssertionFailed it -> entry.actor() + ": " + it.exception();
+                    case UncaughtException it -> entry.actor() + ": " + it.exception();
+                    default -> sentence(entry);
+                };
         return new Judgement(
-                        CheckKind.NEVER.idWithKey(label()),
+                        check,
                         Concern.SAFETY,
-                        first.isPresent() ? Answer.VIOLATED : Answer.HELD,
-                        first.map(entry -> "at " + entry.time() + ": " + sentence(entry))
-                                .orElse("did not occur"),
-                        first.map(entry -> OptionalInt.of(entry.index()))
-                                .orElse(OptionalInt.empty()))
-                .about(first.filter(_ -> isOfPrograms()).map(Trace.Entry::actor).stream().toList());
+                        Answer.VIOLATED,
+                        time + sentence(entry),
+                        OptionalInt.of(entry.index()))
+                .about(isOfPrograms() ? List.of(entry.actor()) : List.of())
+                .withSummary(time + summary);
     }
 
     /// Judges a run that proves nothing unless it comes to pass.

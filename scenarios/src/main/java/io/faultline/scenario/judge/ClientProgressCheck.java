@@ -316,6 +316,7 @@ public final class ClientProgressCheck {
                                         stallDetails(stall),
                                         remedyHint(stall)),
                         OptionalInt.of(witnessEntryIndex(stall)))
+                .withSummary(stallSummary(stall))
                 .about(
                         Stream.concat(
                                         Stream.of(stall.series().client()),
@@ -367,13 +368,16 @@ public final class ClientProgressCheck {
                         .filter(it -> it <= stall.span().from())
                         .max()
                         .orElseThrow();
-        return "%s had no successful %s from %s to %s, with no fault active since %s"
+        return stallSummary(stall) + ", with no fault active since " + formatInstant(faultFree);
+    }
+
+    private static String stallSummary(ClientStall stall) {
+        return "%s had no successful %s from %s to %s"
                 .formatted(
                         stall.series().client(),
                         stall.series().noun(),
                         formatInstant(stall.span().from()),
-                        formatInstant(stall.span().to()),
-                        formatInstant(faultFree));
+                        formatInstant(stall.span().to()));
     }
 
     private String stallDetails(ClientStall stall) {

@@ -57,11 +57,12 @@ record InconclusiveRules(FinishedRun run) {
                 .filter(list -> !list.mayBeDataLoss() && !list.hasDuplicates())
                 .map(list ->
                         new Judgement(
-                                result.check(),
-                                Concern.COMPLETION,
-                                Answer.INCONCLUSIVE,
-                                result.finding() + "; but " + list.description(),
-                                result.witness()))
+                                        result.check(),
+                                        Concern.COMPLETION,
+                                        Answer.INCONCLUSIVE,
+                                        result.finding() + "; but " + list.description(),
+                                        result.witness())
+                                .withSummary(list.description()))
                 .orElse(result);
     }
 

@@ -110,13 +110,16 @@ final class MissingWrites {
                         .allMatch(it -> it.missingWrites().isEmpty() || areWritesStillArriving(it))
                 && !hasDuplicates(result)) {
             return new Judgement(
-                    result.check(),
-                    Concern.COMPLETION,
-                    Answer.INCONCLUSIVE,
-                    result.finding()
-                            + "; but writes were still arriving, so these may only be late; raise"
-                            + " clients.settleWithin",
-                    result.witness());
+                            result.check(),
+                            Concern.COMPLETION,
+                            Answer.INCONCLUSIVE,
+                            result.finding()
+                                    + "; but writes were still arriving, so these may only be late;"
+                                    + " raise clients.settleWithin",
+                            result.witness())
+                    .withSummary(
+                            "writes are missing, but were still arriving; raise"
+                                    + " clients.settleWithin");
         }
         var waited = Quantity.time(run.scenario().phases().verify().toNanos());
         if (hasDeferredWrites() && lacksAllWritesSinceFaults(lacking)) {

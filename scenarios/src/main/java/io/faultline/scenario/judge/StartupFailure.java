@@ -122,6 +122,10 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
 
     /// A description of the failure, without a full stop.
     public String description() {
+        return describe(errorOutput);
+    }
+
+    private String describe(List<String> lines) {
         int code = ((ProgramExited) exit.what()).code();
         return "%s exited at %s with exit code %s%s%s"
                 .formatted(
@@ -129,9 +133,9 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
                         exit.time(),
                         code,
                         code == 0 ? " before it listened on a port (check its 'arguments')" : "",
-                        errorOutput.isEmpty()
+                        lines.isEmpty()
                                 ? ""
-                                : ": " + Printable.sanitize(String.join("; last: ", errorOutput)));
+                                : ": " + Printable.sanitize(String.join("; last: ", lines)));
     }
 
     public Judgement judgement() {
@@ -141,6 +145,7 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
                         Answer.INCONCLUSIVE,
                         description(),
                         OptionalInt.of(exit.index()))
-                .about(List.of(programName()));
+                .about(List.of(programName()))
+                .withSummary(describe(errorOutput.stream().limit(1).toList()));
     }
 }

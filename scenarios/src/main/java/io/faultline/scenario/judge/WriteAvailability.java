@@ -68,13 +68,20 @@ record WriteAvailability(
                                                 + " set expect.progress: off"
                                         : "if the service is only slow to recover, raise"
                                                 + " phases.quiet");
+        var summary =
+                "%s had no successful write after %s%s"
+                        .formatted(
+                                client,
+                                new SimTime(from),
+                                isViolated ? "" : "; raise phases.quiet");
         return Optional.of(
                 new Judgement(
-                        CheckKind.CLIENT_PROGRESS.idWithoutKey(),
-                        Concern.LIVENESS,
-                        isViolated ? Answer.VIOLATED : Answer.INCONCLUSIVE,
-                        finding,
-                        OptionalInt.of(witness)));
+                                CheckKind.CLIENT_PROGRESS.idWithoutKey(),
+                                Concern.LIVENESS,
+                                isViolated ? Answer.VIOLATED : Answer.INCONCLUSIVE,
+                                finding,
+                                OptionalInt.of(witness))
+                        .withSummary(summary));
     }
 
     private long endNanosOf(ClientCall call) {

@@ -44,6 +44,18 @@ class HeadlineTest {
     }
 
     @Test
+    void aLongResultIsSummarizedInsteadOfCut() {
+        assertThat(
+                        firstLine(
+                                "scale/recovery-livelock",
+                                "faults=[{ at: 1s, crash: { nodes: { mode: percent, share: 30% } }"
+                                        + " }]"))
+                .startsWith(
+                        "INCONCLUSIVE  recovery-livelock: never recovery-livelock, suspected from")
+                .endsWith(", but not proven");
+    }
+
+    @Test
     void aHealthyRunHasNothingToAdd() {
         assertThat(firstLine("scale/cascade-fixed", "shards=12")).isEqualTo("HELD  cascade-fixed");
     }

@@ -1,5 +1,7 @@
 package io.faultline.report.invariant.history;
 
+import io.faultline.report.text.Quantity;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -14,8 +16,28 @@ import java.util.stream.Stream;
 /// @param calls the trace indices of the invocations of these operations
 /// @param values the values or items that they disagree about
 /// @param hosts the servers that these operations asked, or else their clients
+/// @param summary the sentence without its details
 public record Anomaly(
-        int entry, String sentence, List<Integer> calls, List<String> values, Set<String> hosts) {
+        int entry,
+        String sentence,
+        List<Integer> calls,
+        List<String> values,
+        Set<String> hosts,
+        String summary) {
+
+    /// An anomaly whose sentence is short enough to be its summary.
+    public Anomaly(
+            int entry,
+            String sentence,
+            List<Integer> calls,
+            List<String> values,
+            Set<String> hosts) {
+        this(entry, sentence, calls, values, hosts, sentence);
+    }
+
+    Anomaly withSummary(String other) {
+        return new Anomaly(entry, sentence, calls, values, hosts, other);
+    }
 
     /// A response that contradicts other calls.
     static Anomaly of(Call call, List<Call> others, String sentence) {
@@ -47,14 +69,19 @@ public record Anomaly(
         }
         var head = String.join(", ", names.subList(0, names.size() - 1));
         return of(
-                call,
-                others,
-                "%s cannot be linearized with %s"
-                        .formatted(
-                                call.describe(),
-                                head.isEmpty()
-                                        ? names.getLast()
-                                        : head + " and " + names.getLast()));
+                        call,
+                        others,
+                        "%s cannot be linearized with %s"
+                                .formatted(
+                                        call.describe(),
+                                        head.isEmpty()
+                                                ? names.getLast()
+                                                : head + " and " + names.getLast()))
+                .withSummary(
+                        "%s cannot be linearized with %s"
+                                .formatted(
+                                        call.describe(),
+                                        Quantity.count(others.size(), "other call")));
     }
 
     /// A call that saw something before any call wrote it.

@@ -80,6 +80,10 @@ record Cycle(List<Dependency> edges) {
                                 .max(Comparator.comparingInt(Call::responseIndex))
                                 .orElseThrow();
         return Anomaly.of(
-                last, calls, "%s: %s%s; %s".formatted(anomalyName(), described, rest, names));
+                        last,
+                        calls,
+                        "%s: %s%s; %s".formatted(anomalyName(), described, rest, names))
+                .withSummary(
+                        anomalyName() + " among " + Quantity.count(calls.size(), "transaction"));
     }
 }

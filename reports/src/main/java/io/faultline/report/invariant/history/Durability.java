@@ -88,7 +88,8 @@ public final class Durability {
                         duplicate.describe(receivers),
                         anomaly.calls(),
                         anomaly.values(),
-                        Set.copyOf(receivers));
+                        Set.copyOf(receivers),
+                        duplicate.summarize(receivers.size()));
     }
 
     static Anomaly anomaly(Loss loss, ClientHistory log) {

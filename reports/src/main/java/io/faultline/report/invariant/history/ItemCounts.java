@@ -39,6 +39,14 @@ final class ItemCounts {
                             writeCount == 1 ? "once" : Quantity.count(writeCount, "time"));
         }
 
+        String summarize(int attempts) {
+            return "'%s' was stored %s: its request was sent %s"
+                    .formatted(
+                            item,
+                            Quantity.count(copyCount, "time"),
+                            attempts == 1 ? "once" : Quantity.count(attempts, "time"));
+        }
+
         /// @param receivers the hosts of the attempts of its write that may have taken effect
         String describe(List<String> receivers) {
             var stored = "'%s' was stored %s".formatted(item, Quantity.count(copyCount, "time"));
