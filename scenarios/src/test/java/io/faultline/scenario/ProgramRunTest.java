@@ -117,7 +117,10 @@ class ProgramRunTest {
                         .fault("{ at: 5s, crash: { nodes: [one] } }");
         var run = beginner.run();
         assertThat(run.held()).isFalse();
-        assertThat(run.summary()).contains("talkers: programs run until the first fault, two");
+        assertThat(run.summary()).contains("inconclusive programs run until the first fault");
+        assertThat(run.summary().lines().findFirst().orElseThrow())
+                .startsWith("INCONCLUSIVE  talkers: two exited at 4.000s")
+                .endsWith("IllegalStateException: no config");
         assertThat(run.falseStart().orElseThrow().description())
                 .matches(
                         "two exited at 4\\.0+\\d*s with exit code 1: Exception in thread \"main\""
