@@ -272,7 +272,7 @@ class TuneProgramsTest {
                 .startsWith("BETTER  failover: timeout=1000 ")
                 .containsPattern("timeout=oops is excluded: .*NumberFormatException")
                 .containsPattern("\n +250 +2 ");
-        assertThat(tune.err()).contains("up to 45 runs");
+        assertThat(tune.err()).contains("up to 75 runs", "10 seeds for each of at most 5");
         assertThat(folder.resolve("out/tuned.yaml"))
                 .content()
                 .endsWith(SCENARIO.replace("4000", "1000"));
