@@ -152,7 +152,8 @@ final class WorkerJvm implements AutoCloseable {
         try {
             // The worker is either about to exit, or has violated the protocol.
             boolean hasEnded = process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            process.destroyForcibly();
+            // Process.destroyForcibly would also close standard error, and lose its unread lines.
+            process.toHandle().destroyForcibly();
             int code = process.waitFor();
             stderrReader.join();
             synchronized (stderrTail) {
