@@ -8,7 +8,6 @@ import io.faultline.model.cluster.Location;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.fault.Roles;
-import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Finding;
@@ -23,6 +22,7 @@ import io.faultline.report.program.LogDifference;
 import io.faultline.report.program.LogProfile;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.report.program.ProgramRun;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -63,6 +63,7 @@ import java.util.stream.Stream;
 /// @param diskLosses what each power failure discarded from the disk of a program
 /// @param dumps the thread dumps of programs that may hang
 /// @param clientHistory the calls of its clients
+/// @param timeline its hosts and faults
 /// @param passingRuns those of its search, if any, by which its log lines are ranked
 public record Result(
         String scenario,
@@ -86,6 +87,7 @@ public record Result(
         List<DiskLoss> diskLosses,
         HangDumps dumps,
         ClientHistory clientHistory,
+        RunTimeline timeline,
         PassingRuns passingRuns) {
 
     /// A result that does not say what its faults cost.
@@ -128,6 +130,7 @@ public record Result(
                 List.of(),
                 HangDumps.NONE,
                 ClientHistory.of(trace),
+                new RunTimeline(trace, partings),
                 new PassingRuns());
     }
 
@@ -149,13 +152,13 @@ public record Result(
 
     /// The run, if it consists of programs and has no shards.
     Optional<ProgramRun> programs() {
-        return trace.has(ProgramStarted.class) && !hasPartitions()
+        return !timeline.hosts().isEmpty() && !hasPartitions()
                 ? Optional.of(
                         new ProgramRun(
                                 trace,
                                 clientHistory,
                                 outcome.clock(),
-                                partings,
+                                timeline,
                                 roles,
                                 diskLosses,
                                 dumps,

@@ -3,6 +3,7 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.faultline.model.fault.FaultTarget;
 import io.faultline.model.fault.RoleRule;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
@@ -105,7 +106,7 @@ class EvidenceTest {
     void aFaultDuringTheMissingWritesIsNamedAndDrawn() {
         var trace =
                 new ProgramTrace("a", "client")
-                        .injectFault(1, "slow-disk", "SlowDisk[nodes=[a]]")
+                        .injectFault(1, "slow-disk", "", new FaultTarget.Hosts(List.of("a")))
                         .print(2, "client", "call 1: add log entry-1")
                         .print(3, "client", "call 1 returned")
                         .print(4, "client", "call 2: list log a")
@@ -171,7 +172,7 @@ class EvidenceTest {
         var trace =
                 new ProgramTrace("a")
                         .print(1, "a", "ERROR before the first fault")
-                        .injectFault(2, "slow-disk", "SlowDisk[nodes=[a]]")
+                        .injectFault(2, "slow-disk", "", new FaultTarget.Hosts(List.of("a")))
                         .print(3, "a", "[main] INFO App - state is ERROR")
                         .print(3, "a", "\u001b[33mWARN\u001b[0m coloured")
                         .print(3, "a", "{\"level\":\"error\",\"msg\":\"json\"}")

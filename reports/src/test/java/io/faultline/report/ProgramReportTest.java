@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.FaultTarget;
 import io.faultline.model.fault.NetworkSplit;
 import io.faultline.model.fault.RoleRule;
 import io.faultline.model.fault.Roles;
@@ -59,11 +60,12 @@ class ProgramReportTest {
                         .outage(3000, "crash", "b")
                         .observeAt(4000, "b", new NodePaused(B))
                         .observeAt(5000, "b", new NodeResumed(B))
-                        .injectFault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
+                        .injectFault(6000, "slow-disk", "", new FaultTarget.Hosts(List.of("b")))
                         .injectFault(
                                 7000,
                                 "network-split",
-                                new NetworkSplit(sides, true, List.of()).toString())
+                                new NetworkSplit(sides, true, List.of()).toString(),
+                                new FaultTarget.NetworkPartition())
                         .with(
                                 new NetworkPartitionState(
                                         TraceBuilder.time(7000),

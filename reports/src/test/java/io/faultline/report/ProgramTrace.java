@@ -1,11 +1,13 @@
 package io.faultline.report;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.FaultTarget;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
@@ -19,6 +21,7 @@ import io.faultline.report.invariant.history.Durability;
 import io.faultline.report.invariant.history.Linearizability;
 import io.faultline.report.program.HangDumps;
 import io.faultline.report.program.PassingRuns;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
@@ -81,13 +84,16 @@ final class ProgramTrace {
     }
 
     /// A fault that changes no host's state, and never ends.
-    ProgramTrace injectFault(double millis, String kind, String detail) {
+    ProgramTrace injectFault(double millis, String kind, String detail, FaultTarget target) {
         int fault = faultCount++;
-        return observeAt(
+        int entry = entries.trace().size();
+        observeAt(
                 millis,
                 "faults",
                 new FaultInjected(fault, kind, detail, List.of()),
                 new FaultTookEffect(fault));
+        new Annotation<>(entries.trace().get(entry), target).attachTo(entries.trace());
+        return this;
     }
 
     ProgramTrace with(NetworkPartitionState cut) {
@@ -176,6 +182,7 @@ final class ProgramTrace {
                 diskLosses,
                 dumps,
                 ClientHistory.of(entries.trace()),
+                new RunTimeline(entries.trace(), networkPartitions),
                 new PassingRuns());
     }
 

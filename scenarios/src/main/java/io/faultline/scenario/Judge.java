@@ -24,6 +24,7 @@ import io.faultline.report.metric.Measuring;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Part;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
@@ -178,14 +179,14 @@ public record Judge(Scenario scenario) {
     }
 
     /// Prepares a run for its diagnoses.
-    History history(Course course, SimulationOutput output) {
+    History history(Course course, SimulationOutput output, RunTimeline timeline) {
         var circumstances = circumstances(output.trace(), output.outcome());
         return scenario.system() instanceof Programs programs
-                ? new History(course, circumstances, setup(programs, output))
+                ? new History(course, circumstances, setup(programs, timeline))
                 : new History(course, circumstances);
     }
 
-    private ProgramSetup setup(Programs programs, SimulationOutput output) {
+    private ProgramSetup setup(Programs programs, RunTimeline timeline) {
         var expect = scenario.expect();
         var clients = scenario.clients().map(Clients::clients).orElse(Map.of());
         var phases = scenario.phases().parts();
@@ -211,7 +212,7 @@ public record Judge(Scenario scenario) {
                         .flatMap(it -> Diagnosis.named(it).stream())
                         .map(Diagnosis::name)
                         .collect(Collectors.toSet()),
-                output.partings(),
+                timeline,
                 scenario.roles());
     }
 

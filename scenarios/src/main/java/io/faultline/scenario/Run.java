@@ -8,6 +8,7 @@ import io.faultline.report.TextSummary;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.program.PassingRuns;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
@@ -175,7 +176,11 @@ public record Run(Result result, SimulationOutput remains) {
         var outcome = remains.outcome();
         var course =
                 new Course(Authority.inCharge(trace), Judge.servers(scenario), remains.requests());
-        var history = judge.history(course, remains);
+        var timeline =
+                scenario.system().isBlackBox() || trace.has(ProgramObserved.class)
+                        ? new RunTimeline(trace, remains.partings())
+                        : RunTimeline.EMPTY;
+        var history = judge.history(course, remains, timeline);
         var measuring = judge.measure(course, outcome.clock());
         var mandates = judge.check(course);
         measuring.read();
@@ -190,13 +195,15 @@ public record Run(Result result, SimulationOutput remains) {
         var progress =
                 falseStart.isPresent()
                         ? Optional.<ClientProgressCheck>empty()
-                        : ClientProgressCheck.of(scenario, trace, clients, outcome.clock());
+                        : ClientProgressCheck.of(
+                                scenario, trace, timeline, clients, outcome.clock());
         var finished =
                 new FinishedRun(
                         scenario,
                         scenario.phases().verify().minus(warmedUp.phases().verify()),
                         options.alteration().without(),
                         remains,
+                        timeline,
                         history,
                         mandates,
                         findings,
@@ -227,6 +234,7 @@ public record Run(Result result, SimulationOutput remains) {
                         remains.diskLosses(),
                         remains.dumps(),
                         clients,
+                        timeline,
                         new PassingRuns());
         return new Run(result, remains);
     }

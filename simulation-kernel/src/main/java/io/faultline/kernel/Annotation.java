@@ -1,5 +1,6 @@
 package io.faultline.kernel;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// A value attached to an entry of a [Trace]. It is not an observation: it has no index, reaches no
@@ -9,13 +10,19 @@ public record Annotation<T>(Trace.Entry entry, T value) {
     /// The annotations of a trace whose values are of a type, in the order of their entries.
     public static <T> List<Annotation<T>> in(Trace trace, Class<T> type) {
         return trace.annotations.entrySet().stream()
-                .filter(it -> type.isInstance(it.getValue()))
-                .map(it -> new Annotation<>(trace.get(it.getKey()), type.cast(it.getValue())))
+                .flatMap(it ->
+                        it.getValue().stream()
+                                .filter(type::isInstance)
+                                .map(value ->
+                                        new Annotation<>(trace.get(it.getKey()), type.cast(value))))
                 .toList();
     }
 
-    /// Attaches the value to the entry with the same index, and replaces any earlier value.
+    /// Attaches the value to the entry with the same index, in place of any value of the same
+    /// class.
     public void attachTo(Trace trace) {
-        trace.annotations.put(entry.index(), value);
+        var values = trace.annotations.computeIfAbsent(entry.index(), _ -> new ArrayList<>(1));
+        values.removeIf(value.getClass()::isInstance);
+        values.add(value);
     }
 }

@@ -70,7 +70,7 @@ public final class Trace implements Iterable<Trace.Entry> {
     private long keptText;
 
     /// The values of the [Annotation]s, by the index of their entry.
-    final SortedMap<Integer, Object> annotations = new TreeMap<>();
+    final SortedMap<Integer, List<Object>> annotations = new TreeMap<>();
 
     // Where the observations of each class are; the order of classes makes no difference.
     private final Map<Class<?>, BitSet> places = new HashMap<>();

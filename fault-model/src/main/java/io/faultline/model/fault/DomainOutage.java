@@ -27,7 +27,7 @@ non-sealed interface DomainOutage extends Fault {
         return () -> dark.forEach(node -> node.repaired(takesEffect));
     }
 
-    private List<Node> affectedNodes(World world) {
+    default List<Node> affectedNodes(World world) {
         boolean sparesCoordinator = Fixed.followsMajority(world.protocol().leadership());
         return world.nodes().stream()
                 .filter(node -> !sparesCoordinator || node != world.coordinator().host())

@@ -7,6 +7,7 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.fault.FaultTarget.Hosts;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.prediction.UpcomingFailure;
@@ -98,8 +99,28 @@ public final class Effect {
         annotate(new PreventedFault(fault, reason));
     }
 
-    /// Attaches a value to the injection, in place of any earlier one.
-    void annotate(Object value) {
+    /// Records what an injected fault has hit. A new kind of fault does not compile until it has a
+    /// case here.
+    void recordTarget(Fault injected, World world) {
+        FaultTarget target =
+                switch (injected) {
+                    case NodeFault it ->
+                            Hosts.of(it.chosen(world, this).stream().filter(node -> !spares(node)));
+                    case DomainOutage it -> Hosts.of(it.affectedNodes(world).stream());
+                    case Restart it -> Hosts.of(choose("nodes", it.nodes(), world).stream());
+                    case CoverUp it -> Hosts.of(choose("nodes", it.nodes(), world).stream());
+                    case FailureTrace it ->
+                            Hosts.of(it.lasting().map(Outage::node).distinct().map(world::node));
+                    case MessageFault it -> it.selectTraffic(world, this).links(world);
+                    case Swizzle it ->
+                            FaultTarget.Links.of(choose("nodes", it.nodes(), world).stream());
+                    case NetworkPartitionFault _ -> new FaultTarget.NetworkPartition();
+                    case FailingRecovery _, OwnFault _ -> new FaultTarget.Unknown();
+                };
+        annotate(target);
+    }
+
+    private void annotate(Object value) {
         var trace = Simulation.current("a fault").trace();
         new Annotation<>(trace.get(injection), value).attachTo(trace);
     }

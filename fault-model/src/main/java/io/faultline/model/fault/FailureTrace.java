@@ -69,7 +69,7 @@ public record FailureTrace(
                 .toList();
     }
 
-    private Stream<Outage> lasting() {
+    Stream<Outage> lasting() {
         return outages.stream().filter(outage -> !outage.isEmpty());
     }
 

@@ -145,6 +145,7 @@ public class FaultPlan {
                         fault.targets(world, effect),
                         occurrence));
         var undo = fault.inject(world, effect);
+        effect.recordTarget(fault, world);
         length.ifPresent(l ->
                 Kronos.after(
                         l.toNanos(),

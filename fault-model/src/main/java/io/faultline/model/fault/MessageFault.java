@@ -46,7 +46,7 @@ non-sealed interface MessageFault extends Fault {
         return isTotal() ? selectTraffic(world, effect).takesOut(world) : List.of();
     }
 
-    private Traffic selectTraffic(World world, Effect effect) {
+    default Traffic selectTraffic(World world, Effect effect) {
         return Traffic.of(messages(), from(), to(), world, effect);
     }
 }

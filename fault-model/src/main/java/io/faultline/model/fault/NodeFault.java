@@ -25,7 +25,6 @@ non-sealed interface NodeFault extends Fault {
     @Override
     default Runnable inject(World world, Effect effect) {
         var nodes = effect.struck(chosen(world, effect));
-        effect.annotate(new FaultedHosts(nodes.stream().map(Node::toString).toList()));
         var ends = nodes.stream().map(node -> strike(node, world, effect)).toList();
         return () -> ends.forEach(Runnable::run);
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /// The messages that a fault concerns, by kind, sender and receiver.
 ///
@@ -177,6 +178,13 @@ record Traffic(List<? extends MessageType> messages, Optional<BitSet> from, Opti
                 .flatMap(node -> node.partitions().stream())
                 .sorted()
                 .toList();
+    }
+
+    FaultTarget.Links links(World world) {
+        return FaultTarget.Links.of(
+                from.isEmpty() && to.isEmpty()
+                        ? Stream.empty()
+                        : world.nodes().stream().filter(this::isNamed));
     }
 
     private boolean isNamed(Node node) {

@@ -34,7 +34,7 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.Result;
 import io.faultline.report.course.Aside;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.ArrayList;
 import java.util.Comparator;

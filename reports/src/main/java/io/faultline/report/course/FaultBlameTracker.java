@@ -14,6 +14,7 @@ import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.Collection;
 import java.util.HashMap;

@@ -7,10 +7,11 @@ import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.report.diagnosis.Certificate.Fact;
-import io.faultline.report.diagnosis.HostLifecycles.Ending;
-import io.faultline.report.diagnosis.HostLifecycles.FaultPeriod;
-import io.faultline.report.diagnosis.ProgramHistory.TimedRequest;
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.timeline.Life.Ending;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class FailureChain {
 
         @Override
         public boolean verify(Trace trace) {
-            var hosts = new HostLifecycles(trace);
+            var hosts = new RunTimeline(trace);
             return fault.stream().allMatch(it -> trace.get(it).what() instanceof FaultInjected)
                     && failures.stream()
                             .allMatch(it ->
@@ -84,7 +85,7 @@ public final class FailureChain {
                                             && isConfirmedByLifecycles(it, hosts));
         }
 
-        private static boolean isConfirmedByLifecycles(HostFailure failure, HostLifecycles hosts) {
+        private static boolean isConfirmedByLifecycles(HostFailure failure, RunTimeline hosts) {
             return failure.symptom == Symptom.TIMEOUTS
                     ? hosts.isUp(failure.host, failure.from.nanos())
                     : hosts.lives(failure.host).stream()
@@ -111,7 +112,7 @@ public final class FailureChain {
         this.run = run;
     }
 
-    private static boolean wasHitByFault(HostLifecycles hosts, String host, long until) {
+    private static boolean wasHitByFault(RunTimeline hosts, String host, long until) {
         return hosts.faults().stream()
                         .anyMatch(it -> it.from() <= until && it.hosts().contains(host))
                 || hosts.lives(host).stream()
@@ -119,7 +120,7 @@ public final class FailureChain {
     }
 
     ProgramDiagnosis diagnose() {
-        var servers = run.hosts().hosts().stream().filter(it -> !run.isClient(it)).toList();
+        var servers = run.timeline().hosts().stream().filter(it -> !run.isClient(it)).toList();
         if (servers.size() < 2) {
             return ProgramDiagnosis.unchecked("fewer than two hosts run servers");
         }
@@ -127,9 +128,9 @@ public final class FailureChain {
         long start =
                 LongStream.concat(
                                 run.calls().stream()
-                                        .filter(TimedRequest::isSuccess)
-                                        .mapToLong(TimedRequest::to),
-                                run.hosts().faults().stream().mapToLong(FaultPeriod::from))
+                                        .filter(TimedCall::isSuccess)
+                                        .mapToLong(TimedCall::toNanos),
+                                run.timeline().faults().stream().mapToLong(FaultPeriod::from))
                         .min()
                         .orElse(Long.MAX_VALUE);
         if (start == Long.MAX_VALUE) {
@@ -140,7 +141,7 @@ public final class FailureChain {
                         .flatMap(it -> Stream.concat(exitFailures(it), stallFailures(it)))
                         .filter(it ->
                                 it.from.nanos() >= start
-                                        && !wasHitByFault(run.hosts(), it.host, it.from.nanos()))
+                                        && !wasHitByFault(run.timeline(), it.host, it.from.nanos()))
                         .filter(it -> !isDuringNetworkFault(it.from.nanos()))
                         .sorted(Comparator.comparing(HostFailure::from))
                         .toList();
@@ -148,7 +149,7 @@ public final class FailureChain {
                 groupIntoChains(failures).stream()
                         .flatMap(it -> cascadeFinding(it).stream())
                         .toList(),
-                run.hosts().faults().stream().anyMatch(FailureChain::isNetworkFault)
+                run.timeline().faults().stream().anyMatch(FailureChain::isNetworkFault)
                         ? DiagnosisScope.limitedTo("while no fault of the network was active")
                         : DiagnosisScope.WHOLE_RUN);
     }
@@ -159,7 +160,7 @@ public final class FailureChain {
     }
 
     private boolean isDuringNetworkFault(long time) {
-        return run.hosts().faults().stream()
+        return run.timeline().faults().stream()
                 .anyMatch(it ->
                         isNetworkFault(it)
                                 && it.from() <= time
@@ -167,7 +168,7 @@ public final class FailureChain {
     }
 
     private Stream<HostFailure> exitFailures(String host) {
-        return run.hosts().lives(host).stream()
+        return run.timeline().lives(host).stream()
                 .filter(run::hasFailed)
                 .map(it ->
                         new HostFailure(
@@ -223,20 +224,20 @@ public final class FailureChain {
 
     /// Replicas that stall without the loss of one have a common cause, such as a peak of load.
     private boolean hasLostReplica(List<String> replicas, long until, long since) {
-        return run.hosts().faults().stream()
+        return run.timeline().faults().stream()
                         .anyMatch(it ->
                                 it.from() <= until
                                         && it.to() >= since
                                         && !Collections.disjoint(it.hosts(), replicas))
                 || replicas.stream()
-                        .flatMap(it -> run.hosts().lives(it).stream())
+                        .flatMap(it -> run.timeline().lives(it).stream())
                         .anyMatch(it -> since <= it.to() && it.to() <= until);
     }
 
     /// Whether a host ran, and its own attempts were answered quickly.
     private boolean isStalledByItself(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
         var first = timeouts.getFirst();
-        return run.hosts().isUp(host, first.endedAt())
+        return run.timeline().isUp(host, first.endedAt())
                 && timeouts.stream().noneMatch(it -> isDuringNetworkFault(it.sentAt()))
                 && outgoing.stream()
                         .filter(it ->
@@ -266,7 +267,7 @@ public final class FailureChain {
         var firsts = List.copyOf(byHost.values());
         var first = firsts.getFirst();
         var trigger =
-                run.hosts().faults().reversed().stream()
+                run.timeline().faults().reversed().stream()
                         .filter(it ->
                                 it.from() <= first.from.nanos()
                                         && first.from.nanos() - MAX_FAILURE_GAP_NANOS < it.to())

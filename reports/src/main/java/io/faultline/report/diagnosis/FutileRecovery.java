@@ -8,11 +8,12 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.diagnosis.Finding.Certainty;
-import io.faultline.report.diagnosis.HostLifecycles.Ending;
-import io.faultline.report.diagnosis.HostLifecycles.Life;
-import io.faultline.report.diagnosis.ProgramHistory.TimedRequest;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Life;
+import io.faultline.report.timeline.Life.Ending;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -44,7 +45,7 @@ public final class FutileRecovery {
         @Override
         public boolean verify(Trace trace) {
             var all =
-                    new HostLifecycles(trace)
+                    new RunTimeline(trace)
                             .lives(host).stream().map(Life::exit).filter(it -> it >= 0).toList();
             return exits.size() >= MIN_RESTARTS
                     && exits.size() <= all.size()
@@ -70,8 +71,7 @@ public final class FutileRecovery {
                             .map(trace::get)
                             .allMatch(it ->
                                     it.what() instanceof Printed || it.what() instanceof PortOpened)
-                    && ProgramHistory.withTimes(ClientHistory.of(trace), trace, Long.MAX_VALUE)
-                            .stream()
+                    && ProgramHistory.requests(ClientHistory.of(trace), Long.MAX_VALUE).stream()
                             .noneMatch(it ->
                                     it.isWrite()
                                             && it.isSuccess()
@@ -91,13 +91,13 @@ public final class FutileRecovery {
     }
 
     ProgramDiagnosis diagnose() {
-        var faultsEnd = run.hosts().lastFaultEndNanos();
+        var faultsEnd = run.timeline().lastFaultEndNanos();
         if (faultsEnd.isEmpty()) {
             return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
         long from = faultsEnd.getAsLong();
         var restarts =
-                run.hosts().hosts().stream()
+                run.timeline().hosts().stream()
                         .filter(it -> !run.isClient(it))
                         .flatMap(it -> findRestartLoop(it, from).stream());
         var elections =
@@ -117,7 +117,7 @@ public final class FutileRecovery {
     }
 
     private Optional<Finding> findRestartLoop(String host, long from) {
-        var lives = run.hosts().lives(host);
+        var lives = run.timeline().lives(host);
         var last = lives.getLast();
         var loop =
                 lives.reversed().stream()
@@ -155,7 +155,7 @@ public final class FutileRecovery {
 
     private String describeSymptom(List<Life> loop) {
         var host = loop.getFirst().host();
-        if (run.hosts().hasListened(host) && loop.stream().noneMatch(Life::hasListened)) {
+        if (run.timeline().hasListened(host) && loop.stream().noneMatch(Life::hasListened)) {
             return "without listening on a port again";
         }
         return run.setup().healthCheckedHosts().contains(host)
@@ -174,8 +174,8 @@ public final class FutileRecovery {
 
     private boolean isReady(Life life) {
         return run.setup().healthCheckedHosts().contains(life.host())
-                ? life.healthy() != HostLifecycles.NEVER
-                : life.hasListened() || !run.hosts().hasListened(life.host());
+                ? life.wasHealthy()
+                : life.hasListened() || !run.timeline().hasListened(life.host());
     }
 
     private boolean startedSuccessfully(Life life) {
@@ -190,13 +190,14 @@ public final class FutileRecovery {
     }
 
     private Optional<Finding> findElectionLoop(String role, RoleRule rule, long faultsEnd) {
-        var writes = run.calls().stream().filter(TimedRequest::isWrite).toList();
+        var writes = run.calls().stream().filter(TimedCall::isWrite).toList();
         long from =
                 writes.stream()
-                        .filter(TimedRequest::isSuccess)
-                        .mapToLong(TimedRequest::to)
+                        .filter(TimedCall::isSuccess)
+                        .mapToLong(TimedCall::toNanos)
                         .reduce(faultsEnd, Math::max);
-        long failed = writes.stream().filter(it -> it.from() >= from && !it.isUnfinished()).count();
+        long failed =
+                writes.stream().filter(it -> it.fromNanos() >= from && !it.isUnfinished()).count();
         var takeovers = failed == 0 ? List.<Trace.Entry>of() : roleTakeovers(rule, from);
         if (takeovers.size() < MIN_ELECTIONS
                 || run.endNanos() - takeovers.getLast().time().nanos()

@@ -9,10 +9,10 @@ import io.faultline.model.fault.DiskFull;
 import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding.Certainty;
-import io.faultline.report.diagnosis.HostLifecycles.FaultPeriod;
-import io.faultline.report.diagnosis.ProgramHistory.TimedRequest;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.FaultPeriod;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -61,7 +61,7 @@ public final class GoodputCollapse {
     private final ProgramHistory run;
     private final long baselineLatency;
     private final long latencyLimit;
-    private final List<TimedRequest> calls;
+    private final List<TimedCall> calls;
 
     /// The calls between two invocations, and how many of them succeeded in time.
     ///
@@ -95,14 +95,14 @@ public final class GoodputCollapse {
         /// The trace may have further calls in the same periods, which were no load.
         @Override
         public boolean verify(Trace trace) {
-            var all = ProgramHistory.withTimes(ClientHistory.of(trace), trace, Long.MAX_VALUE);
+            var all = ProgramHistory.requests(ClientHistory.of(trace), Long.MAX_VALUE);
             return before.last < after.first
                     && after.timelyFraction() < LOW_GOODPUT_FRACTION * before.timelyFraction()
                     && countCalls(all, before, true) >= before.timely
                     && countCalls(all, after, false) >= after.calls - after.timely;
         }
 
-        private long countCalls(List<TimedRequest> all, Goodput period, boolean areTimely) {
+        private long countCalls(List<TimedCall> all, Goodput period, boolean areTimely) {
             return all.stream()
                     .filter(it ->
                             period.first <= it.invocationIndex()
@@ -134,14 +134,14 @@ public final class GoodputCollapse {
         var load =
                 run.calls().stream()
                         .dropWhile(it -> !it.isSuccess())
-                        .filter(it -> it.from() < loadEndNanos(it.client()))
+                        .filter(it -> it.fromNanos() < loadEndNanos(it.client()))
                         .toList();
         baselineLatency =
                 median(
                         load.stream()
-                                .filter(TimedRequest::isSuccess)
+                                .filter(TimedCall::isSuccess)
                                 .limit(FIRST_CALLS)
-                                .mapToLong(TimedRequest::latencyNanos));
+                                .mapToLong(TimedCall::durationNanos));
         latencyLimit = Math.max(run.sloNanos(), SLOW_LATENCY_FACTOR * baselineLatency);
         calls = conclusiveCalls(load);
     }
@@ -154,18 +154,19 @@ public final class GoodputCollapse {
 
     /// Drops the calls that were cut off early. At the end of the load, it also drops those around
     /// them, of which only the fast ones have an outcome.
-    private List<TimedRequest> conclusiveCalls(List<TimedRequest> load) {
-        Predicate<TimedRequest> isUndecided =
-                it -> it.isUnfinished() && it.latencyNanos() <= latencyLimit;
+    private List<TimedCall> conclusiveCalls(List<TimedCall> load) {
+        Predicate<TimedCall> isUndecided =
+                it -> it.isUnfinished() && it.durationNanos() <= latencyLimit;
         return load.stream()
                 .takeWhile(it ->
-                        !isUndecided.test(it) || it.from() < load.getLast().from() - latencyLimit)
+                        !isUndecided.test(it)
+                                || it.fromNanos() < load.getLast().fromNanos() - latencyLimit)
                 .filter(isUndecided.negate())
                 .toList();
     }
 
-    private static boolean isTimely(TimedRequest call, long limit) {
-        return call.isSuccess() && call.latencyNanos() <= limit;
+    private static boolean isTimely(TimedCall call, long limit) {
+        return call.isSuccess() && call.durationNanos() <= limit;
     }
 
     private static long median(LongStream values) {
@@ -173,7 +174,7 @@ public final class GoodputCollapse {
         return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
     }
 
-    private Goodput goodput(List<TimedRequest> some) {
+    private Goodput goodput(List<TimedCall> some) {
         return new Goodput(
                 some.getFirst().invocationIndex(),
                 some.getLast().invocationIndex(),
@@ -181,8 +182,8 @@ public final class GoodputCollapse {
                 (int) some.stream().filter(it -> isTimely(it, latencyLimit)).count());
     }
 
-    private List<TimedRequest> callsSince(long time) {
-        return calls.stream().filter(it -> it.from() >= time).toList();
+    private List<TimedCall> callsSince(long time) {
+        return calls.stream().filter(it -> it.fromNanos() >= time).toList();
     }
 
     ProgramDiagnosis diagnose() {
@@ -190,12 +191,12 @@ public final class GoodputCollapse {
                 && !run.setup().namedDiagnoses().contains(new Metastable().name())) {
             return ProgramDiagnosis.unchecked("expect.progress is off");
         }
-        var faultsEnd = run.hosts().lastFaultEndNanos();
+        var faultsEnd = run.timeline().lastFaultEndNanos();
         if (faultsEnd.isEmpty()) {
             return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
         long onset = collapseOnsetNanos();
-        var before = calls.stream().filter(it -> it.to() < onset).toList();
+        var before = calls.stream().filter(it -> it.toNanos() < onset).toList();
         var baseline =
                 Optional.of(before)
                         .filter(it -> it.size() >= MIN_BASELINE_CALLS)
@@ -229,17 +230,17 @@ public final class GoodputCollapse {
                 .orElseGet(() -> diagnoseLowTail(baseline.orElseThrow(), tail, onset, scope));
     }
 
-    private Optional<String> inconclusiveReason(
-            List<TimedRequest> tail, Optional<Goodput> baseline) {
+    private Optional<String> inconclusiveReason(List<TimedCall> tail, Optional<Goodput> baseline) {
         if (baseline.isEmpty()) {
             return Optional.of(
                     "goodput is low at the end, but fewer than %s calls precede the trigger to give a baseline"
                             .formatted(MIN_BASELINE_CALLS));
         }
-        return run.hosts().hosts().stream()
-                .filter(run.hosts()::hasListened)
+        return run.timeline().hosts().stream()
+                .filter(run.timeline()::hasListened)
                 .filter(host ->
-                        run.hosts().lives(host).getLast().to() < tail.get(tail.size() / 2).from())
+                        run.timeline().lives(host).getLast().to()
+                                < tail.get(tail.size() / 2).fromNanos())
                 .findFirst()
                 .map(host ->
                         host
@@ -250,14 +251,14 @@ public final class GoodputCollapse {
     /// The first fault, or the first call after which half of the next ones fail.
     private long collapseOnsetNanos() {
         long fault =
-                run.hosts().faults().stream()
+                run.timeline().faults().stream()
                         .mapToLong(FaultPeriod::from)
                         .min()
                         .orElse(Long.MAX_VALUE);
-        for (int i = 0; i + MIN_CALLS <= calls.size() && calls.get(i).from() < fault; i++) {
+        for (int i = 0; i + MIN_CALLS <= calls.size() && calls.get(i).fromNanos() < fault; i++) {
             if (!isTimely(calls.get(i), latencyLimit)
                     && goodput(calls.subList(i, i + MIN_CALLS)).timely <= MIN_CALLS / 2) {
-                return Math.min(fault, calls.get(i).to());
+                return Math.min(fault, calls.get(i).toNanos());
             }
         }
         return fault;
@@ -266,12 +267,13 @@ public final class GoodputCollapse {
     /// When clients last began more calls than they usually did before a time. With faults, only a
     /// declared schedule counts: other clients may report each retry as a call.
     private long loadPeakEndNanos(long onset) {
-        if (!run.hosts().faults().isEmpty() && !run.setup().hasLoadSchedule()) {
+        if (!run.timeline().faults().isEmpty() && !run.setup().hasLoadSchedule()) {
             return 0;
         }
-        long start = calls.getFirst().from();
-        var counts = new long[(int) ((calls.getLast().from() - start) / LOAD_WINDOW_NANOS) + 1];
-        calls.forEach(it -> counts[(int) ((it.from() - start) / LOAD_WINDOW_NANOS)]++);
+        long start = calls.getFirst().fromNanos();
+        var counts =
+                new long[(int) ((calls.getLast().fromNanos() - start) / LOAD_WINDOW_NANOS) + 1];
+        calls.forEach(it -> counts[(int) ((it.fromNanos() - start) / LOAD_WINDOW_NANOS)]++);
         int windows = Math.clamp((onset - start) / LOAD_WINDOW_NANOS, 1, counts.length);
         long usual = Arrays.stream(counts, 0, windows).sorted().toArray()[(windows - 1) / 2];
         for (int i = counts.length - 1; i >= 0; i--) {
@@ -283,7 +285,7 @@ public final class GoodputCollapse {
     }
 
     /// The last calls, if significantly few of them succeed and the very last ones do no better.
-    private List<TimedRequest> lowGoodputTail(List<TimedRequest> after, double expected) {
+    private List<TimedCall> lowGoodputTail(List<TimedCall> after, double expected) {
         int first = after.size();
         double deficit = 0;
         double largest = 0;
@@ -304,7 +306,7 @@ public final class GoodputCollapse {
                 : tail;
     }
 
-    private boolean hasRecovered(List<TimedRequest> tail, double expected) {
+    private boolean hasRecovered(List<TimedCall> tail, double expected) {
         double share = goodput(tail).timelyFraction();
         int timely = 0;
         for (int count = 1; count < tail.size(); count++) {
@@ -320,9 +322,9 @@ public final class GoodputCollapse {
     }
 
     private ProgramDiagnosis diagnoseLowTail(
-            Goodput baseline, List<TimedRequest> tail, long onset, DiagnosisScope scope) {
-        long from = tail.getFirst().from();
-        long to = tail.getLast().from();
+            Goodput baseline, List<TimedCall> tail, long onset, DiagnosisScope scope) {
+        long from = tail.getFirst().fromNanos();
+        long to = tail.getLast().fromNanos();
         var abandoned =
                 run.attempts(it -> !it.isAmongReplicas()).stream()
                         .filter(it ->
@@ -371,7 +373,7 @@ public final class GoodputCollapse {
 
     /// With exponential backoff, a retry may come as long after an outage as the outage lasted.
     private long recoveryAllowanceNanos(long onset) {
-        long outage = Math.max(0, run.hosts().lastFaultEndNanos().orElseThrow() - onset);
+        long outage = Math.max(0, run.timeline().lastFaultEndNanos().orElseThrow() - onset);
         return Math.max(
                 run.recoveryBoundNanos(),
                 run.setup().recoveryBound().isPresent()
@@ -383,7 +385,7 @@ public final class GoodputCollapse {
     ///
     /// @param lateness the latencies of the late responses, in the order of their requests
     private Optional<String> reasonForDoubt(
-            List<TimedRequest> tail, int abandoned, List<Long> lateness) {
+            List<TimedCall> tail, int abandoned, List<Long> lateness) {
         int third = tail.size() / 3;
         var last = goodput(tail.subList(tail.size() - third, tail.size()));
         if (isLatenessShrinking(lateness)
@@ -395,16 +397,16 @@ public final class GoodputCollapse {
                 .filter(_ -> lateness.size() < MIN_CALLS && !showsOverload(tail, abandoned));
     }
 
-    private boolean showsOverload(List<TimedRequest> tail, int abandoned) {
+    private boolean showsOverload(List<TimedCall> tail, int abandoned) {
         var failed = tail.stream().filter(it -> !isTimely(it, latencyLimit)).toList();
         long slow =
                 failed.stream()
                         .filter(it ->
-                                it.latencyNanos()
+                                it.durationNanos()
                                         >= Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency))
                         .count();
         return (abandoned >= MIN_CALLS || slow * MIN_CALLS >= failed.size())
-                && run.hosts().faults().stream()
+                && run.timeline().faults().stream()
                         .map(FaultPeriod::kind)
                         .noneMatch(DAMAGING_FAULT_KINDS::contains);
     }

@@ -2,21 +2,18 @@ package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.DependencyTraffic;
-import io.faultline.model.history.Operation;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Life;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,27 +33,9 @@ public final class ProgramHistory {
     private final ClientHistory clientHistory;
     private final ProgramSetup setup;
     private final Circumstances circumstances;
-    private final HostLifecycles hosts;
-    private final List<TimedRequest> calls;
+    private final RunTimeline timeline;
+    private final List<TimedCall> calls;
     private final Set<String> callers;
-
-    /// A call that does not wait for a lock or a queue, with its times in nanoseconds.
-    ///
-    /// @param invocationIndex the trace index of its invocation
-    /// @param isUnfinished whether its client or the run ended before it
-    record TimedRequest(
-            int invocationIndex,
-            String client,
-            long from,
-            long to,
-            boolean isWrite,
-            boolean isSuccess,
-            boolean isUnfinished) {
-
-        long latencyNanos() {
-            return to - from;
-        }
-    }
 
     ProgramHistory(
             Trace trace,
@@ -67,36 +46,18 @@ public final class ProgramHistory {
         this.clientHistory = clientHistory;
         this.setup = setup;
         this.circumstances = circumstances;
-        hosts = new HostLifecycles(trace);
-        calls = withTimes(clientHistory, trace, endNanos());
+        timeline = setup.timeline();
+        calls = requests(clientHistory, endNanos());
         callers =
                 clientHistory.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
     }
 
-    static List<TimedRequest> withTimes(ClientHistory clients, Trace trace, long end) {
-        return clients.calls().stream()
-                .filter(it -> !it.kind().isOfLocks() && it.kind() != Operation.TAKE)
-                .map(it -> withTimes(it, trace, end))
-                .toList();
+    static List<TimedCall> requests(ClientHistory clients, long end) {
+        return clients.timedCalls(end).stream().filter(TimedCall::isRequest).toList();
     }
 
-    private static TimedRequest withTimes(ClientCall call, Trace trace, long end) {
-        var last = call.endIndex().map(trace::get);
-        return new TimedRequest(
-                call.invocationIndex(),
-                call.client(),
-                trace.get(call.invocationIndex()).time().nanos(),
-                last.map(it -> it.time().nanos()).orElse(end),
-                call.requestsChange(),
-                call.status() == ClientCall.Status.OK,
-                last.map(it ->
-                                it.what() instanceof NodeCrashed
-                                        || it.what() instanceof ProgramExited)
-                        .orElse(true));
-    }
-
-    public HostLifecycles hosts() {
-        return hosts;
+    public RunTimeline timeline() {
+        return timeline;
     }
 
     public ProgramSetup setup() {
@@ -120,18 +81,18 @@ public final class ProgramHistory {
     }
 
     /// In order of invocation.
-    List<TimedRequest> calls() {
+    List<TimedCall> calls() {
         return calls;
     }
 
     /// Whether a host makes calls and serves none.
     public boolean isClient(String host) {
         return setup.loadEndByClient().containsKey(host)
-                || callers.contains(host) && !hosts.hasListened(host);
+                || callers.contains(host) && !timeline.hasListened(host);
     }
 
     /// Whether a program ended although nothing asked it to, and had not finished its work.
-    boolean hasFailed(HostLifecycles.Life life) {
+    boolean hasFailed(Life life) {
         return switch (life.ending()) {
             case FAILED, UNHEALTHY -> true;
             case FINISHED -> setup.servers().contains(life.host());
@@ -154,21 +115,6 @@ public final class ProgramHistory {
                 .anyMatch(it ->
                         group.contains(it.series().caller())
                                 && group.contains(it.series().callee()));
-    }
-
-    /// The network partitions at a time; empty while the network is whole.
-    public Optional<NetworkPartitionState> networkPartitionAt(long time) {
-        return setup.networkPartitions().reversed().stream()
-                .filter(it -> it.since().nanos() <= time)
-                .findFirst()
-                .filter(it -> !it.isFullyConnected());
-    }
-
-    /// The times at which a host, a fault or the network changed its state, in order.
-    public NavigableSet<Long> changeTimes() {
-        var changes = hosts.changeTimes();
-        setup.networkPartitions().forEach(it -> changes.add(it.since().nanos()));
-        return changes;
     }
 
     /// The index of the last trace entry at or before a time.

@@ -1,8 +1,8 @@
 package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.fault.Roles;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.Set;
 /// @param recoveryBound the scenario's own bound on recovery
 /// @param expectsProgress false if the scenario says that calls may fail permanently
 /// @param namedDiagnoses the diagnoses that the scenario forbids or requires
-/// @param networkPartitions the network partitions
 public record ProgramSetup(
         List<List<String>> replicaGroups,
         Set<String> servers,
@@ -30,5 +29,5 @@ public record ProgramSetup(
         Optional<Duration> recoveryBound,
         boolean expectsProgress,
         Set<String> namedDiagnoses,
-        List<NetworkPartitionState> networkPartitions,
+        RunTimeline timeline,
         Optional<Roles> roles) {}

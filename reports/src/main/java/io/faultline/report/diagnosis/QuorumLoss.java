@@ -24,10 +24,10 @@ import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumJudged;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.text.Ranks;
+import io.faultline.report.timeline.InjectionId;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 

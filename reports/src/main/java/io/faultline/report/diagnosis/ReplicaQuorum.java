@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.report.text.NameRanges;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ public final class ReplicaQuorum {
 
         @Override
         public boolean verify(Trace trace) {
-            var hosts = new HostLifecycles(trace);
+            var hosts = new RunTimeline(trace);
             long time = trace.get(entry).time().nanos();
             return connected < quorumSize()
                     && replicas.stream().filter(it -> !hosts.isUp(it, time)).toList().equals(down)
@@ -87,7 +88,7 @@ public final class ReplicaQuorum {
         var formed =
                 groups.stream()
                         .filter(group ->
-                                run.changeTimes().stream()
+                                run.timeline().changeTimes().stream()
                                         .anyMatch(it -> hasMajority(groupStateAt(group, it))))
                         .toList();
         if (formed.isEmpty()) {
@@ -114,8 +115,8 @@ public final class ReplicaQuorum {
     }
 
     private Minority groupStateAt(List<String> group, long time) {
-        var up = group.stream().filter(it -> run.hosts().isUp(it, time)).toList();
-        var cut = run.networkPartitionAt(time);
+        var up = group.stream().filter(it -> run.timeline().isUp(it, time)).toList();
+        var cut = run.timeline().networkPartitionAt(time);
         long connected =
                 up.stream()
                         .mapToLong(one ->
@@ -140,7 +141,7 @@ public final class ReplicaQuorum {
         var findings = new ArrayList<Finding>();
         var states = new TreeMap<Long, Minority>();
         boolean hasFormed = false;
-        for (long time : run.changeTimes()) {
+        for (long time : run.timeline().changeTimes()) {
             var state = groupStateAt(group, time);
             if (hasMajority(state)
                     || group.stream().anyMatch(it -> isFinishedNonServer(it, time))) {
@@ -156,7 +157,7 @@ public final class ReplicaQuorum {
     }
 
     private boolean isFinishedNonServer(String host, long time) {
-        return run.hosts().hasExitedSuccessfully(host, time)
+        return run.timeline().hasExitedSuccessfully(host, time)
                 && !run.setup().servers().contains(host);
     }
 
@@ -172,7 +173,7 @@ public final class ReplicaQuorum {
                         .min(Comparator.comparingInt(Minority::connected))
                         .orElseThrow();
         boolean isLong = to - from > run.recoveryBoundNanos();
-        boolean isPermanent = to == run.endNanos() && run.hosts().lastFaultEndNanos().isEmpty();
+        boolean isPermanent = to == run.endNanos() && run.timeline().lastFaultEndNanos().isEmpty();
         return Optional.of(
                 new Finding(
                         new QuorumLoss().name(),
@@ -196,15 +197,16 @@ public final class ReplicaQuorum {
     private boolean didAllWritesFail(long from, long to) {
         var writes =
                 run.calls().stream()
-                        .filter(it -> it.isWrite() && from <= it.from() && it.from() < to)
+                        .filter(it -> it.isWrite() && from <= it.fromNanos() && it.fromNanos() < to)
                         .toList();
         return to - from > run.sloNanos()
-                && writes.stream().noneMatch(it -> it.isSuccess() && it.to() <= to)
+                && writes.stream().noneMatch(it -> it.isSuccess() && it.toNanos() <= to)
                 && run.calls().stream()
                         .anyMatch(it ->
                                 it.isWrite()
-                                        && it.from() < to
-                                        && it.to() > from
-                                        && (!it.isSuccess() || it.latencyNanos() > run.sloNanos()));
+                                        && it.fromNanos() < to
+                                        && it.toNanos() > from
+                                        && (!it.isSuccess()
+                                                || it.durationNanos() > run.sloNanos()));
     }
 }

@@ -11,7 +11,7 @@ import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.Traffic;
 import io.faultline.report.course.Aside;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.InjectionId;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -35,7 +35,7 @@ import io.faultline.model.observation.ReplicaObserved.KeyWritten;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.report.course.Buckets;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,6 @@
 package io.faultline.report.metric;
 
-import io.faultline.report.metric.TimedCall.Ending;
+import io.faultline.report.metric.ResponseWait.Ending;
 
 import java.util.List;
 import java.util.TreeSet;
@@ -11,18 +11,17 @@ import java.util.stream.Stream;
 /// grows.
 final class CallStatistics {
 
-    private List<TimedCall> calls = List.of();
+    private List<ResponseWait> calls = List.of();
     private int entriesRead = -1;
 
     /// The calls of the selected clients and operations, in any phase.
-    private Stream<TimedCall> selectedCalls(Sieve sieve) {
+    private Stream<ResponseWait> selectedCalls(Sieve sieve) {
         var trace = sieve.trace();
         if (entriesRead != trace.size()) {
             entriesRead = trace.size();
             calls =
-                    TimedCall.in(
-                            sieve.course().clientHistory().calls(),
-                            trace,
+                    ResponseWait.in(
+                            sieve.course().clientHistory().timedCalls(sieve.end().nanos()),
                             sieve.end(),
                             sieve.isOver());
         }
@@ -32,7 +31,7 @@ final class CallStatistics {
     }
 
     /// A call belongs to the phase of its invocation, so one that hangs cannot leave that phase.
-    Stream<TimedCall> callsInvokedInPhase(Sieve sieve) {
+    Stream<ResponseWait> callsInvokedInPhase(Sieve sieve) {
         return selectedCalls(sieve).filter(call -> sieve.takes(call.from()));
     }
 

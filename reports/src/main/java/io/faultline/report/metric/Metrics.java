@@ -657,10 +657,10 @@ public enum Metrics implements Metric {
     @Override
     public Supplier<? extends Measurement> measure(Sieve sieve) {
         if (sieve.isOfPrograms() && this == REQUESTS_ANSWERED) {
-            return () -> sieve.calls().countCalls(sieve, TimedCall.Ending.ANSWERED);
+            return () -> sieve.calls().countCalls(sieve, ResponseWait.Ending.ANSWERED);
         }
         if (sieve.isOfPrograms() && this == REQUESTS_FAILED) {
-            return () -> sieve.calls().countCalls(sieve, TimedCall.Ending.FAILED);
+            return () -> sieve.calls().countCalls(sieve, ResponseWait.Ending.FAILED);
         }
         return sieve.course().has(measure.kind())
                 ? measure.begin().apply(sieve)

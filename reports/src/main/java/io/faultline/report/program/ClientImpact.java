@@ -3,8 +3,8 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.history.Operation;
 import io.faultline.report.impact.ImpactTable;
-import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
@@ -47,28 +47,26 @@ final class ClientImpact {
         }
     }
 
-    private final ProgramRun run;
     private final List<InjectedFault> faults;
-    private final List<ClientCall> calls;
+    private final List<TimedCall> calls;
     private final List<Outage> outages = new ArrayList<>();
 
     private ClientImpact(ProgramRun run, List<InjectedFault> faults) {
-        this.run = run;
         this.faults = faults;
         // Calls before the first fault may only be waiting for the service to start, and a lock or
         // a queue may block.
         calls =
-                run.calls().stream()
-                        .filter(it -> !run.endTime(it).isBefore(faults.getFirst().from()))
+                run.timedCalls().stream()
+                        .filter(it -> !endOf(it).isBefore(faults.getFirst().from()))
                         .filter(it ->
-                                it.status() == Status.OK
-                                        || it.endIndex().isPresent()
+                                it.call().status() == Status.OK
+                                        || it.call().endIndex().isPresent()
                                         || !mayBlock(it))
                         .toList();
         var latencies =
-                run.calls().stream()
-                        .filter(it -> it.status() == Status.OK)
-                        .mapToLong(this::durationNanos)
+                run.timedCalls().stream()
+                        .filter(it -> it.call().status() == Status.OK)
+                        .mapToLong(TimedCall::durationNanos)
                         .sorted()
                         .toArray();
         long slow =
@@ -80,7 +78,7 @@ final class ClientImpact {
         calls.stream()
                 .collect(
                         Collectors.groupingBy(
-                                it -> List.of(it.client(), it.requestsChange()),
+                                it -> List.of(it.client(), it.isWrite()),
                                 LinkedHashMap::new,
                                 Collectors.toList()))
                 .values()
@@ -95,25 +93,29 @@ final class ClientImpact {
                 : Optional.of(new ClientImpact(run, faults)).filter(it -> !it.calls.isEmpty());
     }
 
-    private static boolean mayBlock(ClientCall call) {
-        return call.kind() == Operation.TAKE || call.kind() == Operation.ACQUIRE;
+    private static boolean mayBlock(TimedCall call) {
+        return call.call().kind() == Operation.TAKE || call.call().kind() == Operation.ACQUIRE;
     }
 
-    private static boolean hasFailed(ClientCall call) {
-        return call.status() != Status.OK && call.endIndex().isPresent();
+    private static boolean hasFailed(TimedCall call) {
+        return call.call().status() != Status.OK && call.call().endIndex().isPresent();
     }
 
-    private long durationNanos(ClientCall call) {
-        return run.endTime(call).nanos() - run.timeOfEntry(call.invocationIndex()).nanos();
+    private static SimTime startOf(TimedCall call) {
+        return new SimTime(call.fromNanos());
     }
 
-    private void addOutages(List<ClientCall> series, long slow) {
-        var byEnd = series.stream().sorted(Comparator.comparing(run::endTime)).toList();
+    private static SimTime endOf(TimedCall call) {
+        return new SimTime(call.toNanos());
+    }
+
+    private void addOutages(List<TimedCall> series, long slow) {
+        var byEnd = series.stream().sorted(Comparator.comparing(ClientImpact::endOf)).toList();
         var lastSuccess = SimTime.ZERO;
         int first = 0;
         for (int i = 0; i < byEnd.size(); i++) {
-            if (byEnd.get(i).status() == Status.OK) {
-                var success = run.endTime(byEnd.get(i));
+            if (byEnd.get(i).call().status() == Status.OK) {
+                var success = endOf(byEnd.get(i));
                 if (i == first && success.since(lastSuccess).toNanos() < slow) {
                     lastSuccess = success;
                     first++;
@@ -122,7 +124,7 @@ final class ClientImpact {
                 // Calls that were held up together return together, in any order.
                 int last = i;
                 while (last + 1 < byEnd.size()
-                        && run.endTime(byEnd.get(last + 1)).nanos() - success.nanos() < slow) {
+                        && endOf(byEnd.get(last + 1)).nanos() - success.nanos() < slow) {
                     last++;
                 }
                 var from =
@@ -150,21 +152,21 @@ final class ClientImpact {
                         new Outage(
                                 series.getFirst().client(),
                                 Collections.max(List.of(since, begin)),
-                                run.endTime(rest.getLast()),
+                                endOf(rest.getLast()),
                                 false,
                                 failureTimes(rest)))
                 .ifPresent(it -> addIfFailedOrSlow(it, slow));
     }
 
-    private Optional<SimTime> firstInvocationTime(List<ClientCall> some) {
+    private Optional<SimTime> firstInvocationTime(List<TimedCall> some) {
         return some.stream()
                 .filter(it -> hasFailed(it) || !mayBlock(it))
-                .map(it -> run.timeOfEntry(it.invocationIndex()))
+                .map(it -> startOf(it))
                 .min(Comparator.naturalOrder());
     }
 
-    private List<SimTime> failureTimes(List<ClientCall> some) {
-        return some.stream().filter(ClientImpact::hasFailed).map(run::endTime).toList();
+    private List<SimTime> failureTimes(List<TimedCall> some) {
+        return some.stream().filter(ClientImpact::hasFailed).map(ClientImpact::endOf).toList();
     }
 
     private void addIfFailedOrSlow(Outage wait, long slow) {
@@ -174,7 +176,7 @@ final class ClientImpact {
     }
 
     private long successCount() {
-        return calls.stream().filter(it -> it.status() == Status.OK).count();
+        return calls.stream().filter(it -> it.call().status() == Status.OK).count();
     }
 
     private long failureCount() {
@@ -237,9 +239,9 @@ final class ClientImpact {
         return calls.stream()
                 .anyMatch(it ->
                         it.client().equals(client)
-                                && it.status() == Status.OK
-                                && !run.timeOfEntry(it.invocationIndex()).isBefore(from)
-                                && !run.endTime(it).isAfter(to));
+                                && it.call().status() == Status.OK
+                                && !startOf(it).isBefore(from)
+                                && !endOf(it).isAfter(to));
     }
 
     /// The nanoseconds of an outage that count for a fault: all for the first that explains it, and

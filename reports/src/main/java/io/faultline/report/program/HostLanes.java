@@ -1,22 +1,15 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.kernel.Trace;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.Observed.NodePaused;
-import io.faultline.model.observation.Observed.NodeRestarted;
-import io.faultline.model.observation.Observed.NodeResumed;
-import io.faultline.model.observation.Observed.NodeStopped;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.model.observation.ProgramObserved.ProgramHung;
-import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.program.Lane.Mark;
+import io.faultline.report.timeline.HostStatus;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// Builds the host rows of the HTML report's timeline: one lane for all faults, and one per host
 /// with its state, its roles, the faults that hit it and its warnings.
@@ -104,56 +97,28 @@ final class HostLanes {
     }
 
     private void drawStates() {
-        var current = new HashMap<String, Period>(); // looked up, never iterated
-        var beforePause = new HashMap<String, Period>(); // looked up, never iterated
-        for (var entry :
-                run.trace()
-                        .only(
-                                ProgramStarted.class,
-                                ProgramExited.class,
-                                ProgramHung.class,
-                                NodeCrashed.class,
-                                NodeStopped.class,
-                                NodeRestarted.class,
-                                NodePaused.class,
-                                NodeResumed.class)) {
-            var host = LogLine.host(entry);
-            var ended = current.remove(host);
-            drawPeriod(host, ended, entry.time(), TICK_HEIGHT, BAR_HEIGHT);
-            if (entry.what() instanceof NodeResumed) {
-                var resumed = beforePause.containsKey(host) ? beforePause.remove(host) : ended;
-                if (resumed != null) {
-                    current.put(
-                            host, new Period(entry.time(), resumed.label(), resumed.cssClass()));
-                }
-                continue;
-            }
-            beforePause.remove(host);
-            if (entry.what() instanceof NodePaused) {
-                beforePause.put(host, ended);
-            }
-            if (!(entry.what() instanceof NodeRestarted)) {
-                current.put(host, periodStartingAt(entry));
+        var current = new TreeMap<String, Period>();
+        for (var status : run.timeline().changes()) {
+            var previous = current.get(status.host());
+            var next = HostState.of(status, run).map(it -> periodOf(it, status)).orElse(null);
+            if (previous == null || next == null || !previous.label().equals(next.label())) {
+                drawPeriod(
+                        status.host(),
+                        previous,
+                        new SimTime(status.since()),
+                        TICK_HEIGHT,
+                        BAR_HEIGHT);
+                current.put(status.host(), next);
             }
         }
-        run.hosts()
-                .forEach(host ->
-                        drawPeriod(
-                                host, current.get(host), run.endTime(), TICK_HEIGHT, BAR_HEIGHT));
+        current.forEach(
+                (host, last) -> drawPeriod(host, last, run.endTime(), TICK_HEIGHT, BAR_HEIGHT));
     }
 
-    private Period periodStartingAt(Trace.Entry entry) {
-        var state =
-                switch (entry.what()) {
-                    case ProgramExited _ -> HostState.EXITED;
-                    case ProgramHung _ -> HostState.HUNG;
-                    case NodeCrashed _ -> HostState.after(entry, run);
-                    case NodeStopped _ -> HostState.STOPPED;
-                    case NodePaused _ -> HostState.PAUSED;
-                    default -> HostState.UP;
-                };
-        var code = entry.what() instanceof ProgramExited(int it) ? " with code " + it : "";
-        return new Period(entry.time(), state.description() + code, state.cssClass());
+    private static Period periodOf(HostState state, HostStatus status) {
+        var code = state == HostState.EXITED ? " with code " + status.exitCode().orElseThrow() : "";
+        return new Period(
+                new SimTime(status.since()), state.description() + code, state.cssClass());
     }
 
     private void drawPeriod(String host, Period period, SimTime to, int y, int height) {

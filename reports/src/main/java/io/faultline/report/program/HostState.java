@@ -1,6 +1,9 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.Trace;
+import io.faultline.report.timeline.HostStatus;
+
+import java.util.Optional;
 
 /// The states of a simulated host as shown in the HTML report's timeline, each with a label and a
 /// CSS class.
@@ -19,6 +22,19 @@ enum HostState {
     HostState(String label, String cssClass) {
         this.label = label;
         this.cssClass = cssClass;
+    }
+
+    /// Empty if the machine is on, and has yet to start its program.
+    static Optional<HostState> of(HostStatus status, ProgramRun run) {
+        return switch (status.machine()) {
+            case PAUSED -> Optional.of(PAUSED);
+            case STOPPED -> Optional.of(STOPPED);
+            case CRASHED -> Optional.of(after(run.trace().get(status.entry()), run));
+            case ON ->
+                    status.isRunning()
+                            ? Optional.of(status.hang().isPresent() ? HUNG : UP)
+                            : Optional.of(EXITED).filter(_ -> status.exitCode().isPresent());
+        };
     }
 
     /// Tells a kill from a power failure; the trace records both as `node-crashed`.

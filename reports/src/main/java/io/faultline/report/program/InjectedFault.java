@@ -4,112 +4,37 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.fault.FaultTarget;
 import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.model.observation.Observed.FaultTookEffect;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.Observed.NodePaused;
-import io.faultline.model.observation.Observed.NodeStopped;
-import io.faultline.model.observation.Observed.NodeWiped;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.timeline.RunTimeline;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// One injection of a fault in a run of real programs, reconstructed from the trace for reports:
-/// when it began and ended, which hosts it hit, and whether it took effect.
+/// A fault of the [RunTimeline], with its labels in reports.
 final class InjectedFault {
-
-    private static final Pattern SEPARATOR = Pattern.compile("[^\\w=-]+");
-
-    /// Parts of a selector that choose only some of the hosts that it names.
-    private static final Pattern SUBSET_SELECTOR = Pattern.compile("\\b(count|share|role|whole): ");
-
-    private static final Set<String> NETWORK_PARTITION_KINDS =
-            Set.of("isolation", "bridge", "majorities-ring");
-
+    private final FaultPeriod period;
     private final FaultInjected fault;
-    private final int entryIndex;
-    private final SimTime from;
     private final SortedSet<String> hosts = new TreeSet<>();
-    private final Set<Integer> effectEntries = new HashSet<>(); // looked up, never iterated
-    private Optional<SimTime> to = Optional.empty();
-    private Optional<String> firstAffectedHost = Optional.empty();
-    private Optional<String> partitionSides = Optional.empty();
+    private final Optional<String> partitionSides;
 
-    private InjectedFault(FaultInjected fault, Trace.Entry injection) {
-        this.fault = fault;
-        entryIndex = injection.index();
-        from = injection.time();
-    }
-
-    /// The faults of a run, in order of injection.
-    static List<InjectedFault> in(
-            Trace trace, Set<String> hosts, List<NetworkPartitionState> cuts) {
-        var faults = new LinkedHashMap<InjectionId, InjectedFault>();
-        for (var entry :
-                trace.only(
-                        FaultInjected.class,
-                        FaultTookEffect.class,
-                        FaultHealed.class,
-                        NodeCrashed.class,
-                        NodeStopped.class,
-                        NodePaused.class,
-                        NodeWiped.class)) {
-            switch (entry.what()) {
-                case FaultInjected it ->
-                        faults.put(InjectionId.of(it), new InjectedFault(it, entry));
-                case FaultHealed it ->
-                        Optional.ofNullable(faults.get(InjectionId.of(it)))
-                                .ifPresent(fault -> fault.to = Optional.of(entry.time()));
-                case FaultTookEffect it ->
-                        Optional.ofNullable(faults.get(InjectionId.of(it)))
-                                .ifPresent(fault ->
-                                        fault.firstAffectedHost = Optional.of(entry.actor()));
-                default ->
-                        InjectionId.rootCauseOf(entry, trace)
-                                .map(faults::get)
-                                .filter(fault -> fault.to.isEmpty())
-                                .ifPresent(fault -> fault.recordEffect(entry));
-            }
+    InjectedFault(FaultPeriod period, RunTimeline timeline) {
+        this.period = period;
+        fault = period.injection();
+        hosts.addAll(period.effects().values());
+        if (hosts.isEmpty()) {
+            period.target().hosts().stream().filter(timeline.hosts()::contains).forEach(hosts::add);
         }
-        faults.values().forEach(fault -> fault.resolveTargets(hosts, cuts));
-        return new ArrayList<>(faults.values());
-    }
-
-    private void recordEffect(Trace.Entry effect) {
-        effectEntries.add(effect.index());
-        hosts.add(LogLine.host(effect));
-    }
-
-    /// Finds the targets of a fault that changed no host's state, such as a slow disk.
-    private void resolveTargets(Set<String> known, List<NetworkPartitionState> cuts) {
-        if (!hosts.isEmpty()) {
-            return;
-        }
-        if (kind().endsWith("split") || NETWORK_PARTITION_KINDS.contains(kind())) {
-            partitionSides =
-                    cuts.stream()
-                            .filter(cut -> cut.since().equals(from) && !cut.isFullyConnected())
-                            .findFirst()
-                            .map(cut -> partitionSides(cut, known));
-        } else if (SUBSET_SELECTOR.matcher(fault.detail()).find()) {
-            firstAffectedHost.filter(known::contains).ifPresent(hosts::add);
-        } else {
-            SEPARATOR
-                    .splitAsStream(fault.detail())
-                    .map(word -> word.substring(word.indexOf('=') + 1))
-                    .filter(known::contains)
-                    .forEach(hosts::add);
-        }
+        partitionSides =
+                timeline.networkPartitionAt(period.from())
+                        .filter(cut ->
+                                period.target() instanceof FaultTarget.NetworkPartition
+                                        && cut.since().equals(from()))
+                        .map(cut -> partitionSides(cut, timeline.hosts()));
     }
 
     private static String partitionSides(NetworkPartitionState cut, Set<String> known) {
@@ -131,40 +56,42 @@ final class InjectedFault {
 
     /// The trace index of its injection.
     int entryIndex() {
-        return entryIndex;
+        return period.entry();
     }
 
     SimTime from() {
-        return from;
+        return new SimTime(period.from());
     }
 
     /// Empty if it never ended.
     Optional<SimTime> to() {
-        return to;
+        return Optional.of(period.healedAt())
+                .filter(it -> it != RunTimeline.NEVER)
+                .map(SimTime::new);
     }
 
-    /// Empty for a fault on links, or if the trace does not identify the hosts.
+    /// Empty for a network partition, or a fault on all links.
     Set<String> hosts() {
         return hosts;
     }
 
     /// Whether it crashed, stopped, paused or wiped a host in this entry of the trace.
     boolean caused(Trace.Entry effect) {
-        return effectEntries.contains(effect.index());
+        return period.effects().containsKey(effect.index());
     }
 
     boolean tookEffect() {
-        return firstAffectedHost.isPresent();
+        return period.tookEffect();
     }
 
     /// The time between it and a period, in nanoseconds; 0 if they overlap.
     long distanceNanos(SimTime begin, SimTime end) {
-        long after = to.map(it -> begin.nanos() - it.nanos()).orElse(0L);
-        return Math.max(0, Math.max(after, from.nanos() - end.nanos()));
+        long after = to().map(it -> begin.nanos() - it.nanos()).orElse(0L);
+        return Math.max(0, Math.max(after, period.from() - end.nanos()));
     }
 
     boolean hasChangedHosts() {
-        return !effectEntries.isEmpty();
+        return !period.effects().isEmpty();
     }
 
     /// For example `crash of server`.

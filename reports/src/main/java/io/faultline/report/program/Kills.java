@@ -6,7 +6,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.Optional;
 

@@ -13,7 +13,7 @@ record LinkCut(String host, List<String> unreachablePeers, SimTime from, SimTime
 
     static List<LinkCut> in(ProgramRun run) {
         var cuts = new ArrayList<LinkCut>();
-        var partings = run.networkPartitions();
+        var partings = run.timeline().networkPartitions();
         for (int i = 0; i < partings.size(); i++) {
             var parting = partings.get(i);
             var to = i + 1 < partings.size() ? partings.get(i + 1).since() : run.endTime();

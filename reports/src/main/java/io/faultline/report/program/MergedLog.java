@@ -40,12 +40,12 @@ import io.faultline.model.observation.SocketObserved.AliasMoved;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.runtime.RequestedExit;
-import io.faultline.report.course.InjectionId;
 import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.SentenceTemplate;
+import io.faultline.report.timeline.InjectionId;
 import io.faultline.report.verdict.Assertion;
 
 import java.util.ArrayList;

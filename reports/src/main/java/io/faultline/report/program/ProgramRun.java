@@ -2,14 +2,14 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.fault.Roles;
-import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Verdict;
 
@@ -26,7 +26,7 @@ public final class ProgramRun {
 
     private final Trace trace;
     private final SimTime endTime;
-    private final List<NetworkPartitionState> networkPartitions;
+    private final RunTimeline timeline;
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps hangDumps;
@@ -35,12 +35,11 @@ public final class ProgramRun {
     private final ClientHistory clientHistory;
     private final PassingRuns passingRuns;
 
-    /// @param networkPartitions how the network was cut
     public ProgramRun(
             Trace trace,
             ClientHistory clientHistory,
             SimTime endTime,
-            List<NetworkPartitionState> networkPartitions,
+            RunTimeline timeline,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
             HangDumps hangDumps,
@@ -49,12 +48,12 @@ public final class ProgramRun {
         this.trace = trace;
         this.clientHistory = clientHistory;
         this.endTime = endTime;
-        this.networkPartitions = List.copyOf(networkPartitions);
+        this.timeline = timeline;
 
         this.diskLosses = List.copyOf(diskLosses);
         this.hangDumps = hangDumps;
-        trace.only(ProgramStarted.class).forEach(entry -> hosts.add(entry.actor()));
-        faults = InjectedFault.in(trace, hosts, networkPartitions);
+        hosts.addAll(timeline.hosts());
+        faults = timeline.injections().stream().map(it -> new InjectedFault(it, timeline)).toList();
         rolePeriods =
                 roles.map(defined -> RolePeriod.in(trace, endTime, defined)).orElse(List.of());
     }
@@ -107,8 +106,12 @@ public final class ProgramRun {
         return endTime;
     }
 
-    List<NetworkPartitionState> networkPartitions() {
-        return networkPartitions;
+    RunTimeline timeline() {
+        return timeline;
+    }
+
+    List<TimedCall> timedCalls() {
+        return clientHistory.timedCalls(endTime.nanos());
     }
 
     List<RolePeriod> rolePeriods() {

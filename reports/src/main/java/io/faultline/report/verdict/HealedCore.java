@@ -16,8 +16,8 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.ArrayList;
 import java.util.Collections;

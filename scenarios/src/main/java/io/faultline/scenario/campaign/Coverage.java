@@ -19,7 +19,7 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.ArrayList;
 import java.util.Arrays;

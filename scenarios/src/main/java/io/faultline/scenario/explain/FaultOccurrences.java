@@ -16,7 +16,7 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.InjectionId;
+import io.faultline.report.timeline.InjectionId;
 
 import java.util.ArrayList;
 import java.util.Collection;

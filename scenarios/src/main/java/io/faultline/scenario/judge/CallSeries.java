@@ -2,13 +2,11 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.Observed.NodeStopped;
-import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.invariant.history.ClientCall;
-import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.invariant.history.TimedCall.Ending;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// The calls of one kind by one client (its reads, its writes, or its calls on one lock), with
 /// their timing and outcomes. The liveness check requires each series to make progress separately:
@@ -36,48 +33,25 @@ import java.util.regex.Pattern;
 record CallSeries(
         String client,
         String noun,
-        List<Attempt> attempts,
+        List<TimedCall> attempts,
         List<Interval> lockHeldPeriods,
         List<Interval> lockOrphanedPeriods) {
 
     static final String READ_NOUN = "read";
 
-    /// Reasons for a refusal that mean that the service is unavailable.
-    private static final Pattern UNAVAILABLE_REASONS =
-            Pattern.compile(
-                    "could not connect|ConnectException|Connection refused|connect timed out"
-                            + "|NoRouteToHost|UnknownHost|status 5\\d\\d",
-                    Pattern.CASE_INSENSITIVE);
-
-    /// How a call ended.
-    enum Ending {
-        SUCCEEDED,
-        /// The service refused the call, as it may for a conflicting update.
-        DECLINED,
-        FAILED,
-        /// The client or the run ended first, or the client reported no outcome.
-        UNKNOWN;
-
-        boolean isResponse() {
-            return this == SUCCEEDED || this == DECLINED;
-        }
-    }
-
-    /// A call, and the time for which its client waited.
-    record Attempt(ClientCall call, long fromNanos, long toNanos, Ending ending) {
-        long durationNanos() {
-            return toNanos - fromNanos;
-        }
-    }
-
     /// The series of a run, in order of their first calls.
     ///
     /// @param declared the clients that are known to report the end of every call
     static List<CallSeries> in(
-            Trace trace, List<ClientCall> calls, Set<String> declared, long end) {
-        var reader = new AttemptReader(trace, calls, declared, end);
+            Trace trace,
+            RunTimeline timeline,
+            List<TimedCall> calls,
+            Set<String> declared,
+            long end) {
+        var reader = new AttemptReader(trace, timeline, calls, declared, end);
         var series = new LinkedHashMap<List<String>, CallSeries>();
-        for (var call : calls) {
+        for (var timed : calls) {
+            var call = timed.call();
             var lock = isLockCall(call) ? reader.lockUse(call.object()) : LockUse.NONE;
             series.computeIfAbsent(
                             seriesKey(call),
@@ -89,10 +63,10 @@ record CallSeries(
                                             lock.heldPeriods(),
                                             lock.orphanedPeriods()))
                     .attempts
-                    .add(reader.toAttempt(call));
+                    .add(reader.waitingPart(timed));
         }
         series.values()
-                .forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::fromNanos)));
+                .forEach(it -> it.attempts.sort(Comparator.comparingLong(TimedCall::fromNanos)));
         return List.copyOf(series.values());
     }
 
@@ -101,11 +75,11 @@ record CallSeries(
     ///
     /// @param isFinalRead whether a call only reads the final state, even if it is a transaction
     static List<CallSeries> regroupByCallKind(
-            List<CallSeries> series, Predicate<Attempt> isFinalRead) {
+            List<CallSeries> series, Predicate<TimedCall> isFinalRead) {
         var groups = new LinkedHashMap<List<String>, CallSeries>();
         for (var calls : series) {
             for (var attempt : calls.attempts) {
-                var kind = isLockCall(attempt.call) ? "call on a lock" : calls.noun;
+                var kind = isLockCall(attempt.call()) ? "call on a lock" : calls.noun;
                 var noun = isFinalRead.test(attempt) ? READ_NOUN : kind;
                 groups.computeIfAbsent(
                                 List.of(calls.client, noun),
@@ -121,7 +95,7 @@ record CallSeries(
             }
         }
         groups.values()
-                .forEach(it -> it.attempts.sort(Comparator.comparingLong(Attempt::fromNanos)));
+                .forEach(it -> it.attempts.sort(Comparator.comparingLong(TimedCall::fromNanos)));
         return List.copyOf(groups.values());
     }
 
@@ -145,28 +119,28 @@ record CallSeries(
     /// The time of the last response until a given time; 0 if there was none.
     long lastResponseNanos(long until) {
         return attempts.stream()
-                .filter(it -> it.ending.isResponse() && it.toNanos <= until)
-                .mapToLong(Attempt::toNanos)
+                .filter(it -> it.ending().isResponse() && it.toNanos() <= until)
+                .mapToLong(TimedCall::toNanos)
                 .max()
                 .orElse(0);
     }
 
     /// Whether the calls already failed before the first fault and never worked, as for a standby.
     boolean neverWorked(long firstFault) {
-        return attempts.getFirst().toNanos < firstFault
-                && attempts.stream().noneMatch(it -> it.ending.isResponse());
+        return attempts.getFirst().toNanos() < firstFault
+                && attempts.stream().noneMatch(it -> it.ending().isResponse());
     }
 
     /// The same series without the time spent in calls that did not fail.
     CallSeries failedCallsOnly() {
         var kept =
                 attempts.stream()
-                        .filter(it -> it.ending != Ending.UNKNOWN)
+                        .filter(it -> it.ending() != Ending.UNKNOWN)
                         .map(it ->
-                                it.ending == Ending.FAILED
+                                it.ending() == Ending.FAILED
                                         ? it
-                                        : new Attempt(it.call, it.toNanos, it.toNanos, it.ending))
-                        .sorted(Comparator.comparingLong(Attempt::fromNanos))
+                                        : it.between(it.toNanos(), it.toNanos()))
+                        .sorted(Comparator.comparingLong(TimedCall::fromNanos))
                         .toList();
         return new CallSeries(client, noun, kept, lockHeldPeriods, lockOrphanedPeriods);
     }
@@ -185,47 +159,37 @@ record CallSeries(
         private final Map<String, NavigableSet<Integer>> invocationIndicesByClient =
                 new HashMap<>();
         private final Map<String, NavigableSet<Integer>> exitIndicesByHost = new HashMap<>();
-        private final Map<String, NavigableSet<Integer>> failedConnectionIndicesByHost =
-                new HashMap<>();
 
         // Also looked up only.
         private final Map<List<String>, NavigableSet<Integer>> invocationsBySeries =
                 new HashMap<>();
-        private final Map<String, List<ClientCall>> callsByLock = new HashMap<>();
+        private final Map<String, List<TimedCall>> callsByLock = new HashMap<>();
         private final Map<String, LockUse> lockUseCache = new HashMap<>();
         private final Set<String> concurrentClients = new HashSet<>();
 
         AttemptReader(
-                Trace trace, List<ClientCall> calls, Set<String> declaredClients, long endNanos) {
+                Trace trace,
+                RunTimeline timeline,
+                List<TimedCall> calls,
+                Set<String> declaredClients,
+                long endNanos) {
             this.trace = trace;
             this.declaredClients = declaredClients;
             this.endNanos = endNanos;
-            for (var entry :
-                    trace.only(
-                            NodeCrashed.class,
-                            NodeStopped.class,
-                            ProgramExited.class,
-                            ConnectionFailed.class)) {
-                var indices =
-                        switch (entry.what()) {
-                            case ConnectionFailed it ->
-                                    indicesFor(failedConnectionIndicesByHost, it.node().name());
-                            case NodeCrashed(var node) ->
-                                    indicesFor(exitIndicesByHost, node.name());
-                            case NodeStopped(var node) ->
-                                    indicesFor(exitIndicesByHost, node.name());
-                            default -> indicesFor(exitIndicesByHost, entry.actor());
-                        };
-                indices.add(entry.index());
+            for (var status : timeline.changes()) {
+                if (status.hasEnded()) {
+                    indicesFor(exitIndicesByHost, status.host()).add(status.entry());
+                }
             }
             var lastEnds = new HashMap<String, Integer>();
-            for (var call : calls) {
+            for (var timed : calls) {
+                var call = timed.call();
                 indicesFor(invocationIndicesByClient, call.client()).add(call.invocationIndex());
                 indicesFor(invocationsBySeries, seriesKey(call)).add(call.invocationIndex());
                 if (isLockCall(call)) {
-                    callsByLock.computeIfAbsent(call.object(), _ -> new ArrayList<>()).add(call);
+                    callsByLock.computeIfAbsent(call.object(), _ -> new ArrayList<>()).add(timed);
                 }
-                if (classifyEnding(call) != Ending.UNKNOWN) {
+                if (timed.ending() != Ending.UNKNOWN) {
                     if (call.invocationIndex() < lastEnds.getOrDefault(call.client(), 0)) {
                         concurrentClients.add(call.client());
                     }
@@ -239,10 +203,11 @@ record CallSeries(
             return indices.computeIfAbsent(key, _ -> new TreeSet<>());
         }
 
-        Attempt toAttempt(ClientCall call) {
-            var ending = classifyEnding(call);
-            long from = nanosOfEntry(call.invocationIndex());
-            long to = call.endIndex().map(this::nanosOfEntry).orElse(endNanos);
+        /// The part of a call in which its client waited for the service.
+        TimedCall waitingPart(TimedCall timed) {
+            var call = timed.call();
+            var ending = timed.ending();
+            long to = timed.toNanos();
             if (ending == Ending.UNKNOWN && !declaredClients.contains(call.client())) {
                 // A client need not report that it has stopped waiting, but the calls of its
                 // other threads do not show that it has.
@@ -254,34 +219,9 @@ record CallSeries(
             }
             if (call.kind() == Operation.TAKE && ending != Ending.FAILED) {
                 // A take may block for as long as its queue is empty.
-                return new Attempt(call, to, to, ending);
+                return timed.between(to, to);
             }
-            return new Attempt(call, from, to, ending);
-        }
-
-        private Ending classifyEnding(ClientCall call) {
-            if (call.status() == Status.OK) {
-                return isLockCall(call) && call.result().equals("false")
-                        ? Ending.DECLINED
-                        : Ending.SUCCEEDED;
-            }
-            if (call.endIndex()
-                    .filter(it -> !indicesFor(exitIndicesByHost, call.client()).contains(it))
-                    .isEmpty()) {
-                return Ending.UNKNOWN;
-            }
-            return call.status() == Status.REFUSED && !wasRefusedAsUnavailable(call)
-                    ? Ending.DECLINED
-                    : Ending.FAILED;
-        }
-
-        private boolean wasRefusedAsUnavailable(ClientCall refused) {
-            int last = refused.endIndex().orElseThrow();
-            return !indicesFor(failedConnectionIndicesByHost, refused.client())
-                            .subSet(refused.invocationIndex(), last)
-                            .isEmpty()
-                    || trace.get(last).what() instanceof Printed(var line, _)
-                            && UNAVAILABLE_REASONS.matcher(line).find();
+            return timed.between(timed.fromNanos(), to);
         }
 
         LockUse lockUse(String name) {
@@ -289,16 +229,17 @@ record CallSeries(
         }
 
         /// A lock is held from each acquisition until its holder releases it or ends.
-        private LockUse computeLockUse(List<ClientCall> calls) {
+        private LockUse computeLockUse(List<TimedCall> calls) {
             var releases = new HashMap<String, NavigableSet<Integer>>();
             var released = new HashMap<String, NavigableSet<Integer>>();
             var grants = new TreeSet<Integer>();
             var acquisitions = new ArrayList<ClientCall>();
-            for (var call : calls) {
+            for (var timed : calls) {
+                var call = timed.call();
                 if (call.kind() == Operation.RELEASE) {
                     indicesFor(releases, call.client()).add(call.invocationIndex());
                     call.endIndex().ifPresent(indicesFor(released, call.client())::add);
-                } else if (classifyEnding(call) == Ending.SUCCEEDED) {
+                } else if (timed.ending() == Ending.SUCCEEDED) {
                     grants.add(call.endIndex().orElseThrow());
                     acquisitions.add(call);
                 }

@@ -2,12 +2,15 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.UnexpectedFinding;
-import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.invariant.history.TimedCall.Ending;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.Life;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -17,8 +20,6 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.OptionalLimit;
-import io.faultline.scenario.judge.CallSeries.Attempt;
-import io.faultline.scenario.judge.CallSeries.Ending;
 import io.faultline.scenario.judge.SilentClients.Lull;
 
 import java.time.Duration;
@@ -61,7 +62,11 @@ public final class ClientProgressCheck {
     private final List<ClientStall> stalls = new ArrayList<>();
 
     private ClientProgressCheck(
-            Scenario scenario, Trace trace, ClientHistory history, long endNanos) {
+            Scenario scenario,
+            Trace trace,
+            RunTimeline timeline,
+            ClientHistory history,
+            long endNanos) {
         this.scenario = scenario;
         this.trace = trace;
         this.endNanos = endNanos;
@@ -69,14 +74,14 @@ public final class ClientProgressCheck {
                 scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
         baseBound = configuredBound.orElse(DefaultProgressBound.MIN_BOUND_NANOS);
         declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
-        var all = history.calls();
-        var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
-        disruptions = new Disruptions(scenario.system(), clients, trace, endNanos);
+        var all = history.timedCalls(endNanos);
+        var clients = all.stream().map(TimedCall::client).collect(Collectors.toSet());
+        disruptions = new Disruptions(scenario.system(), clients, timeline, endNanos);
         faultFreePeriods = disruptions.faultFreePeriods();
         var series =
                 faultFreePeriods.isEmpty()
                         ? List.<CallSeries>of()
-                        : CallSeries.in(trace, all, declaredClients, endNanos);
+                        : CallSeries.in(trace, timeline, all, declaredClients, endNanos);
         var phases = scenario.phases();
         long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
         seriesByKind =
@@ -86,7 +91,7 @@ public final class ClientProgressCheck {
                                 declaredClients.contains(it.call().client())
                                         && it.fromNanos() >= verify
                                         && !it.call().requestsChange());
-        defaultBound = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
+        defaultBound = new DefaultProgressBound(scenario.faults(), timeline, disruptions, series);
         writeAvailabilityResult = writeAvailabilityResult(all);
         for (var calls : series) {
             if (configuredBound.isPresent()
@@ -109,7 +114,7 @@ public final class ClientProgressCheck {
     }
 
     /// The worst result of a declared client whose writes failed until the run ended.
-    private Optional<Judgement> writeAvailabilityResult(List<ClientCall> calls) {
+    private Optional<Judgement> writeAvailabilityResult(List<TimedCall> calls) {
         if (configuredBound.isEmpty() && defaultBound.wasDataDamagedBy(endNanos)) {
             return Optional.empty();
         }
@@ -138,11 +143,16 @@ public final class ClientProgressCheck {
     /// The check of a run that ended at a given time; empty if it is off, or if there are no
     /// programs.
     public static Optional<ClientProgressCheck> of(
-            Scenario scenario, Trace trace, ClientHistory history, SimTime end) {
+            Scenario scenario,
+            Trace trace,
+            RunTimeline timeline,
+            ClientHistory history,
+            SimTime end) {
         var expect = scenario.expect();
         return scenario.system().isBlackBox()
                         && !expect.progress().equals(Optional.of(OptionalLimit.OFF))
-                ? Optional.of(new ClientProgressCheck(scenario, trace, history, end.nanos()))
+                ? Optional.of(
+                        new ClientProgressCheck(scenario, trace, timeline, history, end.nanos()))
                 : Optional.empty();
     }
 
@@ -322,8 +332,7 @@ public final class ClientProgressCheck {
                                         Stream.of(stall.series().client()),
                                         Stream.concat(
                                                 serverHostsOf(stall.series().client()),
-                                                disruptions.fatalExits().stream()
-                                                        .map(Trace.Entry::actor)))
+                                                disruptions.fatalExits().stream().map(Life::host)))
                                 .toList());
     }
 
@@ -401,9 +410,9 @@ public final class ClientProgressCheck {
             parts.add(
                     "%s exited at %s with code %s and has no restartAfter"
                             .formatted(
-                                    exit.actor(),
-                                    formatInstant(exit.time().nanos()),
-                                    ((ProgramExited) exit.what()).code()));
+                                    exit.host(),
+                                    formatInstant(exit.to()),
+                                    exit.exitCode().orElseThrow()));
         }
         return String.join("; ", parts);
     }
@@ -418,7 +427,7 @@ public final class ClientProgressCheck {
     private static int witnessEntryIndex(ClientStall stall) {
         return stall.lastFailure()
                 .filter(_ -> !isBlockedOnOneCall(stall))
-                .map(Attempt::call)
+                .map(TimedCall::call)
                 .flatMap(it -> it.endIndex())
                 .orElse(stall.longestAttempt().call().invocationIndex());
     }

@@ -1,7 +1,8 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.scenario.judge.CallSeries.Attempt;
-import io.faultline.scenario.judge.CallSeries.Ending;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.invariant.history.TimedCall.Ending;
+import io.faultline.report.timeline.Interval;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -28,8 +29,8 @@ record ClientStall(
         Interval faultFreePeriod,
         Interval span,
         long waitedNanos,
-        List<Attempt> failedAttempts,
-        Attempt longestAttempt,
+        List<TimedCall> failedAttempts,
+        TimedCall longestAttempt,
         Ending ending) {
 
     /// A shorter wait at the end of a run is ignored.
@@ -43,7 +44,7 @@ record ClientStall(
     static List<ClientStall> in(CallSeries series, List<Interval> periods, long longestPause) {
         var stalls = new ArrayList<ClientStall>();
         var later = new ArrayDeque<>(series.attempts());
-        var current = new ArrayList<Attempt>();
+        var current = new ArrayList<TimedCall>();
         for (var period : periods) {
             while (!later.isEmpty() && later.peek().fromNanos() <= period.to()) {
                 current.add(later.remove());
@@ -63,11 +64,11 @@ record ClientStall(
         return stalls;
     }
 
-    Optional<Attempt> lastFailure() {
+    Optional<TimedCall> lastFailure() {
         return failedAttempts.isEmpty() ? Optional.empty() : Optional.of(failedAttempts.getLast());
     }
 
-    private record Event(long timeNanos, Attempt attempt, boolean isInvocation) {}
+    private record Event(long timeNanos, TimedCall attempt, boolean isInvocation) {}
 
     private static final class Stopwatch {
 
@@ -75,9 +76,9 @@ record ClientStall(
         private final Interval faultFreePeriod;
         private final long maxPauseNanos;
         private final List<ClientStall> stalls = new ArrayList<>();
-        private final SequencedSet<Attempt> pendingAttempts = new LinkedHashSet<>();
-        private final List<Attempt> failedAttempts = new ArrayList<>();
-        private Optional<Attempt> longestAttempt = Optional.empty(); // empty between waits
+        private final SequencedSet<TimedCall> pendingAttempts = new LinkedHashSet<>();
+        private final List<TimedCall> failedAttempts = new ArrayList<>();
+        private Optional<TimedCall> longestAttempt = Optional.empty(); // empty between waits
         private long startNanos;
         private long nowNanos;
         private long waitedNanos;
@@ -132,7 +133,8 @@ record ClientStall(
                                     call,
                                     ending)));
             longestAttempt =
-                    pendingAttempts.stream().max(Comparator.comparingLong(Attempt::durationNanos));
+                    pendingAttempts.stream()
+                            .max(Comparator.comparingLong(TimedCall::durationNanos));
             failedAttempts.clear();
             startNanos = nowNanos;
             waitedNanos = 0;

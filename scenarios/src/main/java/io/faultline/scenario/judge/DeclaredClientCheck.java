@@ -3,12 +3,13 @@ package io.faultline.scenario.judge;
 import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
 import io.faultline.kernel.Annotation;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Printable;
+import io.faultline.report.timeline.Life;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -34,13 +35,17 @@ final class DeclaredClientCheck {
     private final SystemUnderTest system;
     private final ClientHistory history;
 
-    // Both are looked up, never iterated.
+    // Looked up, never iterated.
     private final Map<String, Map<Status, Annotation<ClientStatus>>> latestReports =
             new HashMap<>();
-    private final Map<String, Trace.Entry> exitByHost = new HashMap<>();
+    private final RunTimeline timeline;
 
     DeclaredClientCheck(
-            Clients clients, SystemUnderTest system, Trace trace, ClientHistory history) {
+            Clients clients,
+            SystemUnderTest system,
+            Trace trace,
+            RunTimeline timeline,
+            ClientHistory history) {
         this.clients = clients;
         this.system = system;
         this.history = history;
@@ -48,13 +53,7 @@ final class DeclaredClientCheck {
         for (var report : Annotation.in(trace, ClientStatus.class)) {
             latestReports.get(report.entry().actor()).put(report.value().status(), report);
         }
-        for (var entry : trace.only(ProgramStarted.class, ProgramExited.class)) {
-            if (entry.what() instanceof ProgramExited) {
-                exitByHost.put(entry.actor(), entry);
-            } else {
-                exitByHost.remove(entry.actor());
-            }
-        }
+        this.timeline = timeline;
     }
 
     /// The check that does not hold, if any.
@@ -169,24 +168,26 @@ final class DeclaredClientCheck {
     }
 
     private String restartAdvice(String client) {
-        return serverHostsOf(client)
-                        .filter(exitByHost::containsKey)
-                        .allMatch(system::restartsProgramOn)
+        return exitedServersOf(client).map(Life::host).allMatch(system::restartsProgramOn)
                 ? ""
                 : "; restartAfter restarts a program";
     }
 
     /// Describes the client's servers that have exited.
     private String describeExitedServers(String client) {
-        return serverHostsOf(client)
-                .filter(exitByHost::containsKey)
-                .map(exitByHost::get)
+        return exitedServersOf(client)
                 .map(exit ->
                         "%s exited at %s with exit code %s"
                                 .formatted(
-                                        exit.actor(),
-                                        exit.time(),
-                                        ((ProgramExited) exit.what()).code()))
+                                        exit.host(),
+                                        new SimTime(exit.to()),
+                                        exit.exitCode().orElseThrow()))
                 .collect(Collectors.joining(", "));
+    }
+
+    private Stream<Life> exitedServersOf(String client) {
+        return serverHostsOf(client)
+                .flatMap(it -> timeline.lives(it).reversed().stream().limit(1))
+                .filter(it -> it.exitCode().isPresent());
     }
 }

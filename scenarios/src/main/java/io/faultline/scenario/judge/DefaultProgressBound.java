@@ -1,23 +1,17 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.fault.AddressChange;
-import io.faultline.model.fault.DiskCorruption;
-import io.faultline.model.fault.DiskError;
-import io.faultline.model.fault.DiskFull;
 import io.faultline.model.fault.Fault;
-import io.faultline.model.fault.Wipe;
-import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.report.diagnosis.ProgramHistory;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.invariant.history.TimedCall.Ending;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.scenario.PlannedFault;
-import io.faultline.scenario.judge.CallSeries.Attempt;
-import io.faultline.scenario.judge.CallSeries.Ending;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /// Computes how long a client may wait for a response after faults have healed, if the scenario
 /// sets no `expect.progress` bound. The bound is at least 30 s, and grows to allow for exponential
@@ -41,22 +35,18 @@ final class DefaultProgressBound {
     private static final long DNS_CACHE_TTL_NANOS = Duration.ofSeconds(30).toNanos();
     private static final double HIGH_QUANTILE = 0.999;
 
-    /// After these, a correct system may stop until an operator repairs it.
-    private static final Set<Class<?>> DATA_DAMAGING_FAULTS =
-            Set.of(Wipe.class, DiskCorruption.class, DiskError.class, DiskFull.class);
-
     private final List<PlannedFault> faults;
-    private final Trace trace;
+    private final RunTimeline timeline;
     private final List<Interval> disruptions;
     private final OptionalLong longestFaultFreeWait;
 
     DefaultProgressBound(
             List<PlannedFault> faults,
-            Trace trace,
+            RunTimeline timeline,
             Disruptions disruptions,
             List<CallSeries> series) {
         this.faults = faults;
-        this.trace = trace;
+        this.timeline = timeline;
         this.disruptions = disruptions.mergedIntervals();
         longestFaultFreeWait =
                 longestFaultFreeWait(
@@ -66,23 +56,21 @@ final class DefaultProgressBound {
 
     /// The longest wait that needed no fault: the start of the system, or a slow call. Empty if no
     /// call ever succeeded.
-    private static OptionalLong longestFaultFreeWait(
-            List<Attempt> attempts, Disruptions disruptions) {
+    private OptionalLong longestFaultFreeWait(List<TimedCall> attempts, Disruptions disruptions) {
         var succeeded = attempts.stream().filter(it -> it.ending() == Ending.SUCCEEDED).toList();
         if (succeeded.isEmpty()) {
             return OptionalLong.empty();
         }
-        long firstCall = attempts.stream().mapToLong(Attempt::fromNanos).min().orElseThrow();
-        long firstSuccess = succeeded.stream().mapToLong(Attempt::toNanos).min().orElseThrow();
+        long firstCall = attempts.stream().mapToLong(TimedCall::fromNanos).min().orElseThrow();
+        long firstSuccess = succeeded.stream().mapToLong(TimedCall::toNanos).min().orElseThrow();
         long slowestCall =
                 succeeded.stream()
                         .filter(it -> it.toNanos() < disruptions.firstFaultTime())
                         .filter(it -> !it.call().kind().isOfLocks())
-                        .mapToLong(Attempt::durationNanos)
+                        .mapToLong(TimedCall::durationNanos)
                         .max()
                         .orElse(0);
-        long start =
-                Math.max(firstSuccess - firstCall, disruptions.slowestStartupNanos(firstSuccess));
+        long start = Math.max(firstSuccess - firstCall, timeline.slowestStartupNanos(firstSuccess));
         return OptionalLong.of(Math.max(start, slowestCall));
     }
 
@@ -97,15 +85,15 @@ final class DefaultProgressBound {
         if (wasDataDamagedBy(since)) {
             return OptionalLong.empty();
         }
-        long lingering = 0;
-        for (var entry : trace.only(FaultHealed.class)) {
-            if (entry.time().nanos() > since) {
-                break;
-            }
-            var healed = faultAt(((FaultHealed) entry.what()).fault());
-            lingering =
-                    Math.max(lingering, entry.time().nanos() + afterEffectNanos(healed) - since);
-        }
+        long lingering =
+                timeline.injections().stream()
+                        .filter(it -> it.healedAt() <= since)
+                        .mapToLong(it ->
+                                it.healedAt()
+                                        + afterEffectNanos(
+                                                faults.get(it.injection().fault()).fault())
+                                        - since)
+                        .reduce(0, Math::max);
         long backoff = nextRetryDelay(stall) - since + RECOVERY_AFTER_BACKOFF_NANOS;
         return OptionalLong.of(
                 Math.max(MIN_BOUND_NANOS, backoff) + longestFaultFreeWait.orElse(0) + lingering);
@@ -124,18 +112,7 @@ final class DefaultProgressBound {
 
     /// Whether a fault had damaged stored data by a given time.
     boolean wasDataDamagedBy(long until) {
-        for (var entry : trace.only(FaultTookEffect.class)) {
-            if (entry.time().nanos() <= until
-                    && DATA_DAMAGING_FAULTS.contains(
-                            faultAt(((FaultTookEffect) entry.what()).fault()).getClass())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Fault faultAt(int number) {
-        return faults.get(number).fault();
+        return timeline.faults().stream().anyMatch(it -> it.from() <= until && it.damagesData());
     }
 
     /// How long delayed packets, clock steps and cached addresses outlast a fault.

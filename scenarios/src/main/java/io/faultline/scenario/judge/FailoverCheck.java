@@ -22,6 +22,7 @@ import io.faultline.model.fault.ZoneOutage;
 import io.faultline.model.fault.ZoneSplit;
 import io.faultline.report.diagnosis.ProgramHistory;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -101,7 +102,11 @@ final class FailoverCheck {
         var declared = run.scenario().clients().map(Clients::names).orElse(Set.of());
         var series =
                 CallSeries.in(
-                        run.trace(), run.clientHistory().calls(), declared, run.endTime().nanos());
+                        run.trace(),
+                        history.timeline(),
+                        run.clientHistory().timedCalls(run.endTime().nanos()),
+                        declared,
+                        run.endTime().nanos());
         var losses = findTolerableLosses();
         var waits =
                 losses.stream()
@@ -207,7 +212,7 @@ final class FailoverCheck {
 
     private List<Loss> findTolerableLosses() {
         var states = new TreeMap<Long, Optional<Set<String>>>();
-        for (long time : history.changeTimes()) {
+        for (long time : history.timeline().changeTimes()) {
             var state = tolerableDownHosts(time);
             if (states.isEmpty() || !continuesPeriod(states.lastEntry().getValue(), state)) {
                 states.put(time, state);
@@ -241,12 +246,13 @@ final class FailoverCheck {
 
     /// The hosts that are down or cut off; empty if the system need not survive its state.
     private Optional<Set<String>> tolerableDownHosts(long time) {
-        var hosts = history.hosts();
+        var hosts = history.timeline();
         var down = new TreeSet<String>();
         hosts.hosts().stream()
                 .filter(it -> !hosts.isUp(it, time) && !isNotStartedOrFinished(it, time))
                 .forEach(down::add);
-        history.networkPartitionAt(time)
+        history.timeline()
+                .networkPartitionAt(time)
                 .ifPresent(
                         cut -> cut.closed().forEach(way -> down.addAll(cutOffReplicas(cut, way))));
         boolean isTolerable =
@@ -262,9 +268,9 @@ final class FailoverCheck {
 
     /// A client or a job that has not begun, or has finished, is not down.
     private boolean isNotStartedOrFinished(String host, long time) {
-        return !history.hosts().hasListened(host)
-                && (!history.hosts().hasStarted(host, time)
-                        || history.hosts().hasExitedSuccessfully(host, time));
+        return !history.timeline().hasListened(host)
+                && (!history.timeline().hasStarted(host, time)
+                        || history.timeline().hasExitedSuccessfully(host, time));
     }
 
     private boolean isReplica(String host) {
@@ -277,7 +283,7 @@ final class FailoverCheck {
                 .map(side ->
                         cut.sides().get(side).stream()
                                 .map(NodeId::name)
-                                .filter(history.hosts().hosts()::contains)
+                                .filter(history.timeline().hosts()::contains)
                                 .toList())
                 .min(
                         Comparator.<List<String>, Boolean>comparing(

@@ -7,6 +7,7 @@ import io.faultline.report.diagnosis.History;
 import io.faultline.report.invariant.TermInvariants;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Measurement;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Expectations;
@@ -37,6 +38,7 @@ public record FinishedRun(
         Duration extraSettlingTime,
         Set<Integer> omittedFaults,
         SimulationOutput output,
+        RunTimeline timeline,
         History history,
         TermInvariants termInvariants,
         List<Finding> diagnosisFindings,

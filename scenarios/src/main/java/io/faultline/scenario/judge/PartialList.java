@@ -4,6 +4,7 @@ import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.scenario.client.RequestTemplate;
 
 import java.util.List;
@@ -75,7 +76,7 @@ record PartialList(
                 new Disruptions(
                         run.scenario().system(),
                         Set.of(read.client()),
-                        run.trace(),
+                        run.timeline(),
                         run.endTime().nanos());
         boolean isAtFault =
                 faults.mergedIntervals().stream()

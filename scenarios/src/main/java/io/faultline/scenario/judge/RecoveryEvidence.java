@@ -4,8 +4,9 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientCall.Status;
-import io.faultline.scenario.judge.CallSeries.Attempt;
-import io.faultline.scenario.judge.CallSeries.Ending;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.invariant.history.TimedCall.Ending;
+import io.faultline.report.timeline.Interval;
 
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +44,12 @@ record RecoveryEvidence(
                 .findFirst();
     }
 
-    private boolean hasRecovered(List<Attempt> attempts) {
+    private boolean hasRecovered(List<TimedCall> attempts) {
         var last = faultFreePeriods.getLast();
         long success =
                 attempts.stream()
                         .filter(it -> it.ending() == Ending.SUCCEEDED)
-                        .mapToLong(Attempt::toNanos)
+                        .mapToLong(TimedCall::toNanos)
                         .max()
                         .orElse(-1);
         return success >= last.from()
@@ -58,7 +59,7 @@ record RecoveryEvidence(
     }
 
     /// Whether the client completed its work, as opposed to giving up.
-    private boolean hasCompletedWork(List<Attempt> attempts) {
+    private boolean hasCompletedWork(List<TimedCall> attempts) {
         var last = attempts.getLast();
         return last.ending() == Ending.SUCCEEDED
                 && disruptions.hasExitedCleanly(last.call().client());
@@ -68,7 +69,7 @@ record RecoveryEvidence(
         return series.stream()
                 .flatMap(it -> it.attempts().stream())
                 .filter(it -> it.ending() == Ending.UNKNOWN)
-                .map(Attempt::call)
+                .map(TimedCall::call)
                 .filter(this::mayBeHanging)
                 .map(it -> "%s reported no outcome of '%s'".formatted(it.client(), it))
                 .findFirst();
@@ -106,7 +107,7 @@ record RecoveryEvidence(
                         .count();
         return added
                 > attempts.stream()
-                        .map(Attempt::call)
+                        .map(TimedCall::call)
                         .filter(RecoveryEvidence::mayHaveDequeued)
                         .count();
     }

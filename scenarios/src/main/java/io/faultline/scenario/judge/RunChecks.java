@@ -25,6 +25,7 @@ public final class RunChecks {
                                                             it,
                                                             run.scenario().system(),
                                                             run.trace(),
+                                                            run.timeline(),
                                                             run.clientHistory())
                                                     .judge(run.isComplete()))
                                     .orElse(List.of()),

@@ -1,10 +1,11 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.model.history.Operation;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.invariant.history.TimedCall.Ending;
+import io.faultline.report.timeline.Interval;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
-import io.faultline.scenario.judge.CallSeries.Attempt;
-import io.faultline.scenario.judge.CallSeries.Ending;
 
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class SilentClients {
                                 .allMatch(all -> lastCallTime(all) <= it.span.from()))
                 .filter(it ->
                         disruptions.fatalExits().stream()
-                                .noneMatch(exit -> exit.actor().equals(it.series.client())))
+                                .noneMatch(exit -> exit.host().equals(it.series.client())))
                 .findFirst();
     }
 
@@ -137,7 +138,7 @@ final class SilentClients {
                         .filter(it ->
                                 it.ending().isResponse()
                                         && it.toNanos() >= lastFaultFreePeriod.from())
-                        .mapToLong(Attempt::toNanos)
+                        .mapToLong(TimedCall::toNanos)
                         .min()
                         .orElse(lastFaultFreePeriod.to());
         long tolerated =
@@ -152,7 +153,7 @@ final class SilentClients {
     private long usualSilenceNanos(CallSeries calls) {
         long pause = 0;
         long slowest = 0;
-        Attempt latest = calls.attempts().getFirst();
+        TimedCall latest = calls.attempts().getFirst();
         for (var attempt : calls.attempts()) {
             if (latest.ending().isResponse() && latest.toNanos() >= steadyLoadSince) {
                 var between = new Interval(latest.toNanos(), attempt.fromNanos());
@@ -173,6 +174,6 @@ final class SilentClients {
     }
 
     private static long lastCallTime(CallSeries calls) {
-        return calls.attempts().stream().mapToLong(Attempt::toNanos).max().orElseThrow();
+        return calls.attempts().stream().mapToLong(TimedCall::toNanos).max().orElseThrow();
     }
 }

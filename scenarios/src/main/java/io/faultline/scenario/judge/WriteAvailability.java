@@ -2,9 +2,9 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.report.invariant.history.ClientCall;
-import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 /// @param maxWriteOutageNanos for how long writes may fail while reads succeed
 record WriteAvailability(
         Trace trace,
-        List<ClientCall> calls,
+        List<TimedCall> calls,
         Interval lastFaultFreePeriod,
         long maxWriteOutageNanos) {
 
@@ -32,35 +32,31 @@ record WriteAvailability(
     Optional<Judgement> judge(String client) {
         var own =
                 calls.stream()
-                        .filter(it -> it.client().equals(client) && it.endIndex().isPresent())
+                        .filter(it ->
+                                it.client().equals(client) && it.call().endIndex().isPresent())
                         .toList();
         var success =
                 own.stream()
-                        .filter(it -> it.requestsChange() && it.status() == Status.OK)
-                        .mapToLong(this::endNanosOf)
+                        .filter(it -> it.isWrite() && it.isSuccess())
+                        .mapToLong(TimedCall::toNanos)
                         .max();
         long from = Math.max(lastFaultFreePeriod.from(), success.orElse(Long.MAX_VALUE));
-        var later =
-                own.stream()
-                        .filter(it -> trace.get(it.invocationIndex()).time().nanos() > from)
-                        .toList();
-        var failed = later.stream().filter(ClientCall::requestsChange).toList();
+        var later = own.stream().filter(it -> it.fromNanos() > from).toList();
+        var failed = later.stream().filter(TimedCall::isWrite).toList();
         if (failed.size() < 2) {
             return Optional.empty();
         }
         var last = failed.getLast();
-        int witness = last.endIndex().orElseThrow();
+        int witness = last.call().endIndex().orElseThrow();
         boolean isReadable =
-                later.stream()
-                        .anyMatch(it ->
-                                it.status() == Status.OK && endNanosOf(it) < endNanosOf(last));
-        boolean isViolated = isReadable && endNanosOf(last) - from >= maxWriteOutageNanos;
+                later.stream().anyMatch(it -> it.isSuccess() && it.toNanos() < last.toNanos());
+        boolean isViolated = isReadable && last.toNanos() - from >= maxWriteOutageNanos;
         var finding =
                 "%s had no successful write from %s to %s, with no fault active: %s failed, the last with '%s'; %s"
                         .formatted(
                                 client,
                                 new SimTime(from),
-                                new SimTime(endNanosOf(last)),
+                                new SimTime(last.toNanos()),
                                 Quantity.count(failed.size(), "write"),
                                 excerpt(witness),
                                 isViolated
@@ -82,10 +78,6 @@ record WriteAvailability(
                                 finding,
                                 OptionalInt.of(witness))
                         .withSummary(summary));
-    }
-
-    private long endNanosOf(ClientCall call) {
-        return trace.get(call.endIndex().orElseThrow()).time().nanos();
     }
 
     private String excerpt(int entry) {

@@ -18,6 +18,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
@@ -133,6 +134,7 @@ class ClientProgressCheckTest {
             return ClientProgressCheck.of(
                             scenario,
                             trace(),
+                            new RunTimeline(trace()),
                             ClientHistory.of(trace()),
                             SimTime.of(Duration.ofSeconds(end)))
                     .orElseThrow();
@@ -729,7 +731,13 @@ class ClientProgressCheckTest {
     void theCheckCanBeTurnedOff() {
         var off = scenario("{ progress: off }");
         var trace = storyWithFault().trace();
-        assertThat(ClientProgressCheck.of(off, trace, ClientHistory.of(trace), SimTime.ZERO))
+        assertThat(
+                        ClientProgressCheck.of(
+                                off,
+                                trace,
+                                new RunTimeline(trace),
+                                ClientHistory.of(trace),
+                                SimTime.ZERO))
                 .isEmpty();
         assertThat(off.expect().isEmpty()).isTrue();
         assertThat(STRICT_SCENARIO.expect().isEmpty()).isFalse();

@@ -59,6 +59,9 @@ public final class ClientHistory {
     /// The objects whose items get their ids from the service; looked up, never iterated.
     private final Set<String> objectsWithAssignedIds = new HashSet<>();
 
+    private List<TimedCall> timedCalls = List.of();
+    private long timedUntil = -1;
+
     private ClientHistory(Trace trace, Servers servers, RecordedRequests requests) {
         this.requests = requests;
         attempts =
@@ -130,6 +133,17 @@ public final class ClientHistory {
     /// All calls as their clients reported them, in order of invocation.
     public List<ClientCall> calls() {
         return calls;
+    }
+
+    /// The same calls with their times and outcomes.
+    ///
+    /// @param endNanos when the run ended
+    public synchronized List<TimedCall> timedCalls(long endNanos) {
+        if (timedUntil != endNanos) {
+            timedCalls = calls.stream().map(new CallTimer(trace, endNanos)::time).toList();
+            timedUntil = endNanos;
+        }
+        return timedCalls;
     }
 
     /// The servers that printed well-formed calls, which it does not contain.

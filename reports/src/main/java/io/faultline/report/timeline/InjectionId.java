@@ -1,4 +1,4 @@
-package io.faultline.report.course;
+package io.faultline.report.timeline;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed.FaultHealed;

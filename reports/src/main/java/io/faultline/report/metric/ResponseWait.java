@@ -1,11 +1,8 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.kernel.Trace;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.invariant.history.TimedCall;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,7 +18,7 @@ import java.util.TreeMap;
 /// look fast. So a failed call lasts until a retry would have returned.
 ///
 /// @param until the response to the call or to its retry; without one, when the client gave up
-record TimedCall(String client, String operation, SimTime from, SimTime until, Ending ending) {
+record ResponseWait(String client, String operation, SimTime from, SimTime until, Ending ending) {
 
     /// A call that is cut off after waiting this long has failed; a younger one may be healthy.
     private static final Duration HANG_THRESHOLD = Duration.ofSeconds(10);
@@ -34,14 +31,14 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
         CUT_OFF
     }
 
-    /// Times the calls of a run, in order of invocation.
+    /// The waits for the calls of a run, in order of invocation.
     ///
     /// @param now the current simulated time
     /// @param isOver whether the run has ended; otherwise no duration exceeds its final value
-    static List<TimedCall> in(List<ClientCall> calls, Trace trace, SimTime now, boolean isOver) {
-        var timer = new CallTimer(trace, now, isOver);
-        calls.forEach(timer::add);
-        return calls.stream().map(timer::toTimedCall).toList();
+    static List<ResponseWait> in(List<TimedCall> calls, SimTime now, boolean isOver) {
+        var retries = new Retries(now, isOver);
+        calls.forEach(retries::add);
+        return calls.stream().map(retries::waitOf).toList();
     }
 
     /// One client's calls of one operation, which stand in for each other's retries.
@@ -52,60 +49,54 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
         private SimTime lastAttemptAt = SimTime.ZERO;
     }
 
-    private static final class CallTimer {
+    private static final class Retries {
 
-        private final Trace trace;
         private final SimTime now;
         private final boolean isRunOver;
         private final Map<List<String>, Series> series = new HashMap<>(); // never iterated
         private SimTime lastResponseAt = SimTime.ZERO;
 
-        CallTimer(Trace trace, SimTime now, boolean isRunOver) {
-            this.trace = trace;
+        Retries(SimTime now, boolean isRunOver) {
             this.now = now;
             this.isRunOver = isRunOver;
         }
 
-        void add(ClientCall call) {
+        void add(TimedCall call) {
             var own = series(call);
             own.lastAttemptAt = later(own.lastAttemptAt, endTime(call));
-            if (call.status() == Status.OK) {
+            if (call.call().status() == Status.OK) {
                 own.responseTimes.put(call.invocationIndex(), endTime(call));
                 lastResponseAt = later(lastResponseAt, endTime(call));
             }
         }
 
-        TimedCall toTimedCall(ClientCall call) {
-            var from = trace.get(call.invocationIndex()).time();
+        ResponseWait waitOf(TimedCall call) {
+            var from = new SimTime(call.fromNanos());
             var until = endTime(call);
             var ending = Ending.ANSWERED;
-            if (call.status() != Status.OK) {
+            if (call.call().status() != Status.OK) {
                 ending = Ending.FAILED;
                 if (!isCutOff(call)) {
                     until = endOfRetries(call);
                 } else if (until.isBefore(from.plus(HANG_THRESHOLD))
-                        || call.endIndex().isEmpty() && !isRunOver) {
+                        || call.call().endIndex().isEmpty() && !isRunOver) {
                     ending = Ending.CUT_OFF;
                 }
             }
-            return new TimedCall(call.client(), call.operationName(), from, until, ending);
+            return new ResponseWait(
+                    call.client(), call.call().operationName(), from, until, ending);
         }
 
         /// A client that exits with an error during a call has given up on it.
-        private boolean isCutOff(ClientCall call) {
-            return call.endIndex()
-                    .map(entry -> trace.get(entry).what())
-                    .map(what ->
-                            what instanceof NodeCrashed
-                                    || what instanceof ProgramExited(int code) && code == 0)
-                    .orElse(true);
+        private static boolean isCutOff(TimedCall call) {
+            return call.isUnfinished() && !call.hasClientFailed();
         }
 
         /// Without a successful retry, the wait lasts to the end of the run, unless the operation
         /// worked earlier and the client merely stopped calling it while the service went on.
-        private SimTime endOfRetries(ClientCall failed) {
+        private SimTime endOfRetries(TimedCall failed) {
             var own = series(failed);
-            var retry = own.responseTimes.higherEntry(failed.endIndex().orElseThrow());
+            var retry = own.responseTimes.higherEntry(failed.call().endIndex().orElseThrow());
             if (retry != null) {
                 return retry.getValue();
             }
@@ -114,13 +105,13 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
             return hasStopped || !isRunOver ? own.lastAttemptAt : now;
         }
 
-        private Series series(ClientCall call) {
+        private Series series(TimedCall call) {
             return series.computeIfAbsent(
-                    List.of(call.client(), call.operationName()), _ -> new Series());
+                    List.of(call.client(), call.call().operationName()), _ -> new Series());
         }
 
-        private SimTime endTime(ClientCall call) {
-            return call.endIndex().map(entry -> trace.get(entry).time()).orElse(now);
+        private static SimTime endTime(TimedCall call) {
+            return new SimTime(call.toNanos());
         }
 
         private static SimTime later(SimTime one, SimTime other) {

@@ -1,23 +1,23 @@
-package io.faultline.scenario.judge;
+package io.faultline.report.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /// An interval of virtual time in nanoseconds, with the set operations that liveness checks need.
-record Interval(long from, long to) {
+public record Interval(long from, long to) {
 
-    long length() {
+    public long length() {
         return to - from;
     }
 
     /// The length of the part that both intervals cover.
-    long overlapLength(Interval other) {
+    public long overlapLength(Interval other) {
         return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
     }
 
     /// The union of some intervals, as disjoint intervals in order of time.
-    static List<Interval> union(List<Interval> intervals) {
+    public static List<Interval> union(List<Interval> intervals) {
         var union = new ArrayList<Interval>();
         for (var next : intervals.stream().sorted(Comparator.comparing(Interval::from)).toList()) {
             if (union.isEmpty() || union.getLast().to < next.from) {
@@ -31,7 +31,7 @@ record Interval(long from, long to) {
     }
 
     /// The non-empty parts of this interval that none of the others covers.
-    List<Interval> without(List<Interval> others) {
+    public List<Interval> without(List<Interval> others) {
         var parts = new ArrayList<Interval>();
         long start = from;
         for (var other : union(others)) {

@@ -1,0 +1,95 @@
+package io.faultline.report.goal;
+
+import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.timeline.HostStatus;
+import io.faultline.report.timeline.RunTimeline;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// The hosts and listeners that a run had before its first fault, which [ProgramsUp] expects to
+/// return.
+final class ExpectedHosts {
+
+    /// All ephemeral ports count as one.
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
+    private final RunTimeline timeline;
+    private final Optional<FaultPeriod> firstFault;
+    private final SortedMap<String, HostStatus> beforeFault = new TreeMap<>();
+
+    /// A host or a listener that has not returned.
+    record Missing(List<String> hosts, String description) {}
+
+    ExpectedHosts(RunTimeline timeline) {
+        this.timeline = timeline;
+        firstFault = timeline.injections().stream().findFirst();
+        int entry = firstFault.map(FaultPeriod::entry).orElse(0);
+        timeline.changes().stream()
+                .takeWhile(it -> it.entry() < entry)
+                .forEach(it -> beforeFault.put(it.host(), it));
+    }
+
+    List<Missing> missingAt(long time) {
+        var now = new TreeMap<String, HostStatus>();
+        timeline.hosts()
+                .forEach(host -> timeline.statusAt(host, time).ifPresent(it -> now.put(host, it)));
+        var before = firstFault.filter(it -> it.from() <= time).isPresent() ? beforeFault : now;
+        var expected =
+                before.values().stream()
+                        .filter(it ->
+                                it.isRunning() && now.get(it.host()).exitCode().orElse(-1) != 0)
+                        .toList();
+        var missing = new ArrayList<Missing>();
+        for (var status : expected) {
+            var host = status.host();
+            failure(now.get(host))
+                    .ifPresent(it -> missing.add(new Missing(List.of(host), host + " " + it)));
+        }
+        var listening = listenersByPort(now.values());
+        listenersByPort(expected)
+                .forEach((port, hosts) -> {
+                    var left = listening.getOrDefault(port, Set.of());
+                    if (left.size() < hosts.size()) {
+                        missing.add(
+                                new Missing(
+                                        List.of(),
+                                        "port %s has %s instead of %s"
+                                                .formatted(
+                                                        port,
+                                                        Quantity.count(left.size(), "listener"),
+                                                        hosts.size())));
+                    }
+                });
+        return missing;
+    }
+
+    private static Optional<String> failure(HostStatus status) {
+        if (status.exitCode().isPresent()) {
+            return Optional.of("exited with code " + status.exitCode().getAsInt());
+        }
+        return status.isRunning()
+                ? status.hang().map("hangs: no thread can run again, and "::concat)
+                : Optional.of("is not running");
+    }
+
+    private static SortedMap<Integer, Set<String>> listenersByPort(
+            Collection<HostStatus> statuses) {
+        var listeners = new TreeMap<Integer, Set<String>>();
+        for (var status : statuses) {
+            for (int port : status.ports()) {
+                listeners
+                        .computeIfAbsent(Math.min(port, FIRST_EPHEMERAL_PORT), _ -> new TreeSet<>())
+                        .add(status.host());
+            }
+        }
+        return listeners;
+    }
+}

@@ -1,0 +1,77 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.report.invariant.history.ClientCall.Status;
+import io.faultline.report.invariant.history.TimedCall.Ending;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/// Turns the calls that clients have reported into [TimedCall]s.
+final class CallTimer {
+
+    /// Reasons for a refusal that mean that the service is unavailable.
+    private static final Pattern UNAVAILABLE_REASONS =
+            Pattern.compile(
+                    "could not connect|ConnectException|Connection refused|connect timed out"
+                            + "|NoRouteToHost|UnknownHost|status 5\\d\\d",
+                    Pattern.CASE_INSENSITIVE);
+
+    private final Trace trace;
+    private final long endNanos;
+
+    /// Trace indices by host; looked up, never iterated.
+    private final Map<String, NavigableSet<Integer>> failedConnections = new HashMap<>();
+
+    CallTimer(Trace trace, long endNanos) {
+        this.trace = trace;
+        this.endNanos = endNanos;
+        for (var entry : trace.only(ConnectionFailed.class)) {
+            failedConnectionsOf(((ConnectionFailed) entry.what()).node().name()).add(entry.index());
+        }
+    }
+
+    private NavigableSet<Integer> failedConnectionsOf(String host) {
+        return failedConnections.computeIfAbsent(host, _ -> new TreeSet<>());
+    }
+
+    TimedCall time(ClientCall call) {
+        var last = call.endIndex().map(trace::get);
+        return new TimedCall(
+                call,
+                trace.get(call.invocationIndex()).time().nanos(),
+                last.map(it -> it.time().nanos()).orElse(endNanos),
+                last.map(it -> ending(call, it)).orElse(Ending.UNKNOWN),
+                last.filter(it -> it.what() instanceof ProgramExited(int code) && code != 0)
+                        .isPresent());
+    }
+
+    private Ending ending(ClientCall call, Trace.Entry last) {
+        if (call.status() == Status.OK) {
+            return call.kind().isOfLocks() && call.result().equals("false")
+                    ? Ending.DECLINED
+                    : Ending.SUCCEEDED;
+        }
+        if (last.what() instanceof NodeCrashed || last.what() instanceof ProgramExited) {
+            return Ending.UNKNOWN;
+        }
+        return call.status() == Status.REFUSED && !wasUnavailable(call, last)
+                ? Ending.DECLINED
+                : Ending.FAILED;
+    }
+
+    private boolean wasUnavailable(ClientCall refused, Trace.Entry last) {
+        return !failedConnectionsOf(refused.client())
+                        .subSet(refused.invocationIndex(), last.index())
+                        .isEmpty()
+                || last.what() instanceof Printed(var line, _)
+                        && UNAVAILABLE_REASONS.matcher(line).find();
+    }
+}

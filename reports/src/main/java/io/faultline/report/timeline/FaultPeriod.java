@@ -1,0 +1,66 @@
+package io.faultline.report.timeline;
+
+import io.faultline.model.Kind;
+import io.faultline.model.fault.ConnectionReset;
+import io.faultline.model.fault.DiskCorruption;
+import io.faultline.model.fault.DiskError;
+import io.faultline.model.fault.DiskFull;
+import io.faultline.model.fault.FaultTarget;
+import io.faultline.model.fault.Restart;
+import io.faultline.model.fault.Wipe;
+import io.faultline.model.observation.Observed.FaultInjected;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+
+/// One injection of a fault. Times are nanoseconds.
+///
+/// @param entry the trace index of the injection
+/// @param healedAt [RunTimeline#NEVER] if it was not healed
+/// @param effects the hosts that it crashed, stopped, paused or wiped, by trace index
+public record FaultPeriod(
+        FaultInjected injection,
+        int entry,
+        long from,
+        long healedAt,
+        FaultTarget target,
+        boolean tookEffect,
+        SortedMap<Integer, String> effects) {
+
+    /// These faults are instantaneous if the scenario gives them no end.
+    private static final Set<String> INSTANTANEOUS_KINDS =
+            Set.of(Kind.name(Restart.class), Kind.name(ConnectionReset.class));
+
+    private static final Set<String> DAMAGING_KINDS =
+            Set.of(
+                    Kind.name(Wipe.class),
+                    Kind.name(DiskCorruption.class),
+                    Kind.name(DiskError.class),
+                    Kind.name(DiskFull.class));
+
+    public String kind() {
+        return injection.kind();
+    }
+
+    /// [RunTimeline#NEVER] if it never ended.
+    public long to() {
+        return healedAt == RunTimeline.NEVER && INSTANTANEOUS_KINDS.contains(kind())
+                ? from
+                : healedAt;
+    }
+
+    public boolean isActive(long time) {
+        return from <= time && time < to();
+    }
+
+    /// The hosts that it hit; empty for a fault of the network.
+    public List<String> hosts() {
+        return target instanceof FaultTarget.Hosts(var hosts) ? hosts : List.of();
+    }
+
+    /// Whether a correct system may stop after it, until an operator repairs it.
+    public boolean damagesData() {
+        return DAMAGING_KINDS.contains(kind());
+    }
+}

@@ -1,0 +1,181 @@
+package io.faultline.report.timeline;
+
+import io.faultline.kernel.Retelling;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.report.timeline.HostStatus.Machine;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/// When each host of a run was running, listening, paused or down, and which faults were active.
+/// Checks, diagnoses and reports all query it, so that they agree. Times are nanoseconds.
+public final class RunTimeline {
+
+    /// The time of something that did not happen.
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /// That of a model, whose ground truth is about shards.
+    public static final RunTimeline EMPTY = new RunTimeline(new Retelling().trace());
+
+    private final SortedMap<String, List<Life>> lives;
+    private final List<HostStatus> changes;
+    private final SortedMap<String, NavigableMap<Long, HostStatus>> statuses = new TreeMap<>();
+    private final Set<String> listeners = new HashSet<>(); // looked up, never iterated
+    private final List<FaultPeriod> injections;
+    private final List<FaultPeriod> faults;
+    private final NavigableMap<Long, NetworkPartitionState> partitions = new TreeMap<>();
+
+    /// A timeline without the sides of network partitions, which a trace does not have.
+    public RunTimeline(Trace trace) {
+        this(trace, List.of());
+    }
+
+    public RunTimeline(Trace trace, List<NetworkPartitionState> networkPartitions) {
+        var hosts = new HostReader(trace);
+        lives = hosts.lives();
+        changes = hosts.changes();
+        for (var status : changes) {
+            statuses.computeIfAbsent(status.host(), _ -> new TreeMap<>())
+                    .put(status.since(), status);
+            if (!status.ports().isEmpty()) {
+                listeners.add(status.host());
+            }
+        }
+        injections = FaultReader.read(trace);
+        faults = injections.stream().filter(FaultPeriod::tookEffect).toList();
+        networkPartitions.forEach(it -> partitions.put(it.since().nanos(), it));
+    }
+
+    /// The hosts that have started, in alphabetical order.
+    public Set<String> hosts() {
+        return Collections.unmodifiableSet(lives.keySet());
+    }
+
+    public List<Life> lives(String host) {
+        return lives.getOrDefault(host, List.of());
+    }
+
+    /// The changes of all hosts, in the order of the trace.
+    public List<HostStatus> changes() {
+        return changes;
+    }
+
+    /// The status of a host after all events of a time; empty before its first.
+    public Optional<HostStatus> statusAt(String host, long time) {
+        return Optional.ofNullable(statuses.get(host))
+                .map(it -> it.floorEntry(time))
+                .map(Map.Entry::getValue);
+    }
+
+    /// All injections in order, including those without effect.
+    public List<FaultPeriod> injections() {
+        return injections;
+    }
+
+    /// The injections that took effect.
+    public List<FaultPeriod> faults() {
+        return faults;
+    }
+
+    /// Each change of the network's connectivity, in order.
+    public List<NetworkPartitionState> networkPartitions() {
+        return List.copyOf(partitions.values());
+    }
+
+    /// Empty while the network is whole.
+    public Optional<NetworkPartitionState> networkPartitionAt(long time) {
+        return Optional.ofNullable(partitions.floorEntry(time))
+                .map(Map.Entry::getValue)
+                .filter(it -> !it.isFullyConnected());
+    }
+
+    /// The times at which a host, a fault or the network changed its state.
+    public NavigableSet<Long> changeTimes() {
+        var times = new TreeSet<>(partitions.keySet());
+        changes.forEach(it -> times.add(it.since()));
+        injections.forEach(it -> times.addAll(List.of(it.from(), it.to())));
+        times.remove(NEVER);
+        return times;
+    }
+
+    public boolean hasStarted(String host, long time) {
+        return statusAt(host, time).flatMap(HostStatus::life).isPresent();
+    }
+
+    /// Whether a host has ever opened a port.
+    public boolean hasListened(String host) {
+        return listeners.contains(host);
+    }
+
+    public boolean isUp(String host, long time) {
+        return statusAt(host, time).filter(this::isUp).isPresent();
+    }
+
+    /// Whether a host runs and is not paused. One that has ever been a server must also have opened
+    /// a port.
+    public boolean isUp(HostStatus status) {
+        return status.isRunning()
+                && status.machine() == Machine.ON
+                && (status.life().orElseThrow().hasListened() || !hasListened(status.host()));
+    }
+
+    /// Whether a host has exited by itself with code 0, and has not started again.
+    public boolean hasExitedSuccessfully(String host, long time) {
+        return statusAt(host, time)
+                .flatMap(HostStatus::life)
+                .filter(it -> it.ending() == Life.Ending.FINISHED)
+                .isPresent();
+    }
+
+    /// The periods in which a machine was paused, crashed or stopped.
+    public List<Interval> halts() {
+        var halts = new ArrayList<Interval>();
+        var since = new TreeMap<String, Long>();
+        for (var status : changes) {
+            if (status.machine() != Machine.ON) {
+                since.putIfAbsent(status.host(), status.since());
+            } else if (since.containsKey(status.host())) {
+                halts.add(new Interval(since.remove(status.host()), status.since()));
+            }
+        }
+        since.values().forEach(from -> halts.add(new Interval(from, NEVER)));
+        return halts;
+    }
+
+    /// When the last fault had ended, and its machines were back; 0 without faults, and empty if
+    /// one lasted until the end of the run.
+    public OptionalLong lastFaultEndNanos() {
+        long last =
+                LongStream.concat(
+                                faults.stream().mapToLong(FaultPeriod::to),
+                                halts().stream().mapToLong(Interval::to))
+                        .reduce(0, Math::max);
+        return last == NEVER ? OptionalLong.empty() : OptionalLong.of(last);
+    }
+
+    /// The longest time from a host's first start to its first open port, among the ports opened by
+    /// a given time.
+    public long slowestStartupNanos(long until) {
+        long slowest = 0;
+        for (var own : lives.values()) {
+            long listening = own.stream().mapToLong(Life::listening).reduce(NEVER, Math::min);
+            if (listening <= until) {
+                slowest = Math.max(slowest, listening - own.getFirst().from());
+            }
+        }
+        return slowest;
+    }
+}
