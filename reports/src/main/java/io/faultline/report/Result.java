@@ -10,6 +10,7 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.course.Authority;
+import io.faultline.report.diagnosis.Degradation;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.invariant.history.ClientHistory;
@@ -64,6 +65,7 @@ import java.util.stream.Stream;
 /// @param dumps the thread dumps of programs that may hang
 /// @param clientHistory the calls of its clients
 /// @param timeline its hosts and faults
+/// @param degradations the series of calls that did not return to their baselines
 /// @param passingRuns those of its search, if any, by which its log lines are ranked
 public record Result(
         String scenario,
@@ -88,6 +90,7 @@ public record Result(
         HangDumps dumps,
         ClientHistory clientHistory,
         RunTimeline timeline,
+        List<Degradation> degradations,
         PassingRuns passingRuns) {
 
     /// A result that does not say what its faults cost.
@@ -131,6 +134,7 @@ public record Result(
                 HangDumps.NONE,
                 ClientHistory.of(trace),
                 new RunTimeline(trace, partings),
+                List.of(),
                 new PassingRuns());
     }
 
@@ -159,6 +163,7 @@ public record Result(
                                 clientHistory,
                                 outcome.clock(),
                                 timeline,
+                                degradations,
                                 roles,
                                 diskLosses,
                                 dumps,

@@ -183,6 +183,7 @@ final class ProgramTrace {
                 dumps,
                 ClientHistory.of(entries.trace()),
                 new RunTimeline(entries.trace(), networkPartitions),
+                List.of(),
                 new PassingRuns());
     }
 

@@ -5,6 +5,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.course.Course;
+import io.faultline.report.diagnosis.Awaiting;
 import io.faultline.report.diagnosis.Circumstances;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.FaultBacklog;
@@ -25,6 +26,7 @@ import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Part;
 import io.faultline.report.timeline.RunTimeline;
+import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
@@ -37,6 +39,7 @@ import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.InvariantCheck;
 import io.faultline.scenario.judge.Supervision;
 import io.faultline.scenario.judge.ThresholdCheck;
+import io.faultline.scenario.judge.UndecidedChecks;
 import io.faultline.scenario.program.ImageProgram;
 
 import java.util.Arrays;
@@ -184,6 +187,27 @@ public record Judge(Scenario scenario) {
         return scenario.system() instanceof Programs programs
                 ? new History(course, circumstances, setup(programs, timeline))
                 : new History(course, circumstances);
+    }
+
+    /// What would decide the liveness checks of a run of programs that can still go on.
+    ///
+    /// @param isExtended whether it already lasts longer than planned
+    public Set<Awaiting> awaiting(SimulationOutput soFar, boolean isExtended) {
+        var judge =
+                new Judge(
+                        scenario.asRun(soFar.trace())
+                                .extended(soFar.extraQuiet(), soFar.outcome().clock()));
+        var course = new Course(soFar.trace(), servers(scenario), soFar.requests());
+        var history =
+                judge.history(course, soFar, new RunTimeline(soFar.trace(), soFar.partings()));
+        return new UndecidedChecks(judge.scenario, history, course.clientHistory())
+                .awaiting(isExtended);
+    }
+
+    /// Whether a run has violated a check so far.
+    public boolean isViolated(SimulationOutput soFar) {
+        return Run.judged(scenario, new Run.Options("", ""), soFar).result().verdict().answer()
+                == Answer.VIOLATED;
     }
 
     private ProgramSetup setup(Programs programs, RunTimeline timeline) {

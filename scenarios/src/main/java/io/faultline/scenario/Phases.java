@@ -45,4 +45,8 @@ public record Phases(
     public SimTime at(Duration time) {
         return start().plus(time);
     }
+
+    Phases extended(Duration extraQuiet, Duration extraVerify) {
+        return new Phases(warmup, chaos, quiet.plus(extraQuiet), verify.plus(extraVerify));
+    }
 }

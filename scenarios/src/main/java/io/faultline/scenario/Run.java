@@ -24,6 +24,7 @@ import io.faultline.scenario.worker.SimulationHandle;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -170,7 +171,7 @@ public record Run(Result result, SimulationOutput remains) {
     /// far as that needs most of it.
     static Run judged(Scenario planned, Options options, SimulationOutput remains) {
         var warmedUp = planned.asRun(remains.trace());
-        var scenario = warmedUp.verifiedUntil(remains.outcome().clock());
+        var scenario = warmedUp.extended(remains.extraQuiet(), remains.outcome().clock());
         var judge = new Judge(scenario);
         var trace = remains.trace();
         var outcome = remains.outcome();
@@ -190,7 +191,7 @@ public record Run(Result result, SimulationOutput remains) {
         var clients = course.clientHistory();
         var falseStart =
                 trace.has(ProgramObserved.class)
-                        ? StartupFailure.in(scenario, trace)
+                        ? StartupFailure.in(scenario, history)
                         : Optional.<StartupFailure>empty();
         var progress =
                 falseStart.isPresent()
@@ -235,6 +236,7 @@ public record Run(Result result, SimulationOutput remains) {
                         remains.dumps(),
                         clients,
                         timeline,
+                        progress.map(ClientProgressCheck::degradations).orElse(List.of()),
                         new PassingRuns());
         return new Run(result, remains);
     }

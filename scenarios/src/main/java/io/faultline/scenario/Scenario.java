@@ -161,7 +161,7 @@ public record Scenario(
                 .orElse(this);
     }
 
-    /// The time by which every run has ended, however long its clients wait.
+    /// The time by which every decided run has ended, however long its clients wait.
     public SimTime latestEnd() {
         return clients.map(it -> withWarmup(it.longestWarmup(phases.warmup())))
                 .orElse(this)
@@ -170,15 +170,18 @@ public record Scenario(
                 .plus(clients.map(it -> it.maxSettleTime(true)).orElse(Duration.ZERO));
     }
 
-    /// The same scenario with the verify phase of a run that has waited for missing writes.
-    Scenario verifiedUntil(SimTime end) {
-        return clients.isPresent() && end.isAfter(phases.end())
-                ? RecordCopier.in(
-                        this,
-                        "phases",
-                        RecordCopier.in(
-                                phases, "verify", phases.verify().plus(end.since(phases.end()))))
-                : this;
+    /// The same scenario with the phases of a run that was extended. Its last phase lasts until
+    /// `end`.
+    Scenario extended(Duration extraQuiet, SimTime end) {
+        var longer = phases.extended(extraQuiet, Duration.ZERO);
+        if (programs.isPresent() && end.isAfter(longer.end())) {
+            var rest = end.since(longer.end());
+            longer =
+                    clients.isEmpty() && phases.verify().isZero()
+                            ? longer.extended(rest, Duration.ZERO)
+                            : longer.extended(Duration.ZERO, rest);
+        }
+        return longer.equals(phases) ? this : RecordCopier.in(this, "phases", longer);
     }
 
     private Scenario withWarmup(Duration warmup) {

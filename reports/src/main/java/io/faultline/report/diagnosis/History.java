@@ -9,6 +9,7 @@ import io.faultline.report.impact.ImpactReader;
 import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,8 @@ public final class History {
     private Supplier<Optional<Throughput>> throughput;
 
     private Optional<ProgramHistory> programs = Optional.empty();
-    private Map<String, ProgramDiagnosis> programDiagnoses = Map.of();
+    private final Map<String, Optional<ProgramDiagnosis>> programDiagnoses =
+            new HashMap<>(); // looked up, never iterated
 
     public History(Trace trace, Circumstances circumstances) {
         this.trace = Authority.inCharge(trace);
@@ -59,7 +61,6 @@ public final class History {
         programs =
                 Optional.of(
                         new ProgramHistory(trace, course.clientHistory(), setup, circumstances));
-        programDiagnoses = ProgramDiagnosis.diagnoseAll(programs.get());
     }
 
     /// Present for a run of programs.
@@ -68,7 +69,18 @@ public final class History {
     }
 
     Optional<ProgramDiagnosis> ofPrograms(Diagnosis kind) {
-        return Optional.ofNullable(programDiagnoses.get(kind.name()));
+        return programs.flatMap(run ->
+                programDiagnoses.computeIfAbsent(kind.name(), _ -> ProgramDiagnosis.of(kind, run)));
+    }
+
+    /// What one diagnosis finds in a run of programs.
+    public List<Finding> programFindings(Diagnosis kind) {
+        return ofPrograms(kind).map(ProgramDiagnosis::findings).orElse(List.of());
+    }
+
+    /// What would decide a diagnosis of a run of programs.
+    public Awaiting awaiting(Diagnosis kind) {
+        return ofPrograms(kind).map(ProgramDiagnosis::awaiting).orElse(Awaiting.NOTHING);
     }
 
     private ImpactReader impactIn(Course course) {

@@ -1,25 +1,34 @@
 package io.faultline.report.diagnosis;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Optional;
 
 /// The outcome of one diagnosis of a run of programs.
 ///
 /// @param scope where it was looked for
-record ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope) {
+/// @param awaiting what would decide it
+record ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope, Awaiting awaiting) {
+
+    ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope) {
+        this(findings, scope, Awaiting.NOTHING);
+    }
 
     static ProgramDiagnosis unchecked(String why) {
         return new ProgramDiagnosis(List.of(), DiagnosisScope.unchecked(why));
     }
 
-    /// The diagnoses that apply to programs, by name.
-    static SequencedMap<String, ProgramDiagnosis> diagnoseAll(ProgramHistory run) {
-        var all = new LinkedHashMap<String, ProgramDiagnosis>();
-        all.put(new QuorumLoss().name(), new ReplicaQuorum(run).diagnose());
-        all.put(new Cascade().name(), new FailureChain(run).diagnose());
-        all.put(RecoveryLivelock.NAME, new FutileRecovery(run).diagnose());
-        all.put(new Metastable().name(), new GoodputCollapse(run).diagnose());
-        return all;
+    ProgramDiagnosis until(Awaiting decisive) {
+        return new ProgramDiagnosis(findings, scope, decisive);
+    }
+
+    /// Empty if the diagnosis does not apply to programs.
+    static Optional<ProgramDiagnosis> of(Diagnosis kind, ProgramHistory run) {
+        return switch (kind) {
+            case QuorumLoss _ -> Optional.of(new ReplicaQuorum(run).diagnose());
+            case Cascade _ -> Optional.of(new FailureChain(run).diagnose());
+            case RecoveryLivelock _ -> Optional.of(new FutileRecovery(run).diagnose());
+            case Metastable _ -> Optional.of(new GoodputCollapse(run).diagnose());
+            default -> Optional.empty();
+        };
     }
 }

@@ -2,12 +2,15 @@ package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.DependencyTraffic;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.Life;
 import io.faultline.report.timeline.RunTimeline;
 
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A run of programs as its diagnoses see it: the life cycles of the hosts, the calls of the
 /// clients, and the attempts between hosts. Nothing in it is specific to one program.
@@ -102,7 +106,7 @@ public final class ProgramHistory {
 
     /// The attempts between the hosts that a filter selects, in the order in which they were sent.
     List<Attempt> attempts(Predicate<DependencyTraffic> filter) {
-        return clientHistory.requests().dependencies().stream()
+        return dependencies().stream()
                 .filter(filter)
                 .flatMap(it -> it.series().attempts(endNanos()))
                 .sorted(Comparator.comparingLong(Attempt::sentAt))
@@ -111,7 +115,7 @@ public final class ProgramHistory {
 
     /// Whether replicas connect to each other, as those that replicate state do.
     boolean areReplicasInterconnected(List<String> group) {
-        return clientHistory.requests().dependencies().stream()
+        return dependencies().stream()
                 .anyMatch(it ->
                         group.contains(it.series().caller())
                                 && group.contains(it.series().callee()));
@@ -134,5 +138,57 @@ public final class ProgramHistory {
 
     static String formatTime(long nanos) {
         return Quantity.inMilliseconds(SimTime.format(nanos));
+    }
+
+    /// Whether a program had completed its start before a life of it ended: it was healthy, served
+    /// clients, or ran for a while without waiting for another host.
+    public boolean hasWorked(Life life) {
+        long waiting = life.from();
+        for (var entry : trace.only(ConnectionFailed.class)) {
+            if (entry.time().nanos() <= life.to()
+                    && ((ConnectionFailed) entry.what()).node().name().equals(life.host())) {
+                waiting = Math.max(waiting, entry.time().nanos());
+            }
+        }
+        return life.wasHealthy()
+                || hasServed(life)
+                || isReady(life)
+                        && Math.min(life.to(), endNanos()) - waiting >= Life.SUCCESSFUL_START_NANOS;
+    }
+
+    /// Whether a program became healthy; or, without a health check, listened if it is a server.
+    boolean isReady(Life life) {
+        return setup.healthCheckedHosts().contains(life.host())
+                ? life.wasHealthy()
+                : life.hasListened()
+                        || !timeline.hasListened(life.host())
+                                && !setup.servers().contains(life.host());
+    }
+
+    /// Whether a program answered other hosts than its peers, while a call succeeded.
+    boolean hasServed(Life life) {
+        return life.hasListened()
+                && callsIn(new Interval(life.listening(), life.to())).anyMatch(TimedCall::isSuccess)
+                && dependencies().stream()
+                        .filter(it ->
+                                !it.isAmongReplicas() && it.series().callee().equals(life.host()))
+                        .flatMap(it -> it.series().attempts(endNanos()))
+                        .anyMatch(it ->
+                                it.outcome() == AttemptSeries.Outcome.ANSWERED
+                                        && life.from() <= it.endedAt()
+                                        && it.endedAt() <= life.to());
+    }
+
+    /// The calls that ended within a period.
+    Stream<TimedCall> callsIn(Interval period) {
+        return calls.stream()
+                .filter(it ->
+                        !it.isUnfinished()
+                                && period.from() <= it.toNanos()
+                                && it.toNanos() <= period.to());
+    }
+
+    List<DependencyTraffic> dependencies() {
+        return clientHistory.requests().dependencies();
     }
 }

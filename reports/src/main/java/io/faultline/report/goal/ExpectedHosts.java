@@ -16,19 +16,19 @@ import java.util.TreeSet;
 
 /// The hosts and listeners that a run had before its first fault, which [ProgramsUp] expects to
 /// return.
-final class ExpectedHosts {
-
-    /// All ephemeral ports count as one.
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+public final class ExpectedHosts {
 
     private final RunTimeline timeline;
     private final Optional<FaultPeriod> firstFault;
     private final SortedMap<String, HostStatus> beforeFault = new TreeMap<>();
 
     /// A host or a listener that has not returned.
-    record Missing(List<String> hosts, String description) {}
+    ///
+    /// @param isEphemeral whether it is a listener on an ephemeral port; all these ports count as
+    ///   one
+    public record Missing(List<String> hosts, String description, boolean isEphemeral) {}
 
-    ExpectedHosts(RunTimeline timeline) {
+    public ExpectedHosts(RunTimeline timeline) {
         this.timeline = timeline;
         firstFault = timeline.injections().stream().findFirst();
         int entry = firstFault.map(FaultPeriod::entry).orElse(0);
@@ -37,7 +37,7 @@ final class ExpectedHosts {
                 .forEach(it -> beforeFault.put(it.host(), it));
     }
 
-    List<Missing> missingAt(long time) {
+    public List<Missing> missingAt(long time) {
         var now = new TreeMap<String, HostStatus>();
         timeline.hosts()
                 .forEach(host -> timeline.statusAt(host, time).ifPresent(it -> now.put(host, it)));
@@ -45,27 +45,39 @@ final class ExpectedHosts {
         var expected =
                 before.values().stream()
                         .filter(it ->
-                                it.isRunning() && now.get(it.host()).exitCode().orElse(-1) != 0)
+                                (it.isRunning() || it.exitCode().orElse(0) != 0)
+                                        && now.get(it.host()).exitCode().orElse(-1) != 0)
                         .toList();
         var missing = new ArrayList<Missing>();
         for (var status : expected) {
             var host = status.host();
             failure(now.get(host))
-                    .ifPresent(it -> missing.add(new Missing(List.of(host), host + " " + it)));
+                    .ifPresent(
+                            it -> missing.add(new Missing(List.of(host), host + " " + it, false)));
         }
         var listening = listenersByPort(now.values());
         listenersByPort(expected)
                 .forEach((port, hosts) -> {
                     var left = listening.getOrDefault(port, Set.of());
                     if (left.size() < hosts.size()) {
+                        var silent =
+                                hosts.stream()
+                                        .filter(it -> !left.contains(it) && now.get(it).isRunning())
+                                        .toList();
                         missing.add(
                                 new Missing(
-                                        List.of(),
-                                        "port %s has %s instead of %s"
-                                                .formatted(
-                                                        port,
-                                                        Quantity.count(left.size(), "listener"),
-                                                        hosts.size())));
+                                        silent,
+                                        silent.isEmpty()
+                                                ? "port %s has %s instead of %s"
+                                                        .formatted(
+                                                                port,
+                                                                Quantity.count(
+                                                                        left.size(), "listener"),
+                                                                hosts.size())
+                                                : "%s stopped listening on port %s"
+                                                        .formatted(
+                                                                String.join(" and ", silent), port),
+                                        port == RunTimeline.FIRST_EPHEMERAL_PORT));
                     }
                 });
         return missing;
@@ -86,7 +98,9 @@ final class ExpectedHosts {
         for (var status : statuses) {
             for (int port : status.ports()) {
                 listeners
-                        .computeIfAbsent(Math.min(port, FIRST_EPHEMERAL_PORT), _ -> new TreeSet<>())
+                        .computeIfAbsent(
+                                Math.min(port, RunTimeline.FIRST_EPHEMERAL_PORT),
+                                _ -> new TreeSet<>())
                         .add(status.host());
             }
         }

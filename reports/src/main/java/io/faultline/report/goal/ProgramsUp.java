@@ -17,8 +17,8 @@ import java.util.Optional;
 @Definition(
         "every program that was running before the first fault is running, and every port has as"
             + " many listeners as it had then. A program that exited with code 0 counts as"
-            + " finished; a program whose threads can never run again is not up. `within` must be a"
-            + " duration")
+            + " finished; a program whose threads can never run again is not up. With `within:"
+            + " auto`, a program may take any time, but must not stay down")
 public record ProgramsUp() implements Goal {
 
     @Override

@@ -2,6 +2,8 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.history.Operation;
+import io.faultline.report.diagnosis.Baseline;
+import io.faultline.report.diagnosis.Degradation;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Builds the report table that shows how each injected fault affected the client programs: time
@@ -24,10 +27,7 @@ import java.util.stream.Collectors;
 /// it, or else to the last earlier one unless the client has long recovered from it.
 final class ClientImpact {
 
-    /// A call is unusually slow if it takes this many times the median, and at least
-    /// [#NOTICEABLE_LATENCY_NANOS].
-    private static final int SLOW_LATENCY_FACTOR = 10;
-
+    /// A faster call is never unusually slow.
     private static final long NOTICEABLE_LATENCY_NANOS = Duration.ofMillis(100).toNanos();
 
     /// For this long after a fault, calls may still fail on the connections that it has broken.
@@ -63,18 +63,12 @@ final class ClientImpact {
                                         || it.call().endIndex().isPresent()
                                         || !mayBlock(it))
                         .toList();
-        var latencies =
-                run.timedCalls().stream()
-                        .filter(it -> it.call().status() == Status.OK)
-                        .mapToLong(TimedCall::durationNanos)
-                        .sorted()
-                        .toArray();
         long slow =
                 Math.max(
                         NOTICEABLE_LATENCY_NANOS,
-                        latencies.length == 0
-                                ? 0
-                                : SLOW_LATENCY_FACTOR * latencies[latencies.length / 2]);
+                        Baseline.SLOW_LATENCY_FACTOR
+                                * Baseline.usualLatencyNanos(
+                                        run.timedCalls(), run.timeline().firstFaultNanos()));
         calls.stream()
                 .collect(
                         Collectors.groupingBy(
@@ -83,6 +77,32 @@ final class ClientImpact {
                                 Collectors.toList()))
                 .values()
                 .forEach(series -> addOutages(series, slow));
+        run.degradations().forEach(this::addLastingOutage);
+    }
+
+    /// The successes during a degradation do not end it, so it replaces the outages between them.
+    private void addLastingOutage(Degradation degradation) {
+        var span = degradation.span();
+        var parts =
+                outages.stream()
+                        .filter(it ->
+                                it.client.equals(degradation.client())
+                                        && it.to.nanos() + FAULT_GRACE_NANOS >= span.from())
+                        .toList();
+        outages.removeAll(Set.copyOf(parts));
+        outages.add(
+                new Outage(
+                        degradation.client(),
+                        new SimTime(
+                                parts.stream()
+                                        .mapToLong(it -> it.from.nanos())
+                                        .reduce(span.from(), Math::min)),
+                        new SimTime(
+                                parts.stream()
+                                        .mapToLong(it -> it.to.nanos())
+                                        .reduce(span.to(), Math::max)),
+                        false,
+                        parts.stream().flatMap(it -> it.failureTimes.stream()).toList()));
     }
 
     /// Empty unless a fault took effect and a client made a call after it began.

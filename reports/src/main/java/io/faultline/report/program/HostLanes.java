@@ -99,6 +99,11 @@ final class HostLanes {
     private void drawStates() {
         var current = new TreeMap<String, Period>();
         for (var status : run.timeline().changes()) {
+            if (status.isRunning()
+                    && !status.equals(
+                            run.timeline().statusAt(status.host(), status.since()).orElseThrow())) {
+                continue; // It lasted for no time, as when ports close before an exit.
+            }
             var previous = current.get(status.host());
             var next = HostState.of(status, run).map(it -> periodOf(it, status)).orElse(null);
             if (previous == null || next == null || !previous.label().equals(next.label())) {

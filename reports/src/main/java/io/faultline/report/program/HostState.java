@@ -2,6 +2,7 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.Trace;
 import io.faultline.report.timeline.HostStatus;
+import io.faultline.report.timeline.RunTimeline;
 
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ enum HostState {
     CRASHED("crashed", "f-down"),
     STOPPED("stopped", "f-stopped"),
     EXITED("exited", "f-grid"),
+    NOT_LISTENING("not listening", "f-queued"),
     HUNG("hung", "f-queued");
 
     private final String label;
@@ -32,9 +34,16 @@ enum HostState {
             case CRASHED -> Optional.of(after(run.trace().get(status.entry()), run));
             case ON ->
                     status.isRunning()
-                            ? Optional.of(status.hang().isPresent() ? HUNG : UP)
+                            ? Optional.of(ofRunning(status, run.timeline()))
                             : Optional.of(EXITED).filter(_ -> status.exitCode().isPresent());
         };
+    }
+
+    private static HostState ofRunning(HostStatus status, RunTimeline timeline) {
+        if (status.hang().isPresent()) {
+            return HUNG;
+        }
+        return timeline.isUp(status) ? UP : NOT_LISTENING;
     }
 
     /// Tells a kill from a power failure; the trace records both as `node-crashed`.

@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.report.diagnosis.Degradation;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.invariant.history.ClientCall;
@@ -27,6 +28,7 @@ public final class ProgramRun {
     private final Trace trace;
     private final SimTime endTime;
     private final RunTimeline timeline;
+    private final List<Degradation> degradations;
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps hangDumps;
@@ -40,6 +42,7 @@ public final class ProgramRun {
             ClientHistory clientHistory,
             SimTime endTime,
             RunTimeline timeline,
+            List<Degradation> degradations,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
             HangDumps hangDumps,
@@ -49,6 +52,7 @@ public final class ProgramRun {
         this.clientHistory = clientHistory;
         this.endTime = endTime;
         this.timeline = timeline;
+        this.degradations = degradations;
 
         this.diskLosses = List.copyOf(diskLosses);
         this.hangDumps = hangDumps;
@@ -104,6 +108,10 @@ public final class ProgramRun {
 
     SimTime endTime() {
         return endTime;
+    }
+
+    List<Degradation> degradations() {
+        return degradations;
     }
 
     RunTimeline timeline() {

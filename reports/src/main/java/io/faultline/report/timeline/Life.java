@@ -4,6 +4,7 @@ import static io.faultline.report.timeline.RunTimeline.NEVER;
 
 import io.faultline.kernel.Trace;
 
+import java.time.Duration;
 import java.util.OptionalInt;
 
 /// One execution of a host's software, from a start until an exit or a crash. Times are
@@ -22,6 +23,9 @@ public record Life(
         int exit,
         Ending ending,
         OptionalInt exitCode) {
+
+    /// A start has succeeded after this time, as in Docker.
+    public static final long SUCCESSFUL_START_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// Why a life ended.
     public enum Ending {
@@ -59,5 +63,10 @@ public record Life(
 
     public boolean wasHealthy() {
         return healthy != NEVER;
+    }
+
+    /// Whether it exited with an error, or failed its health check.
+    public boolean hasFailed() {
+        return ending == Ending.FAILED || ending == Ending.UNHEALTHY;
     }
 }

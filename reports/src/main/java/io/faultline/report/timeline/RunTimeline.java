@@ -3,11 +3,13 @@ package io.faultline.report.timeline;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.report.timeline.HostStatus.Machine;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -27,13 +29,16 @@ public final class RunTimeline {
     /// The time of something that did not happen.
     public static final long NEVER = Long.MAX_VALUE;
 
+    /// Linux assigns the ports from this one on to programs that ask for any.
+    public static final int FIRST_EPHEMERAL_PORT = 32_768;
+
     /// That of a model, whose ground truth is about shards.
     public static final RunTimeline EMPTY = new RunTimeline(new Retelling().trace());
 
     private final SortedMap<String, List<Life>> lives;
     private final List<HostStatus> changes;
     private final SortedMap<String, NavigableMap<Long, HostStatus>> statuses = new TreeMap<>();
-    private final Set<String> listeners = new HashSet<>(); // looked up, never iterated
+    private final Map<String, Integer> lowestPorts = new HashMap<>(); // looked up, never iterated
     private final List<FaultPeriod> injections;
     private final List<FaultPeriod> faults;
     private final NavigableMap<Long, NetworkPartitionState> partitions = new TreeMap<>();
@@ -51,7 +56,7 @@ public final class RunTimeline {
             statuses.computeIfAbsent(status.host(), _ -> new TreeMap<>())
                     .put(status.since(), status);
             if (!status.ports().isEmpty()) {
-                listeners.add(status.host());
+                lowestPorts.merge(status.host(), status.ports().first(), Math::min);
             }
         }
         injections = FaultReader.read(trace);
@@ -117,19 +122,54 @@ public final class RunTimeline {
 
     /// Whether a host has ever opened a port.
     public boolean hasListened(String host) {
-        return listeners.contains(host);
+        return lowestPorts.containsKey(host);
     }
 
     public boolean isUp(String host, long time) {
         return statusAt(host, time).filter(this::isUp).isPresent();
     }
 
-    /// Whether a host runs and is not paused. One that has ever been a server must also have opened
-    /// a port.
+    /// Whether a host runs, and is neither paused nor hung. One that has ever been a server must
+    /// also listen; it may close an ephemeral port.
     public boolean isUp(HostStatus status) {
-        return status.isRunning()
-                && status.machine() == Machine.ON
-                && (status.life().orElseThrow().hasListened() || !hasListened(status.host()));
+        if (!status.isRunning() || status.machine() != Machine.ON || status.hang().isPresent()) {
+            return false;
+        }
+        return !hasListened(status.host())
+                || !status.ports().isEmpty()
+                || lowestPorts.get(status.host()) >= FIRST_EPHEMERAL_PORT;
+    }
+
+    /// When a host that was not up at a time came up again; [#NEVER] if it did not.
+    public long nextUpTime(String host, long time) {
+        return statuses
+                .getOrDefault(host, Collections.emptyNavigableMap())
+                .tailMap(time, true)
+                .values()
+                .stream()
+                .filter(this::isUp)
+                .mapToLong(HostStatus::since)
+                .findFirst()
+                .orElse(NEVER);
+    }
+
+    /// The hosts outside the largest side of a network partition. If there are several such sides,
+    /// all are cut off.
+    public List<String> cutOffHosts(long time) {
+        var sides =
+                networkPartitionAt(time).stream()
+                        .flatMap(it -> it.sides().stream())
+                        .map(side ->
+                                side.stream().map(NodeId::name).filter(lives::containsKey).toList())
+                        .sorted(Comparator.comparingInt(side -> -side.size()))
+                        .toList();
+        boolean hasLargest = sides.size() > 1 && sides.getFirst().size() > sides.get(1).size();
+        return sides.stream().skip(hasLargest ? 1 : 0).flatMap(List::stream).toList();
+    }
+
+    /// When the first fault with an effect began; [#NEVER] without one.
+    public long firstFaultNanos() {
+        return faults.isEmpty() ? NEVER : faults.getFirst().from();
     }
 
     /// Whether a host has exited by itself with code 0, and has not started again.

@@ -123,10 +123,45 @@ public final class ClientDriver {
         } else {
             driver.sendLoad();
         }
-        while (!RunPhase.VERIFY.hasBegun()) {
+        driver.awaitVerify();
+        driver.readFinalState();
+    }
+
+    private void awaitVerify() throws InterruptedException {
+        boolean hasResumed = false;
+        for (var phase = RunPhase.current(); phase != RunPhase.VERIFY; phase = RunPhase.current()) {
+            if (phase == RunPhase.EXTENDED_LOAD && !hasResumed) {
+                hasResumed = true;
+                resumeLoad();
+            }
             Thread.sleep(POLL_INTERVAL);
         }
-        driver.readFinalState();
+    }
+
+    /// Starts new sessions, because the first ones may still be trying their last writes.
+    private void resumeLoad() {
+        int concurrency = settings.requiredInt("concurrency");
+        for (int i = concurrency + 1; i <= 2 * concurrency; i++) {
+            var session = new ClientSession(Integer.toString(i), i - concurrency);
+            startThread(
+                    "session-" + i,
+                    () -> {
+                        long began = System.nanoTime();
+                        while (awaitUnless(RunPhase.VERIFY, nextDueTime(began))) {
+                            began = System.nanoTime();
+                            runNextOperation(session);
+                        }
+                    });
+        }
+    }
+
+    /// When a session's next operation is due, given when it began the last one.
+    private long nextDueTime(long began) {
+        double meanNanos =
+                1e9
+                        * settings.requiredInt("concurrency")
+                        / Double.parseDouble(settings.requiredText("rate"));
+        return began + (long) (meanNanos * ThreadLocalRandom.current().nextExponential());
     }
 
     private void awaitService() throws InterruptedException {
@@ -183,20 +218,17 @@ public final class ClientDriver {
 
     private void sendLoad() {
         int concurrency = settings.requiredInt("concurrency");
-        double meanNanos = 1e9 * concurrency / Double.parseDouble(settings.requiredText("rate"));
-
         for (int i = 1; i <= concurrency; i++) {
             var session = new ClientSession(Integer.toString(i), i);
-            startThread("session-" + i, () -> sendLoad(session, meanNanos));
+            startThread("session-" + i, () -> sendLoad(session));
         }
     }
 
     /// Operations are due at random intervals. One that is due while the session still waits for a
     /// response begins right after it, and there is no backlog.
-    private void sendLoad(ClientSession session, double meanNanos) throws InterruptedException {
+    private void sendLoad(ClientSession session) throws InterruptedException {
         long began = System.nanoTime();
-        while (awaitNextOperation(
-                began + (long) (meanNanos * ThreadLocalRandom.current().nextExponential()))) {
+        while (awaitNextOperation(nextDueTime(began))) {
             began = System.nanoTime();
             runNextOperation(session);
         }
@@ -253,11 +285,11 @@ public final class ClientDriver {
                         .get()
                         .awaitUnlessQuiet(
                                 Duration.ofNanos(due - System.nanoTime()), sessionPollInterval)
-                : awaitUnlessQuiet(due);
+                : awaitUnless(RunPhase.QUIET, due);
     }
 
-    private boolean awaitUnlessQuiet(long due) throws InterruptedException {
-        while (!RunPhase.QUIET.hasBegun()) {
+    private boolean awaitUnless(RunPhase phase, long due) throws InterruptedException {
+        while (!phase.hasBegun()) {
             long left = due - System.nanoTime();
             if (left <= 0) {
                 return true;

@@ -11,6 +11,8 @@ public enum RunPhase {
     WARMUP,
     CHAOS,
     QUIET,
+    /// Follows only if the recovery is undecided. Sessions then send load again.
+    EXTENDED_LOAD,
     VERIFY;
 
     private static final String PHASE_FILE = "phase";

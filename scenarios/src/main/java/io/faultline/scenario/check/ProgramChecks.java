@@ -7,6 +7,8 @@ import io.faultline.model.fault.NamedRole;
 import io.faultline.model.fault.Restart;
 import io.faultline.model.fault.Role;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
+import io.faultline.report.goal.ProgramsUp;
+import io.faultline.scenario.Eventually;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
@@ -44,12 +46,19 @@ final class ProgramChecks extends ScenarioValidator {
                                         + " 'partitions'"));
         checkActorIsNotGroup(programs);
         bindings.all(Within.class).stream()
-                .filter(within -> within.value().limit().isEmpty())
+                .filter(within -> within.value().limit().isEmpty() && !isOfProgramsUp(within))
                 .forEach(within ->
                         problems.add(
                                 within.place(),
                                 "the deadline cannot be computed for programs; specify it, as in"
                                         + " 'within: 30s'"));
+    }
+
+    private boolean isOfProgramsUp(Binding<Within> within) {
+        return bindings.all(Eventually.class).stream()
+                .anyMatch(it ->
+                        within.path().startsWith(it.path())
+                                && it.value().goal().equals(new ProgramsUp().name()));
     }
 
     /// A restart must not switch to a version that a program lacks, or it would test nothing.

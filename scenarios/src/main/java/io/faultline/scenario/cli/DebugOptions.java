@@ -5,6 +5,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.DebugServer;
 import io.faultline.scenario.execution.Inspection;
+import io.faultline.scenario.execution.RunExtension;
 import io.faultline.scenario.execution.ThreadDump;
 
 import picocli.CommandLine.Option;
@@ -121,7 +122,7 @@ final class DebugOptions {
     }
 
     private static void checkTimeOption(String option, SimTime time, Scenario scenario) {
-        var end = scenario.latestEnd();
+        var end = RunExtension.latestEnd(scenario);
         if (time.isAfter(end)) {
             throw new UsageException(
                     "%s must not be later than the end of the run, %s; got %s"

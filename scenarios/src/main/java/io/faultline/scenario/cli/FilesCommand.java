@@ -10,6 +10,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.cli.RunSource.Meant;
 import io.faultline.scenario.execution.FileCopy;
 import io.faultline.scenario.execution.Inspection;
+import io.faultline.scenario.execution.RunExtension;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.log.HostLogs;
 
@@ -123,7 +124,7 @@ final class FilesCommand implements Callable<Integer> {
                     "no program runs on a host '%s'%s"
                             .formatted(Printable.sanitize(host), Names.known(host, hosts)));
         }
-        var end = scenario.latestEnd();
+        var end = RunExtension.latestEnd(scenario);
         if (at != null && SimTime.of(at).isAfter(end)) {
             throw new UsageException(
                     "--at must not be later than the end of the run, %s; got %s"

@@ -1,9 +1,11 @@
 package io.faultline.scenario.compose;
 
+import io.faultline.report.goal.ProgramsUp;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -57,7 +59,26 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                 .map(it ->
                         scenario.with(COMPOSE_KEY, null)
                                 .completed(PROGRAMS_KEY, it)
-                                .with(PROGRAMS_KEY, it));
+                                .with(PROGRAMS_KEY, it))
+                .map(it -> expectingProgramsUp(it, given.get().place()));
+    }
+
+    /// Unless a scenario lists its own goals or turns progress off, no service may stay down.
+    private static Mapping expectingProgramsUp(Mapping scenario, Place place) {
+        var none = Trees.emptyMapping(place);
+        if (!(Trees.find(scenario, "expect").orElse(none) instanceof Mapping expect)
+                || expect.get("progress").orElse(none) instanceof Scalar progress
+                        && progress.text().equals("off")) {
+            return scenario;
+        }
+        var goal =
+                none.completed(
+                        new ProgramsUp().name(),
+                        none.completed("within", Trees.textScalar(place, "auto")));
+        return scenario.completed("expect", none)
+                .with(
+                        "expect",
+                        expect.completed("eventually", new Yaml.Sequence(place, List.of(goal))));
     }
 
     private ComposeProject readProject(ComposeSelection selection) {

@@ -2,7 +2,6 @@ package io.faultline.scenario.execution;
 
 import io.faultline.driver.RunPhase;
 import io.faultline.kernel.Outcome;
-import io.faultline.kernel.Outcome.Ending;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.Part;
@@ -17,6 +16,7 @@ import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.program.ProgramDirectories;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +35,8 @@ final class ClientPhases {
     private Consumer<Scenario> faultScheduler = _ -> {};
     private RunPhase phase = RunPhase.WARMUP;
     private Outcome lastOutcome;
+    private World world;
+    private RunExtension extension;
 
     /// When the next phase may begin; empty if none will.
     private Optional<SimTime> nextPhaseAt;
@@ -76,7 +78,9 @@ final class ClientPhases {
     }
 
     /// @param plan schedules the faults and actions, given the scenario with its actual warm-up
-    void scheduleFaultsWith(Consumer<Scenario> plan) {
+    void attachTo(World built, Consumer<Scenario> plan) {
+        world = built;
+        extension = new RunExtension(scenario, simulation, world);
         if (scenario.clients().isPresent()) {
             faultScheduler = plan;
         } else {
@@ -87,9 +91,10 @@ final class ClientPhases {
     /// Runs to the end, or until the clients miss their deadline to become ready.
     ///
     /// @param advance runs the simulation until a time
-    Ended run(World world, Function<SimTime, Outcome> advance) {
+    Ended run(Function<SimTime, Outcome> advance) {
         if (scenario.clients().isEmpty()) {
-            return AbortWatch.of(scenario).run(simulation, advance);
+            var ended = AbortWatch.of(scenario).run(simulation, advance);
+            return new Ended(extension.prolongEnd(ended.outcome(), advance), ended.failed());
         }
         while (phase == RunPhase.WARMUP && nextPhaseAt.isPresent() && !isCutShort()) {
             runUntil(nextPhaseAt.get(), advance);
@@ -98,9 +103,26 @@ final class ClientPhases {
             return Ended.byItself(lastOutcome);
         }
         var ended = AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
+        var outcome = ended.outcome();
+        while (extraQuiet().isPositive()
+                && RunExtension.ranToEnd(outcome)
+                && outcome.clock().isBefore(endOfVerify())) {
+            outcome = runUntil(endOfVerify(), advance);
+        }
+        var settling = new Settling(scenario, simulation, world);
+        var settled = settling.run(outcome, advance);
+        var decided = extension.prolongEnd(settled, advance);
         return new Ended(
-                new Settling(scenario, simulation, world).run(ended.outcome(), advance),
-                ended.failed());
+                decided.equals(settled) ? settled : settling.run(decided, advance), ended.failed());
+    }
+
+    /// How much longer than planned the quiet phase has lasted.
+    Duration extraQuiet() {
+        return extension.extraQuiet();
+    }
+
+    private SimTime endOfVerify() {
+        return scenario.phases().end().plus(extraQuiet());
     }
 
     /// Runs until a time, unless the run ends before or has passed it.
@@ -122,9 +144,7 @@ final class ClientPhases {
     }
 
     private boolean isCutShort() {
-        return lastOutcome != null
-                && lastOutcome.ending() != Ending.END_TIME
-                && lastOutcome.ending() != Ending.EXHAUSTED;
+        return lastOutcome != null && !RunExtension.ranToEnd(lastOutcome);
     }
 
     private void tryNextPhase(Clients clients) {
@@ -141,13 +161,24 @@ final class ClientPhases {
             scenario = scenario.asRun(simulation.trace());
             simulation.within(() -> faultScheduler.accept(scenario));
         }
-        phase = RunPhase.values()[phase.ordinal() + 1];
+        phase =
+                switch (phase) {
+                    case WARMUP -> RunPhase.CHAOS;
+                    case CHAOS -> RunPhase.QUIET;
+                    default ->
+                            extension.prolongQuiet(lastOutcome)
+                                    ? RunPhase.EXTENDED_LOAD
+                                    : RunPhase.VERIFY;
+                };
+        if (phase == RunPhase.VERIFY && extraQuiet().isPositive()) {
+            extension.checkHangsAt(endOfVerify());
+        }
         clientDirectories.forEach(phase::writePhaseFile);
         var parts = scenario.phases().parts();
         nextPhaseAt =
                 switch (phase) {
                     case CHAOS -> Optional.of(parts.quiet());
-                    case QUIET -> Optional.of(parts.verify());
+                    case QUIET, EXTENDED_LOAD -> Optional.of(parts.verify().plus(extraQuiet()));
                     default -> Optional.empty();
                 };
     }

@@ -9,6 +9,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.report.timeline.Life;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 
@@ -23,9 +24,10 @@ import java.util.Set;
 /// Detects a simulated program that cannot start: before the first fault, it has exited in the same
 /// way three times in a row. The run then stops, since further restarts would only cost time.
 ///
-/// A start does not count if the program has listened on a port, or may be waiting for another
-/// program: one of its connections has failed, or some program has yet to start. Exit code 0 counts
-/// only for a server of declared clients, since other programs may be periodic jobs.
+/// A program that has once listened, been healthy or run for a while can start. A start does not
+/// count if it may be waiting for another program: one of its connections has failed, or some
+/// program has yet to start. Exit code 0 counts only for a server of declared clients, since other
+/// programs may be periodic jobs.
 public final class CrashLoop {
     /// How many equal exits make a loop.
     public static final int EXITS_PER_LOOP = 3;
@@ -41,6 +43,9 @@ public final class CrashLoop {
         private String lastLine = "";
         private Optional<String> exception = Optional.empty();
         private boolean countsTowardsLoop;
+
+        /// When it started, or when a connection last failed.
+        private long lastWaitNanos;
 
         Attempt(boolean countsTowardsLoop) {
             this.countsTowardsLoop = countsTowardsLoop;
@@ -110,16 +115,25 @@ public final class CrashLoop {
             case ProgramStarted _ -> {
                 unstartedHosts.remove(host);
                 currentAttemptByHost.put(host, new Attempt(watchedHosts.contains(host)));
+                currentAttempt(host).lastWaitNanos = entry.time().nanos();
             }
             case Printed(var line, _)
                     when !line.isBlank() && !Character.isWhitespace(line.charAt(0)) ->
                     currentAttempt(host).lastLine = line;
             case ProgramObserved.UncaughtException thrown ->
                     currentAttempt(host).exception = Optional.of(thrown.exception());
-            case PortOpened _ -> currentAttempt(host).countsTowardsLoop = false;
-            case ConnectionFailed failed ->
-                    currentAttempt(failed.node().name()).countsTowardsLoop = false;
+            case PortOpened _, ProgramObserved.ProgramHealthy _ -> watchedHosts.remove(host);
+            case ConnectionFailed failed -> {
+                var attempt = currentAttempt(failed.node().name());
+                attempt.countsTowardsLoop = false;
+                attempt.lastWaitNanos = entry.time().nanos();
+            }
             case ProgramExited(int code) -> {
+                if (!servers.contains(host)
+                        && entry.time().nanos() - currentAttempt(host).lastWaitNanos
+                                >= Life.SUCCESSFUL_START_NANOS) {
+                    watchedHosts.remove(host);
+                }
                 return recordExit(host, code);
             }
             default -> {}
@@ -138,6 +152,7 @@ public final class CrashLoop {
         var row = exitsByHost.computeIfAbsent(host, _ -> new ArrayList<>());
         boolean counts =
                 currentAttempt(host).countsTowardsLoop
+                        && watchedHosts.contains(host)
                         && unstartedHosts.isEmpty()
                         && (code != 0 || servers.contains(host));
         if (!counts || !row.contains(exit)) {

@@ -1,7 +1,6 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Outcome;
-import io.faultline.kernel.Outcome.Ending;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.World;
@@ -76,7 +75,7 @@ final class HangWatch {
             if (due.isPresent()) {
                 isPastDeadline = true;
                 var outcome = runUntil.apply(due.get());
-                if (!ranToEnd(outcome)) {
+                if (!RunExtension.ranToEnd(outcome)) {
                     return outcome;
                 }
                 if (!PROGRAMS_UP.holds(simulation.trace())) {
@@ -85,10 +84,6 @@ final class HangWatch {
             }
             return runUntil.apply(end);
         };
-    }
-
-    private static boolean ranToEnd(Outcome outcome) {
-        return outcome.ending() == Ending.END_TIME || outcome.ending() == Ending.EXHAUSTED;
     }
 
     /// The dumps of the finished run. After an early end, a thread may still be running, so no
@@ -100,7 +95,7 @@ final class HangWatch {
         return new HangDumps(
                 stacksAtDeadlock,
                 stacksAtDeadline.filter(_ -> !isDeadlineDeferred()),
-                ranToEnd(outcome) && showsSignsOfHang()
+                RunExtension.ranToEnd(outcome) && showsSignsOfHang()
                         ? takeDump(outcome.clock())
                         : Optional.empty());
     }

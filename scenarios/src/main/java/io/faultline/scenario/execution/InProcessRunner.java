@@ -102,7 +102,6 @@ public final class InProcessRunner implements SimulationRunner {
             alteration.reroll().ifPresent(reroll -> runAndReseed(ready, reroll));
             ended =
                     ready.clients.run(
-                            ready.world,
                             hangs.withDeadlineStop(
                                     end -> stops.runUntil(end, simulation, ready.world)));
         } catch (SimulationException broken) {
@@ -124,6 +123,7 @@ public final class InProcessRunner implements SimulationRunner {
                 simulation.eventHash(),
                 simulation.drawn(),
                 ended.outcome(),
+                ready.clients.extraQuiet(),
                 ended.failed().stream().map(Threshold::toString).toList(),
                 failure,
                 refusal,
@@ -145,8 +145,7 @@ public final class InProcessRunner implements SimulationRunner {
                         : Optional.empty());
     }
 
-    private static List<DependencyTraffic> collectDependencyTraffic(
-            Scenario scenario, World world) {
+    static List<DependencyTraffic> collectDependencyTraffic(Scenario scenario, World world) {
         if (!(scenario.system() instanceof Programs programs)) {
             return List.of();
         }
@@ -311,12 +310,14 @@ public final class InProcessRunner implements SimulationRunner {
             RequestLog.of(world).enableTransactionRecording();
         }
         world.coordinator().prevent(alteration.prevented());
-        clients.scheduleFaultsWith(asRun -> {
-            scheduleFaultsAndScript(asRun, world, alteration, rerolls);
-            if (asRun.phases().end().isAfter(scenario.phases().end())) {
-                ProcessSpec.scheduleFinalHangCheck(world, asRun.phases().end().nanos());
-            }
-        });
+        clients.attachTo(
+                world,
+                asRun -> {
+                    scheduleFaultsAndScript(asRun, world, alteration, rerolls);
+                    if (asRun.phases().end().isAfter(scenario.phases().end())) {
+                        ProcessSpec.scheduleFinalHangCheck(world, asRun.phases().end().nanos());
+                    }
+                });
         world.start();
         return world;
     }

@@ -11,6 +11,7 @@ import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.report.program.HangDumps;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 /// @param eventHash the rolling hash over all events
 /// @param drawn the number of values taken from each random stream, by name
 /// @param outcome how the simulation ended
+/// @param extraQuiet how much longer than planned the declared clients sent load
 /// @param failed the text of the thresholds that aborted the run, if any
 /// @param failure the internal error that ended the run, if any
 /// @param refusal the unsupported operation of a program that ended the run, with a remedy
@@ -43,6 +45,7 @@ public record SimulationOutput(
         long eventHash,
         SortedMap<String, Long> drawn,
         Outcome outcome,
+        Duration extraQuiet,
         List<String> failed,
         Optional<SimulationException> failure,
         Optional<String> refusal,
@@ -65,20 +68,36 @@ public record SimulationOutput(
     /// The empty output of an interrupted run whose worker had to be killed.
     static SimulationOutput ofKilledWorker() {
         var nothing = new Simulation(0);
-        return new SimulationOutput(
-                nothing.trace(),
-                nothing.fingerprint(),
-                0,
-                nothing.drawn(),
+        return partial(
+                nothing,
                 new Outcome(Outcome.Ending.INTERRUPTED, nothing.now(), 0),
+                Duration.ZERO,
+                List.of(),
+                RecordedRequests.NONE);
+    }
+
+    /// What checks need of a simulation that has not finished.
+    static SimulationOutput partial(
+            Simulation simulation,
+            Outcome outcome,
+            Duration extraQuiet,
+            List<NetworkPartitionState> partings,
+            RecordedRequests requests) {
+        return new SimulationOutput(
+                simulation.trace(),
+                simulation.fingerprint(),
+                0,
+                simulation.drawn(),
+                outcome,
+                extraQuiet,
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                partings,
                 List.of(),
-                List.of(),
-                RecordedRequests.NONE,
+                requests,
                 List.of(),
                 HangDumps.NONE,
                 List.of(),

@@ -3,6 +3,8 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.UnexpectedFinding;
+import io.faultline.report.diagnosis.Awaiting;
+import io.faultline.report.diagnosis.Degradation;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.invariant.history.TimedCall.Ending;
@@ -19,23 +21,24 @@ import io.faultline.report.verdict.Severity;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.judge.SilentClients.Lull;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The liveness check for runs of real programs: while no fault is active, every client that makes
 /// calls must get a response within a bound. The bound is the scenario's `expect.progress`, or else
-/// a [DefaultProgressBound].
+/// a [DefaultProgressBound]. Its calls must also [return to their baseline][BaselineRecovery].
 ///
 /// Without `expect.progress`, a wait that the run is too short to decide is reported as a finding.
 /// It makes the run inconclusive only with `--strict`.
@@ -59,6 +62,8 @@ public final class ClientProgressCheck {
     private final List<CallSeries> seriesByKind;
     private final DefaultProgressBound defaultBound;
     private final Optional<Judgement> writeAvailabilityResult;
+    private final Optional<BaselineRecovery> baselineRecovery;
+    private final RunTimeline timeline;
     private final List<ClientStall> stalls = new ArrayList<>();
 
     private ClientProgressCheck(
@@ -75,8 +80,7 @@ public final class ClientProgressCheck {
         baseBound = configuredBound.orElse(DefaultProgressBound.MIN_BOUND_NANOS);
         declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
         var all = history.timedCalls(endNanos);
-        var clients = all.stream().map(TimedCall::client).collect(Collectors.toSet());
-        disruptions = new Disruptions(scenario.system(), clients, timeline, endNanos);
+        disruptions = new Disruptions(scenario.system(), all, timeline, endNanos);
         faultFreePeriods = disruptions.faultFreePeriods();
         var series =
                 faultFreePeriods.isEmpty()
@@ -93,6 +97,17 @@ public final class ClientProgressCheck {
                                         && !it.call().requestsChange());
         defaultBound = new DefaultProgressBound(scenario.faults(), timeline, disruptions, series);
         writeAvailabilityResult = writeAvailabilityResult(all);
+        this.timeline = timeline;
+        baselineRecovery =
+                isRecoveryExpected()
+                        ? Optional.of(
+                                new BaselineRecovery(
+                                        scenario,
+                                        timeline,
+                                        all,
+                                        disruptions,
+                                        it -> Math.max(baseBound, defaultBound.boundFor(it))))
+                        : Optional.empty();
         for (var calls : series) {
             if (configuredBound.isPresent()
                     || defaultBound.hasSystemEverWorked()
@@ -111,6 +126,13 @@ public final class ClientProgressCheck {
                 }
             }
         }
+    }
+
+    /// Whether the faults have ended, and have left nothing that needs an operator.
+    private boolean isRecoveryExpected() {
+        return !faultFreePeriods.isEmpty()
+                && faultFreePeriods.getLast().to() == endNanos
+                && (configuredBound.isPresent() || !defaultBound.wasDataDamagedBy(endNanos));
     }
 
     /// The worst result of a declared client whose writes failed until the run ended.
@@ -164,8 +186,14 @@ public final class ClientProgressCheck {
         if (violation.isPresent()) {
             return violation.map(this::violationResult);
         }
-        if (writeAvailabilityResult.isPresent()) {
-            return writeAvailabilityResult;
+        var lasting =
+                Stream.of(
+                                writeAvailabilityResult,
+                                baselineRecovery.flatMap(BaselineRecovery::judge))
+                        .flatMap(Optional::stream)
+                        .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED));
+        if (lasting.isPresent()) {
+            return lasting;
         }
         var doubt = whyRecoveryUnproven(seriesByKind);
         var held = doubt.isEmpty() && isComplete ? passResult() : Optional.<Judgement>empty();
@@ -180,6 +208,40 @@ public final class ClientProgressCheck {
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         doubt.orElse("no call succeeded after a fault while none was active")));
+    }
+
+    /// The series of calls that have not returned to their baselines.
+    public List<Degradation> degradations() {
+        return baselineRecovery.map(BaselineRecovery::lasting).orElse(List.of());
+    }
+
+    /// What would decide the check.
+    Set<Awaiting> awaiting() {
+        var awaited = EnumSet.noneOf(Awaiting.class);
+        if (judge(true).filter(it -> it.answer() == Answer.VIOLATED).isEmpty()) {
+            baselineRecovery.ifPresent(it -> awaited.addAll(it.awaiting()));
+            undecidedStalls()
+                    .filter(this::isOngoing)
+                    .forEach(it -> awaited.add(isOfOpenLoop(it) ? Awaiting.LOAD : Awaiting.TIME));
+        }
+        return awaited;
+    }
+
+    /// Whether a client still waits, and its wait has a limit.
+    private boolean isOngoing(ClientStall stall) {
+        return stall.faultFreePeriod().to() == endNanos
+                && endNanos - stall.span().to() <= baseBound / BOUND_DIVISOR
+                && timeline.isUp(stall.series().client(), endNanos)
+                && stall.series().lockHeldPeriods().stream().noneMatch(it -> it.to() == endNanos)
+                && allowedWaitNanos(stall).isPresent();
+    }
+
+    private boolean isOfOpenLoop(ClientStall stall) {
+        return endNanos <= scenario.phases().parts().verify().nanos()
+                && scenario.clients()
+                        .map(it -> it.clients().get(stall.series().client()))
+                        .filter(DeclaredClient::isOpenLoop)
+                        .isPresent();
     }
 
     /// Why the run does not show that all these series have recovered; empty if it does.
@@ -295,13 +357,16 @@ public final class ClientProgressCheck {
     }
 
     private Optional<ClientStall> undecidedStall() {
+        return undecidedStalls().max(Comparator.comparingLong(ClientStall::waitedNanos));
+    }
+
+    private Stream<ClientStall> undecidedStalls() {
         return stalls.stream()
                 .filter(it -> it.ending() == Ending.UNKNOWN)
                 .filter(it ->
                         it.waitedNanos() >= baseBound / BOUND_DIVISOR
                                 || lastsFromLastFaultToEnd(it))
-                .filter(it -> it.series().lastResponseNanos(endNanos) <= it.span().from())
-                .max(Comparator.comparingLong(ClientStall::waitedNanos));
+                .filter(it -> it.series().lastResponseNanos(endNanos) <= it.span().from());
     }
 
     private boolean lastsFromLastFaultToEnd(ClientStall stall) {

@@ -84,7 +84,9 @@ final class CoverageCheck implements Check {
                         + " of "
                         + planned
                         + describeRepetitions(trace)
-                        + LateFault.in(run).map(it -> "; " + it.description()).orElse("")
+                        + LateFault.in(run.scenario(), trace)
+                                .map(it -> "; " + it.description())
+                                .orElse("")
                         + (effective < planned && run.isComplete()
                                 ? new IneffectiveFaults(run.scenario(), run.omittedFaults(), trace)
                                         .describeReasons()

@@ -2,6 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.model.fault.AddressChange;
 import io.faultline.model.fault.Fault;
+import io.faultline.report.diagnosis.Degradation;
 import io.faultline.report.diagnosis.ProgramHistory;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.invariant.history.TimedCall.Ending;
@@ -82,9 +83,21 @@ final class DefaultProgressBound {
     /// The bound for a wait in nanoseconds; empty if stored data was damaged before it.
     OptionalLong boundFor(ClientStall stall) {
         long since = stall.span().from();
-        if (wasDataDamagedBy(since)) {
-            return OptionalLong.empty();
-        }
+        return wasDataDamagedBy(since)
+                ? OptionalLong.empty()
+                : OptionalLong.of(boundFrom(since, nextRetryDelay(stall)));
+    }
+
+    /// For how long a degradation may outlast the last disruption.
+    long boundFor(Degradation degradation) {
+        var last = disruptions.getLast();
+        long outage =
+                last.to()
+                        - Math.min(last.from(), degradation.baseline().calls().getLast().toNanos());
+        return boundFrom(last.to(), last.to() + Math.min(outage, MAX_BACKOFF_NANOS));
+    }
+
+    private long boundFrom(long since, long nextRetry) {
         long lingering =
                 timeline.injections().stream()
                         .filter(it -> it.healedAt() <= since)
@@ -94,9 +107,8 @@ final class DefaultProgressBound {
                                                 faults.get(it.injection().fault()).fault())
                                         - since)
                         .reduce(0, Math::max);
-        long backoff = nextRetryDelay(stall) - since + RECOVERY_AFTER_BACKOFF_NANOS;
-        return OptionalLong.of(
-                Math.max(MIN_BOUND_NANOS, backoff) + longestFaultFreeWait.orElse(0) + lingering);
+        long backoff = nextRetry - since + RECOVERY_AFTER_BACKOFF_NANOS;
+        return Math.max(MIN_BOUND_NANOS, backoff) + longestFaultFreeWait.orElse(0) + lingering;
     }
 
     /// For how long writes may fail after the last outage while reads succeed.

@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.Life;
 import io.faultline.report.timeline.RunTimeline;
@@ -7,7 +8,9 @@ import io.faultline.scenario.SystemUnderTest;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The periods in which clients cannot expect service: a fault is active, a host is down or paused,
@@ -28,9 +31,8 @@ final class Disruptions {
     private final long endNanos;
     private final long firstFaultTime;
 
-    /// @param clients the programs that make calls; they do not count as servers, even if they open
-    ///   a port
-    Disruptions(SystemUnderTest system, Set<String> clients, RunTimeline timeline, long endNanos) {
+    Disruptions(
+            SystemUnderTest system, List<TimedCall> calls, RunTimeline timeline, long endNanos) {
         this.timeline = timeline;
         this.endNanos = endNanos;
         faults =
@@ -40,7 +42,10 @@ final class Disruptions {
                                 timeline.halts().stream())
                         .toList();
         faults.forEach(it -> intervals.add(new Interval(it.from(), Math.min(it.to(), endNanos))));
-        firstFaultTime = faults.stream().mapToLong(Interval::from).reduce(endNanos, Math::min);
+        // The programs that make calls do not count as servers, even if they open a port.
+        var clients = calls.stream().map(TimedCall::client).collect(Collectors.toSet());
+        firstCrash(calls, clients).ifPresent(it -> intervals.add(new Interval(it, it)));
+        firstFaultTime = intervals.stream().mapToLong(Interval::from).reduce(endNanos, Math::min);
         for (var host : timeline.hosts()) {
             var lives = timeline.lives(host);
             excuseRestarts(lives, system);
@@ -51,6 +56,22 @@ final class Disruptions {
                 }
             }
         }
+    }
+
+    /// When a server of a working system first failed by itself, if no fault came before.
+    private OptionalLong firstCrash(List<TimedCall> calls, Set<String> clients) {
+        long working =
+                calls.stream()
+                        .filter(TimedCall::isSuccess)
+                        .mapToLong(TimedCall::toNanos)
+                        .reduce(endNanos, Math::min);
+        return timeline.hosts().stream()
+                .filter(it -> !clients.contains(it))
+                .flatMap(it -> timeline.lives(it).stream())
+                .filter(Life::hasFailed)
+                .mapToLong(Life::to)
+                .filter(it -> it > working && !hasFaultBetween(-1, it))
+                .min();
     }
 
     private void excuseRestarts(List<Life> lives, SystemUnderTest system) {
@@ -94,7 +115,7 @@ final class Disruptions {
         return finalExits.stream().anyMatch(it -> isClean(it) && it.host().equals(program));
     }
 
-    /// When the first fault began; the end of the run if there was none.
+    /// When the first fault began, or a server first crashed; the end of the run if there was none.
     long firstFaultTime() {
         return firstFaultTime;
     }

@@ -1,5 +1,7 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.kernel.Trace;
+import io.faultline.report.diagnosis.History;
 import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.goal.OwnGoal;
@@ -9,10 +11,12 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Eventually;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Own;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Checks the liveness goals under a scenario's `expect.eventually`. Each goal must be reached by a
 /// deadline after the faults end, unless the surviving shards form no quorum.
@@ -21,8 +25,31 @@ final class GoalCheck implements Check {
     @Override
     public List<Judgement> judge(FinishedRun run) {
         return run.expectations().eventually().stream()
-                .map(goal -> withJavaOnlyCaveat(judge(goal, run), run))
+                .flatMap(goal ->
+                        ProgramsReturn.appliesTo(goal, run.history())
+                                ? new ProgramsReturn(run.scenario(), run.history()).judge().stream()
+                                : Stream.of(
+                                        judge(goal, run.scenario(), run.trace(), run.history())))
+                .map(it -> withJavaOnlyCaveat(it, run))
                 .toList();
+    }
+
+    /// Whether a run of programs has reached neither a goal nor its deadline.
+    static boolean awaitsTime(Eventually expected, Scenario scenario, History history) {
+        if (ProgramsReturn.appliesTo(expected, history)) {
+            return new ProgramsReturn(scenario, history).awaitsTime();
+        }
+        var known = history.circumstances();
+        var from =
+                LateFault.in(scenario, history.trace())
+                        .map(LateFault::healedAt)
+                        .orElse(known.phases().quiet());
+        return expected.within()
+                        .limit()
+                        .filter(it -> known.end().isBefore(from.plus(it)))
+                        .isPresent()
+                && judge(expected, scenario, history.trace(), history).answer()
+                        == Answer.INCONCLUSIVE;
     }
 
     /// A program that hangs is not up, but only the threads of Java programs are examined.
@@ -38,11 +65,11 @@ final class GoalCheck implements Check {
                 .orElse(result);
     }
 
-    private static Judgement judge(Eventually expected, FinishedRun run) {
-        var known = run.history().circumstances();
+    private static Judgement judge(
+            Eventually expected, Scenario scenario, Trace trace, History history) {
+        var known = history.circumstances();
         var core = known.core();
-        if (!run.scenario().protocol().quorum().holds(core.size(), core.total())
-                && !core.isWhole()) {
+        if (!scenario.protocol().quorum().holds(core.size(), core.total()) && !core.isWhole()) {
             return new Judgement(
                     CheckKind.EVENTUALLY.idWithKey(expected.goal()),
                     Concern.LIVENESS,
@@ -55,17 +82,18 @@ final class GoalCheck implements Check {
         if (expected.within().limit().isEmpty()) {
             reasons.add(known.sum());
         }
-        var late = LateFault.in(run);
+        var late = LateFault.in(scenario, trace);
         late.map(LateFault::description).ifPresent(reasons::add);
         var from = late.map(LateFault::healedAt).orElse(phases.quiet());
         var due = from.plus(expected.within().limit().orElse(known.drain()));
-        if (phases.verifies() && phases.verify().isBefore(due)) {
+        // A model must hold its goals throughout verify. Programs use that phase for final reads.
+        if (history.programs().isEmpty() && phases.verifies() && phases.verify().isBefore(due)) {
             due = phases.verify();
             reasons.add("the start of the verify phase");
         }
         return resolveGoal(expected.goal())
                 .judge(
-                        run.trace(),
+                        trace,
                         new Aftermath(core, from, known.end(), known.offered()),
                         due,
                         String.join("; ", reasons));

@@ -1,7 +1,9 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.scenario.Scenario;
 
 import java.util.Optional;
 
@@ -11,10 +13,10 @@ import java.util.Optional;
 /// @param faultIndex its position in the scenario
 record LateFault(int faultIndex, SimTime healedAt) {
 
-    static Optional<LateFault> in(FinishedRun run) {
-        var chaosEnds = run.scenario().phases().parts().quiet();
+    static Optional<LateFault> in(Scenario scenario, Trace trace) {
+        var chaosEnds = scenario.phases().parts().quiet();
         LateFault last = null;
-        for (var entry : run.trace().only(FaultHealed.class)) {
+        for (var entry : trace.only(FaultHealed.class)) {
             if (entry.time().isAfter(chaosEnds)) {
                 last = new LateFault(((FaultHealed) entry.what()).fault(), entry.time());
             }

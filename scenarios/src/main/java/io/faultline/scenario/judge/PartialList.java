@@ -75,7 +75,7 @@ record PartialList(
         var faults =
                 new Disruptions(
                         run.scenario().system(),
-                        Set.of(read.client()),
+                        run.clientHistory().timedCalls(run.endTime().nanos()),
                         run.timeline(),
                         run.endTime().nanos());
         boolean isAtFault =

@@ -8,6 +8,8 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.health.HealthRestart;
+import io.faultline.report.diagnosis.History;
+import io.faultline.report.diagnosis.ProgramHistory;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -17,6 +19,7 @@ import io.faultline.scenario.ExpectedObservation;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.CrashLoop;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,17 +28,35 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A simulated program that failed at start-up: it exited with an error before any fault was
-/// injected. This usually means a misconfiguration, so the run is inconclusive.
+/// A simulated program that failed at start-up: it exited with an error before it had worked, and
+/// before any fault was injected. This usually means a misconfiguration, so the run is
+/// inconclusive.
 ///
 /// @param exit the trace entry of the exit
 /// @param errorOutput the error and the last line that the program printed, without stack frames
 public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
 
     /// The first unexpected start-up failure, or else the exit that completed a crash loop.
-    public static Optional<StartupFailure> in(Scenario scenario, Trace trace) {
-        return in(trace, scenario.expect().observed())
+    public static Optional<StartupFailure> in(Scenario scenario, History history) {
+        var trace = history.trace();
+        // If the declared clients never became ready, the system has not started.
+        var started =
+                history.programs()
+                        .filter(_ ->
+                                scenario.clients().stream()
+                                        .allMatch(it ->
+                                                it.actualWarmup(Duration.ZERO, trace).isPresent()));
+        return findAll(trace).stream()
+                .filter(it -> scenario.expect().observed().stream().noneMatch(it::isExpectedBy))
+                .filter(it -> started.filter(it::hasWorked).isEmpty())
+                .findFirst()
                 .or(() -> CrashLoop.in(scenario, trace).map(exit -> ofCleanExit(trace, exit)));
+    }
+
+    /// A client that fails has not done its test, however long it has run.
+    private boolean hasWorked(ProgramHistory run) {
+        return !run.isClient(programName())
+                && run.timeline().lives(programName()).stream().anyMatch(run::hasWorked);
     }
 
     /// For a program that exited with code 0. It has usually printed its usage, so the first line
@@ -48,13 +69,6 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
             }
         }
         return new StartupFailure(exit, List.of());
-    }
-
-    /// The first start-up failure whose exit the scenario does not expect.
-    public static Optional<StartupFailure> in(Trace trace, List<ExpectedObservation> expected) {
-        return findAll(trace).stream()
-                .filter(it -> expected.stream().noneMatch(it::isExpectedBy))
-                .findFirst();
     }
 
     private boolean isExpectedBy(ExpectedObservation expected) {

@@ -1,0 +1,13 @@
+package io.faultline.report.diagnosis;
+
+/// What would decide a check that a run has left undecided.
+public enum Awaiting {
+    /// The check is decided, or a longer run would not help.
+    NOTHING,
+    /// More load from the declared clients.
+    LOAD,
+    /// More time.
+    TIME,
+    /// Time without load, in which an overloaded service recovers and a stuck one does not.
+    RELIEF
+}

@@ -1,0 +1,258 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.diagnosis.Awaiting;
+import io.faultline.report.diagnosis.Baseline;
+import io.faultline.report.diagnosis.Degradation;
+import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.RunTimeline;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.DeclaredClient;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The part of the progress check that compares clients with their [Baseline]: after the last
+/// fault, no more of their calls may fail or be slow than before the first.
+final class BaselineRecovery {
+
+    /// A shorter degradation does not make a run inconclusive, and a client that is silent for so
+    /// long has stopped.
+    private static final long NOTICEABLE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private static final double HIGHER_LOAD_FACTOR = 1.2;
+
+    private final RunTimeline timeline;
+    private final Map<String, DeclaredClient> declared;
+    private final List<TimedCall> requests;
+    private final List<Interval> faultFreePeriods;
+    private final ToLongFunction<Degradation> allowedNanos;
+    private final List<Degradation> degradations = new ArrayList<>();
+
+    /// @param disruptions the last fault-free period must last until the end of the run
+    /// @param allowedNanos for how long a degradation may outlast the last fault
+    BaselineRecovery(
+            Scenario scenario,
+            RunTimeline timeline,
+            List<TimedCall> calls,
+            Disruptions disruptions,
+            ToLongFunction<Degradation> allowedNanos) {
+        this.timeline = timeline;
+        this.allowedNanos = allowedNanos;
+        declared = scenario.clients().map(Clients::clients).orElse(Map.of());
+        faultFreePeriods = disruptions.faultFreePeriods();
+        long finalReads = scenario.phases().parts().verify().nanos();
+        requests =
+                calls.stream()
+                        .filter(it -> it.isRequest() && !it.isUnfinished())
+                        .filter(it ->
+                                !declared.containsKey(it.client()) || it.toNanos() <= finalReads)
+                        .sorted(Comparator.comparingLong(TimedCall::toNanos))
+                        .toList();
+        var byOperation =
+                requests.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> List.of(it.client(), it.call().kind()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        for (var series : byOperation.values()) {
+            var baseline =
+                    new Baseline(
+                            series,
+                            disruptions.firstFaultTime(),
+                            scenario.expect().slo().toNanos());
+            Degradation.in(sample(series), baseline, lastPeriod().from())
+                    .filter(it -> isOpenLoop(it.client()) || isPartial(it))
+                    .ifPresent(degradations::add);
+        }
+    }
+
+    private Interval lastPeriod() {
+        return faultFreePeriods.getLast();
+    }
+
+    private boolean isOpenLoop(String client) {
+        return declared.containsKey(client) && declared.get(client).isOpenLoop();
+    }
+
+    /// Other clients go on trying by themselves, so a total outage is a [ClientStall].
+    private static boolean isPartial(Degradation degradation) {
+        long lastBad = degradation.badCalls().getLast().toNanos();
+        return degradation.calls().stream()
+                        .filter(it -> it.isSuccess() && it.toNanos() < lastBad)
+                        .count()
+                > 1;
+    }
+
+    /// The calls after the last fault. Sessions stop with chaos and make few of those, so their
+    /// calls between the faults count too.
+    private List<TimedCall> sample(List<TimedCall> series) {
+        var client = series.getFirst().client();
+        if (!declared.containsKey(client) || isOpenLoop(client)) {
+            return callsIn(lastPeriod(), series).toList();
+        }
+        return faultFreePeriods.stream()
+                .flatMap(period ->
+                        callsIn(period, series)
+                                .dropWhile(
+                                        it -> !it.isSuccess() || isAnyHostStarting(it.fromNanos())))
+                .toList();
+    }
+
+    private static Stream<TimedCall> callsIn(Interval period, List<TimedCall> calls) {
+        return calls.stream()
+                .filter(it -> period.from() <= it.fromNanos() && it.toNanos() <= period.to());
+    }
+
+    private boolean isAnyHostStarting(long time) {
+        return timeline.hosts().stream()
+                .anyMatch(it ->
+                        timeline.hasStarted(it, time)
+                                && !timeline.isUp(it, time)
+                                && timeline.nextUpTime(it, time) != RunTimeline.NEVER);
+    }
+
+    /// When it was first seen with no fault to come.
+    private long since(Degradation degradation) {
+        return Math.max(lastPeriod().from(), degradation.span().from());
+    }
+
+    private boolean isOverdue(Degradation degradation) {
+        long due = since(degradation) + allowedNanos.applyAsLong(degradation);
+        return degradation.badCalls().stream().filter(it -> it.toNanos() > due).count()
+                >= Degradation.MIN_BAD_CALLS;
+    }
+
+    /// Whether some client makes more calls than during the baseline. A program's failed calls do
+    /// not count, because it may repeat them at once.
+    private boolean hasLoadRisen(Degradation degradation) {
+        var baseline = degradation.baseline().calls();
+        var before = new Interval(baseline.getFirst().fromNanos(), baseline.getLast().toNanos());
+        var after =
+                new Interval(
+                        (since(degradation) + degradation.span().to()) / 2,
+                        degradation.span().to());
+        var variable =
+                requests.stream()
+                        .filter(it ->
+                                declared.containsKey(it.client())
+                                        ? declared.get(it.client()).schedule().isPresent()
+                                        : it.isSuccess())
+                        .toList();
+        double expected =
+                (double) countEnded(variable, before)
+                        * Math.max(0, after.length())
+                        / Math.max(1, before.length());
+        return countEnded(variable, after)
+                > HIGHER_LOAD_FACTOR * expected + 3 * Math.sqrt(expected + 1);
+    }
+
+    private static long countEnded(List<TimedCall> calls, Interval period) {
+        return calls.stream()
+                .filter(it -> period.from() <= it.toNanos() && it.toNanos() <= period.to())
+                .count();
+    }
+
+    /// Why a degradation is no violation, with a remedy; empty if it is one.
+    private Optional<String> doubt(Degradation degradation) {
+        if (hasLoadRisen(degradation)) {
+            return Optional.of(
+                    "the load is higher than before; let it return to its first rate, or set"
+                        + " expect.progress: off");
+        }
+        if (degradation.isImproving()) {
+            return Optional.of("the system is catching up; let the load last longer");
+        }
+        if (!isOverdue(degradation)) {
+            return Optional.of(
+                    "a recovery may take %s; let the load last longer"
+                            .formatted(Quantity.time(allowedNanos.applyAsLong(degradation))));
+        }
+        return Optional.of("too few calls precede the first fault; lengthen phases.warmup")
+                .filter(_ -> !degradation.isSignificant());
+    }
+
+    /// The degradations that keep the check from holding.
+    List<Degradation> lasting() {
+        return degradations.stream()
+                .filter(it -> it.badCalls().getLast().toNanos() - since(it) >= NOTICEABLE_NANOS)
+                .toList();
+    }
+
+    Set<Awaiting> awaiting() {
+        return degradations.stream()
+                .filter(it -> !hasLoadRisen(it) && (!isOverdue(it) || it.isImproving()))
+                .map(this::awaiting)
+                .collect(Collectors.toSet());
+    }
+
+    private Awaiting awaiting(Degradation degradation) {
+        if (declared.containsKey(degradation.client())) {
+            return Awaiting.LOAD;
+        }
+        long end = lastPeriod().to();
+        return timeline.isUp(degradation.client(), end)
+                        && end - degradation.span().to() < NOTICEABLE_NANOS
+                ? Awaiting.TIME
+                : Awaiting.NOTHING;
+    }
+
+    /// The worst result; empty if no degradation lasts.
+    Optional<Judgement> judge() {
+        return lasting().stream()
+                .map(this::judge)
+                .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED));
+    }
+
+    private Judgement judge(Degradation degradation) {
+        var baseline = degradation.baseline();
+        var bad = degradation.badCalls();
+        var noun = bad.getFirst().isWrite() ? "write" : CallSeries.READ_NOUN;
+        var symptom =
+                bad.stream().noneMatch(TimedCall::isSuccess) ? "failed" : "failed or were slow";
+        var doubt = doubt(degradation);
+        var summary =
+                "%s did not recover: %s of %s %s"
+                        .formatted(
+                                degradation.client(),
+                                Quantity.count(bad.size()),
+                                Quantity.count(degradation.calls().size(), noun),
+                                symptom);
+        var finding =
+                "%s from %s to %s, with no fault active, against %s of %s before; %s"
+                        .formatted(
+                                summary,
+                                new SimTime(degradation.span().from()),
+                                new SimTime(degradation.span().to()),
+                                Quantity.count(baseline.countBad(baseline.calls())),
+                                Quantity.count(baseline.calls().size()),
+                                doubt.map("but "::concat)
+                                        .orElse("if that is correct, set expect.progress: off"));
+        return new Judgement(
+                        CheckKind.CLIENT_PROGRESS.idWithoutKey(),
+                        Concern.LIVENESS,
+                        doubt.isEmpty() ? Answer.VIOLATED : Answer.INCONCLUSIVE,
+                        Quantity.inMilliseconds(finding),
+                        OptionalInt.of(bad.getLast().call().endIndex().orElseThrow()))
+                .withSummary(summary)
+                .about(List.of(degradation.client()));
+    }
+}

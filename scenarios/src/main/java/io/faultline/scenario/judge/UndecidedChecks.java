@@ -1,0 +1,53 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.diagnosis.Awaiting;
+import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.diagnosis.History;
+import io.faultline.report.diagnosis.Metastable;
+import io.faultline.report.diagnosis.RecoveryLivelock;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// Finds out what the liveness checks of a run of programs need to come to a decision.
+///
+/// @param history the run so far
+public record UndecidedChecks(Scenario scenario, History history, ClientHistory calls) {
+
+    /// @param isExtended whether the run has been extended. It then also waits for the diagnoses
+    ///   that the scenario does not name
+    public Set<Awaiting> awaiting(boolean isExtended) {
+        var programs = history.programs().orElseThrow();
+        var awaited = EnumSet.noneOf(Awaiting.class);
+        if (StartupFailure.in(scenario, history).isPresent()) {
+            return awaited;
+        }
+        ClientProgressCheck.of(
+                        scenario,
+                        history.trace(),
+                        programs.timeline(),
+                        calls,
+                        history.circumstances().end())
+                .ifPresent(it -> awaited.addAll(it.awaiting()));
+        if (scenario.expect().eventually().stream()
+                .anyMatch(it -> GoalCheck.awaitsTime(it, scenario, history))) {
+            awaited.add(Awaiting.TIME);
+        }
+        boolean isStrict = scenario.expect().never().contains(Judge.ANYTHING);
+        for (var kind : List.<Diagnosis>of(new Metastable(), new RecoveryLivelock())) {
+            if (isExtended
+                    || programs.setup().namedDiagnoses().contains(kind.name())
+                    || isStrict && !history.programFindings(kind).isEmpty()) {
+                awaited.add(history.awaiting(kind));
+            }
+        }
+        if (history.awaiting(new Metastable()) == Awaiting.RELIEF) {
+            awaited.add(Awaiting.RELIEF);
+        }
+        return awaited;
+    }
+}
