@@ -221,6 +221,9 @@ public record Judge(Scenario scenario) {
                         .filter(it ->
                                 ImageProgram.healthCheck(programs.resolvedSettings(it)).isPresent())
                         .collect(Collectors.toSet()),
+                programs.expandName().stream()
+                        .filter(programs::restartsProgramOn)
+                        .collect(Collectors.toSet()),
                 clients.keySet().stream()
                         .collect(
                                 Collectors.toMap(

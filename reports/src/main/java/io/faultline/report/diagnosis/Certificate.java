@@ -39,6 +39,7 @@ public sealed interface Certificate
                 GoodputCollapse.Collapse,
                 FutileRecovery.RestartLoop,
                 FutileRecovery.ElectionLoop,
+                RepeatedSteps.StepLoop,
                 FailureChain.Chain,
                 ReplicaQuorum.Minority {
 

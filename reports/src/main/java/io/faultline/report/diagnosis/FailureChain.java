@@ -2,14 +2,15 @@ package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Kind;
-import io.faultline.model.history.AttemptSeries.Attempt;
-import io.faultline.model.history.AttemptSeries.Outcome;
+import io.faultline.model.history.AttemptSeries;
+import io.faultline.model.history.DependencyTraffic;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.Life;
 import io.faultline.report.timeline.Life.Ending;
 import io.faultline.report.timeline.RunTimeline;
 
@@ -22,27 +23,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
-/// Finds a [Cascade] among programs: hosts that no fault has hit fail one after the other.
-///
-/// A host fails if it exits by itself, if its health check stops it, or if it stops responding
-/// although it waits for no other host. One that only waits for a failed dependency has not failed,
-/// and neither has a member of a cluster that waits for its peers.
+/// Finds a [Cascade] among programs: hosts [fail][HostFailures] one after the other, no fault
+/// [explains][FaultReach] it, and the harm goes beyond that of the fault.
 public final class FailureChain {
 
-    /// So many consecutive attempts must time out before a host counts as unresponsive.
-    private static final int MIN_CONSECUTIVE_TIMEOUTS = 5;
-
     /// A failure this long after the previous one is unrelated to it.
-    private static final long MAX_FAILURE_GAP_NANOS = Duration.ofSeconds(60).toNanos();
-
-    /// For this long after a fault of the network, it may still be the cause of a failure.
-    private static final long NETWORK_FAULT_GRACE_NANOS = Duration.ofSeconds(2).toNanos();
+    static final long MAX_FAILURE_GAP_NANOS = Duration.ofSeconds(60).toNanos();
 
     private static final int MAX_LISTED = 6;
 
     private final ProgramHistory run;
+    private final FaultReach faults;
 
     /// How a host failed.
     public enum Symptom {
@@ -81,7 +73,9 @@ public final class FailureChain {
             return fault.stream().allMatch(it -> trace.get(it).what() instanceof FaultInjected)
                     && failures.stream()
                             .allMatch(it ->
-                                    !wasHitByFault(hosts, it.host, it.from.nanos())
+                                    new FaultReach(hosts)
+                                                    .explaining(it.host, it.from.nanos())
+                                                    .isEmpty()
                                             && isConfirmedByLifecycles(it, hosts));
         }
 
@@ -110,13 +104,7 @@ public final class FailureChain {
 
     FailureChain(ProgramHistory run) {
         this.run = run;
-    }
-
-    private static boolean wasHitByFault(RunTimeline hosts, String host, long until) {
-        return hosts.faults().stream()
-                        .anyMatch(it -> it.from() <= until && it.hosts().contains(host))
-                || hosts.lives(host).stream()
-                        .anyMatch(it -> it.ending() == Ending.FAULT && it.to() <= until);
+        faults = new FaultReach(run.timeline());
     }
 
     ProgramDiagnosis diagnose() {
@@ -138,114 +126,80 @@ public final class FailureChain {
         }
         var failures =
                 servers.stream()
-                        .flatMap(it -> Stream.concat(exitFailures(it), stallFailures(it)))
-                        .filter(it ->
-                                it.from.nanos() >= start
-                                        && !wasHitByFault(run.timeline(), it.host, it.from.nanos()))
-                        .filter(it -> !isDuringNetworkFault(it.from.nanos()))
+                        .flatMap(new HostFailures(run, faults)::of)
+                        .filter(it -> it.from.nanos() >= start)
                         .sorted(Comparator.comparing(HostFailure::from))
                         .toList();
-        return new ProgramDiagnosis(
-                groupIntoChains(failures).stream()
-                        .flatMap(it -> cascadeFinding(it).stream())
-                        .toList(),
-                run.timeline().faults().stream().anyMatch(FailureChain::isNetworkFault)
-                        ? DiagnosisScope.limitedTo("while no fault of the network was active")
-                        : DiagnosisScope.WHOLE_RUN);
+        var found =
+                cascadesAmong(failures.stream().filter(it -> explanation(it).isEmpty()).toList());
+        if (found.isEmpty() && !cascadesAmong(failures).isEmpty()) {
+            var excused =
+                    failures.stream()
+                            .filter(it -> explanation(it).isPresent())
+                            .findFirst()
+                            .orElseThrow();
+            return ProgramDiagnosis.unchecked(
+                    "hosts failed in turn, but the %s may be why %s"
+                            .formatted(explanation(excused).orElseThrow().kind(), excused));
+        }
+        return new ProgramDiagnosis(found, DiagnosisScope.WHOLE_RUN);
     }
 
-    private static boolean isNetworkFault(FaultPeriod fault) {
-        return fault.hosts().isEmpty() && fault.to() > fault.from()
-                || fault.kind().equals(Kind.name(io.faultline.model.fault.Flapping.class));
+    private Optional<FaultPeriod> explanation(HostFailure failure) {
+        return faults.explaining(failure.host, failure.from.nanos());
     }
 
-    private boolean isDuringNetworkFault(long time) {
-        return run.timeline().faults().stream()
-                .anyMatch(it ->
-                        isNetworkFault(it)
-                                && it.from() <= time
-                                && time - NETWORK_FAULT_GRACE_NANOS < it.to());
+    private List<Finding> cascadesAmong(List<HostFailure> failures) {
+        return groupIntoChains(failures).stream()
+                .filter(chain -> chain.stream().anyMatch(it -> addsHarm(it, chain)))
+                .flatMap(it -> cascadeFinding(it).stream())
+                .toList();
     }
 
-    private Stream<HostFailure> exitFailures(String host) {
-        return run.timeline().lives(host).stream()
-                .filter(run::hasFailed)
-                .map(it ->
-                        new HostFailure(
-                                host,
-                                it.ending() == Ending.UNHEALTHY
-                                        ? Symptom.HEALTH_CHECK
-                                        : Symptom.EXIT,
-                                it.exit(),
-                                new SimTime(it.to()),
-                                new SimTime(it.to())));
-    }
-
-    /// The periods in which all attempts to a host timed out. Only a replica can have taken over
-    /// the load of another host.
-    private Stream<HostFailure> stallFailures(String host) {
+    /// A host that exits when a fault hits its dependency, and returns with it, adds no harm.
+    private boolean addsHarm(HostFailure failure, List<HostFailure> chain) {
+        long time = failure.from.nanos();
+        long back = run.timeline().nextUpTime(failure.host, time);
+        if (failure.symptom == Symptom.TIMEOUTS
+                || back == RunTimeline.NEVER
+                        && !run.setup().restartedHosts().contains(failure.host)) {
+            return true;
+        }
         var replicas =
                 run.setup().replicaGroups().stream()
-                        .filter(it -> it.contains(host) && !run.areReplicasInterconnected(it))
+                        .filter(it -> it.contains(failure.host))
                         .flatMap(List::stream)
-                        .filter(it -> !it.equals(host))
                         .toList();
-        if (replicas.isEmpty()) {
-            return Stream.empty();
+        var callees =
+                run.dependencies().stream()
+                        .map(DependencyTraffic::series)
+                        .filter(it -> it.caller().equals(failure.host))
+                        .map(AttemptSeries::callee)
+                        .toList();
+        var dependencyBack =
+                callees.stream().flatMapToLong(it -> faults.returnOf(it, time).stream()).max();
+        if (failure.symptom == Symptom.EXIT && dependencyBack.isPresent()) {
+            return didCallsFail(
+                    Math.min(dependencyBack.getAsLong(), run.endNanos())
+                            + Life.SUCCESSFUL_START_NANOS,
+                    back);
         }
-        var sequences = new ArrayList<List<Attempt>>(List.of(new ArrayList<>()));
-        for (var attempt : run.attempts(it -> it.series().callee().equals(host))) {
-            if (attempt.outcome() == Outcome.ABANDONED) {
-                sequences.getLast().add(attempt);
-            } else if (attempt.outcome() == Outcome.ANSWERED && !sequences.getLast().isEmpty()) {
-                sequences.add(new ArrayList<>());
-            }
-        }
-        var outgoing = run.attempts(it -> it.series().caller().equals(host));
-        return sequences.stream()
-                .filter(it ->
-                        it.size() >= MIN_CONSECUTIVE_TIMEOUTS
-                                && it.getLast().endedAt() - it.getFirst().endedAt()
-                                        >= run.sloNanos())
-                .filter(it ->
-                        hasLostReplica(
-                                replicas,
-                                it.getLast().sentAt(),
-                                it.getFirst().sentAt() - MAX_FAILURE_GAP_NANOS))
-                .filter(it -> isStalledByItself(host, it, outgoing))
-                .map(it ->
-                        new HostFailure(
-                                host,
-                                Symptom.TIMEOUTS,
-                                run.entryIndexAt(it.getFirst().endedAt()),
-                                new SimTime(it.getFirst().endedAt()),
-                                new SimTime(it.getLast().endedAt())));
+        var down =
+                chain.stream()
+                        .takeWhile(it -> !it.equals(failure))
+                        .map(HostFailure::host)
+                        .distinct()
+                        .filter(it -> !it.equals(failure.host) && !run.timeline().isUp(it, time))
+                        .toList();
+        // A server that exits with code 0 and is restarted has been recycled.
+        return !Collections.disjoint(down, callees)
+                || !run.timeline().hasExitedSuccessfully(failure.host, time)
+                        && (!Collections.disjoint(down, replicas) || didCallsFail(time, back));
     }
 
-    /// Replicas that stall without the loss of one have a common cause, such as a peak of load.
-    private boolean hasLostReplica(List<String> replicas, long until, long since) {
-        return run.timeline().faults().stream()
-                        .anyMatch(it ->
-                                it.from() <= until
-                                        && it.to() >= since
-                                        && !Collections.disjoint(it.hosts(), replicas))
-                || replicas.stream()
-                        .flatMap(it -> run.timeline().lives(it).stream())
-                        .anyMatch(it -> since <= it.to() && it.to() <= until);
-    }
-
-    /// Whether a host ran, and its own attempts were answered quickly.
-    private boolean isStalledByItself(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
-        var first = timeouts.getFirst();
-        return run.timeline().isUp(host, first.endedAt())
-                && timeouts.stream().noneMatch(it -> isDuringNetworkFault(it.sentAt()))
-                && outgoing.stream()
-                        .filter(it ->
-                                it.sentAt() <= timeouts.getLast().endedAt()
-                                        && it.endedAt() >= first.sentAt())
-                        .allMatch(it ->
-                                it.outcome() != Outcome.FAILED
-                                        && it.latencyNanos() < first.latencyNanos() / 2);
+    private boolean didCallsFail(long from, long to) {
+        return run.callsIn(new Interval(from, to))
+                .anyMatch(it -> it.ending() == TimedCall.Ending.FAILED);
     }
 
     private static List<List<HostFailure>> groupIntoChains(List<HostFailure> failures) {
@@ -266,14 +220,17 @@ public final class FailureChain {
         all.forEach(it -> byHost.putIfAbsent(it.host, it));
         var firsts = List.copyOf(byHost.values());
         var first = firsts.getFirst();
-        var trigger =
+        var recent =
                 run.timeline().faults().reversed().stream()
                         .filter(it ->
                                 it.from() <= first.from.nanos()
                                         && first.from.nanos() - MAX_FAILURE_GAP_NANOS < it.to())
-                        .findFirst();
+                        .toList();
+        var trigger =
+                recent.stream()
+                        .max(Comparator.comparingLong(it -> Math.min(it.to(), first.from.nanos())));
         if (firsts.size() < 2
-                && trigger.filter(it -> isOverloadedLastReplica(first, it)).isEmpty()) {
+                && recent.stream().noneMatch(it -> isOverloadedLastReplica(first, it))) {
             return Optional.empty();
         }
         return Optional.of(
@@ -287,17 +244,7 @@ public final class FailureChain {
                         first.entry,
                         "%s%s that no fault had hit failed: %s%s"
                                 .formatted(
-                                        trigger.map(it ->
-                                                        "after the "
-                                                                + it.kind()
-                                                                + (it.hosts().isEmpty()
-                                                                        ? ""
-                                                                        : " of "
-                                                                                + String.join(
-                                                                                        ", ",
-                                                                                        it.hosts()))
-                                                                + ", ")
-                                                .orElse(""),
+                                        trigger.map(this::describeTrigger).orElse(""),
                                         Quantity.count(firsts.size(), "host"),
                                         firsts.stream()
                                                 .limit(MAX_LISTED)
@@ -311,15 +258,24 @@ public final class FailureChain {
                         new Chain(trigger.map(FaultPeriod::entry), firsts)));
     }
 
+    private String describeTrigger(FaultPeriod fault) {
+        var hosts = fault.hosts().stream().filter(run.timeline().hosts()::contains).toList();
+        return "after the "
+                + fault.kind()
+                + (hosts.isEmpty() ? "" : " of " + String.join(", ", hosts))
+                + ", ";
+    }
+
     /// Whether the only replica that a fault has spared fails under the load of the others.
     private boolean isOverloadedLastReplica(HostFailure failure, FaultPeriod fault) {
         return failure.symptom != Symptom.EXIT
+                && !faults.hostsOf(fault).contains(failure.host)
                 && run.setup().replicaGroups().stream()
                         .filter(it -> it.contains(failure.host))
                         .anyMatch(group ->
                                 group.stream()
                                         .allMatch(it ->
                                                 it.equals(failure.host)
-                                                        || fault.hosts().contains(it)));
+                                                        || faults.hostsOf(fault).contains(it)));
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.Life;
 import io.faultline.report.timeline.Life.Ending;
 import io.faultline.report.timeline.RunTimeline;
@@ -23,17 +24,15 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /// Finds a [RecoveryLivelock] of programs: from the last fault until the end of the run, a program
-/// keeps restarting, or a role such as leader keeps changing hands, without progress.
+/// keeps restarting, or a role such as leader keeps changing hands, without progress. Otherwise it
+/// looks for [RepeatedSteps].
 public final class FutileRecovery {
 
     private static final int MIN_RESTARTS = 3;
     private static final int MIN_ELECTIONS = 5;
 
-    /// A start has succeeded if the program is ready and runs for this long, as in Docker.
-    private static final long SUCCESSFUL_START_NANOS = Duration.ofSeconds(10).toNanos();
-
     /// A shorter loop may only be waiting for a dependency to start.
-    private static final long MIN_LOOP_NANOS = Duration.ofSeconds(20).toNanos();
+    static final long MIN_LOOP_NANOS = Duration.ofSeconds(20).toNanos();
 
     private final ProgramHistory run;
 
@@ -96,61 +95,110 @@ public final class FutileRecovery {
             return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
         long from = faultsEnd.getAsLong();
-        var restarts =
+        var loops =
                 run.timeline().hosts().stream()
                         .filter(it -> !run.isClient(it))
-                        .flatMap(it -> findRestartLoop(it, from).stream());
+                        .map(it -> futileLives(it, from))
+                        .toList();
+        var restarts =
+                loops.stream()
+                        .filter(it -> it.size() >= MIN_RESTARTS)
+                        .map(it -> restartLoop(it, from));
         var elections =
                 run.setup().roles().stream()
                         .flatMap(it -> it.rules().entrySet().stream())
                         .flatMap(it -> findElectionLoop(it.getKey(), it.getValue(), from).stream());
-        return new ProgramDiagnosis(
+        var findings =
                 Stream.concat(restarts, elections)
                         .sorted(Comparator.comparing(Finding::from))
-                        .toList(),
+                        .toList();
+        var scope =
                 DiagnosisScope.limitedTo(
-                        (run.setup().roles().isPresent() ? "restarts and roles" : "restarts")
+                        (run.setup().roles().isPresent()
+                                        ? "restarts, warnings and roles"
+                                        : "restarts and warnings")
                                 + (from == 0
                                         ? ""
                                         : " from the end of the last fault at "
-                                                + new SimTime(from))));
+                                                + new SimTime(from)));
+        if (!findings.isEmpty()) {
+            return new ProgramDiagnosis(
+                    findings,
+                    scope,
+                    findings.stream().anyMatch(Finding::isCertain)
+                            ? Awaiting.NOTHING
+                            : Awaiting.TIME);
+        }
+        return new RepeatedSteps(run, from)
+                .diagnose(scope)
+                .or(() ->
+                        loops.stream()
+                                .filter(it -> mayBecomeLoop(it, from))
+                                .findFirst()
+                                .map(it ->
+                                        ProgramDiagnosis.unchecked(
+                                                        it.getFirst().host()
+                                                                + " has not run for long enough"
+                                                                + " since its last exit; lengthen"
+                                                                + " phases.quiet")
+                                                .until(Awaiting.TIME)))
+                .orElse(new ProgramDiagnosis(List.of(), scope));
     }
 
-    private Optional<Finding> findRestartLoop(String host, long from) {
+    /// Whether a start after the last fault has failed, and the next may fail too.
+    private boolean mayBecomeLoop(List<Life> futile, long faultsEnd) {
+        return !futile.isEmpty()
+                && (futile.size() > 1 || faultsEnd > 0 && futile.getLast().from() >= faultsEnd)
+                && run.setup().restartedHosts().contains(futile.getFirst().host());
+    }
+
+    /// The last lives of a host that failed without progress; empty if it has recovered since.
+    private List<Life> futileLives(String host, long from) {
         var lives = run.timeline().lives(host);
-        var last = lives.getLast();
+        boolean isRunning = lives.getLast().ending() == Ending.RUNNING;
         var loop =
                 lives.reversed().stream()
-                        .skip(last.ending() == Ending.RUNNING ? 1 : 0)
-                        .takeWhile(it ->
-                                run.hasFailed(it) && it.to() >= from && !startedSuccessfully(it))
+                        .skip(isRunning ? 1 : 0)
+                        .takeWhile(it -> run.hasFailed(it) && it.to() >= from && !madeProgress(it))
                         .toList()
                         .reversed();
-        if (loop.size() < MIN_RESTARTS
-                || last.ending() == Ending.RUNNING && hasEscapedLoop(last, loop)) {
-            return Optional.empty();
-        }
-        long began = Math.max(from, loop.getFirst().from());
-        boolean isCertain = run.endNanos() - began >= MIN_LOOP_NANOS;
-        return Optional.of(
-                RecoveryLivelock.spinning(
-                        isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
-                        new SimTime(began),
-                        new SimTime(run.endNanos()),
-                        loop.getFirst().exit(),
-                        "%s %s %s in a row %s%s"
-                                .formatted(
-                                        host,
-                                        loop.getLast().ending() == Ending.UNHEALTHY
-                                                ? "was stopped by its health check"
-                                                : "exited",
-                                        Quantity.count(loop.size(), "time"),
-                                        describeSymptom(loop),
-                                        isCertain
-                                                ? ""
-                                                : "; lengthen phases.quiet to see whether it"
-                                                        + " recovers"),
-                        new RestartLoop(host, loop.stream().map(Life::exit).toList())));
+        return loop.isEmpty() || isRunning && hasEscapedLoop(lives.getLast(), restarted(loop))
+                ? List.of()
+                : loop;
+    }
+
+    /// The first life of a loop may have run for any time before the trigger.
+    private static List<Life> restarted(List<Life> loop) {
+        return loop.subList(Math.min(1, loop.size() - 1), loop.size());
+    }
+
+    private Finding restartLoop(List<Life> loop, long from) {
+        var first = loop.getFirst();
+        var host = first.host();
+        long longest = longestLifetimeNanos(restarted(loop));
+        long began = Math.max(from, lifetimeNanos(first) > 2 * longest ? first.to() : first.from());
+        boolean isCertain =
+                run.endNanos() - began >= MIN_LOOP_NANOS
+                        && lifetimeNanos(run.timeline().lives(host).getLast())
+                                <= longest + longest / 10;
+        return RecoveryLivelock.spinning(
+                isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
+                new SimTime(began),
+                new SimTime(run.endNanos()),
+                loop.getFirst().exit(),
+                "%s %s %s in a row %s%s"
+                        .formatted(
+                                host,
+                                loop.getLast().ending() == Ending.UNHEALTHY
+                                        ? "was stopped by its health check"
+                                        : "exited",
+                                Quantity.count(loop.size(), "time"),
+                                describeSymptom(restarted(loop)),
+                                isCertain
+                                        ? ""
+                                        : "; lengthen phases.quiet to see whether it"
+                                                + " recovers"),
+                new RestartLoop(host, loop.stream().map(Life::exit).toList()));
     }
 
     private String describeSymptom(List<Life> loop) {
@@ -159,7 +207,7 @@ public final class FutileRecovery {
             return "without listening on a port again";
         }
         return run.setup().healthCheckedHosts().contains(host)
-                        && loop.stream().noneMatch(this::isReady)
+                        && loop.stream().noneMatch(run::isReady)
                 ? "without becoming healthy"
                 : "within %s of its start".formatted(Quantity.time(longestLifetimeNanos(loop)));
     }
@@ -172,21 +220,27 @@ public final class FutileRecovery {
         return lives.stream().mapToLong(this::lifetimeNanos).max().orElseThrow();
     }
 
-    private boolean isReady(Life life) {
-        return run.setup().healthCheckedHosts().contains(life.host())
-                ? life.wasHealthy()
-                : life.hasListened() || !run.timeline().hasListened(life.host());
-    }
-
-    private boolean startedSuccessfully(Life life) {
-        return isReady(life) && lifetimeNanos(life) >= SUCCESSFUL_START_NANOS;
+    /// Whether a program served clients, and most calls succeeded until it was up again. An early
+    /// error is never progress.
+    private boolean madeProgress(Life life) {
+        if (life.hasFailed() && lifetimeNanos(life) < Life.SUCCESSFUL_START_NANOS
+                || !run.isReady(life)
+                || !run.hasServed(life)) {
+            return false;
+        }
+        var calls =
+                run.callsIn(
+                                new Interval(
+                                        life.listening(),
+                                        run.timeline().nextUpTime(life.host(), life.to())))
+                        .toList();
+        return 2 * calls.stream().filter(TimedCall::isSuccess).count() > calls.size();
     }
 
     /// Whether the running program has got further than in any start of the loop.
     private boolean hasEscapedLoop(Life running, List<Life> loop) {
-        return startedSuccessfully(running)
-                || lifetimeNanos(running) > 2 * longestLifetimeNanos(loop)
-                || isReady(running) && loop.stream().noneMatch(this::isReady);
+        return lifetimeNanos(running) > 2 * longestLifetimeNanos(loop)
+                || run.isReady(running) && loop.stream().noneMatch(run::isReady);
     }
 
     private Optional<Finding> findElectionLoop(String role, RoleRule rule, long faultsEnd) {

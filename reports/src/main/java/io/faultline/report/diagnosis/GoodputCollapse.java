@@ -2,34 +2,26 @@ package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Kind;
-import io.faultline.model.fault.DiskCorruption;
-import io.faultline.model.fault.DiskError;
-import io.faultline.model.fault.DiskFull;
-import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.timeline.Interval;
 
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /// Finds a [Metastable] failure of programs: after its trigger has gone, the share of calls that
 /// succeed in time stays low for as long as the load lasts.
 ///
 /// The trigger is the last fault, or a peak of load. A system that only waits for a timeout, or
-/// works off a backlog, also has low goodput for a while. So the finding is certain only if servers
-/// keep responding to callers that have given up, and no less late; or if calls keep timing out for
-/// longer than a recovery may take.
+/// works off a backlog, also has low goodput for a while. So does one that hangs. The finding
+/// therefore needs [SustainingWork] that is visible, or a recovery once the load has ended.
 public final class GoodputCollapse {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -43,20 +35,9 @@ public final class GoodputCollapse {
     private static final double SIGNIFICANCE_SIGMAS = 3;
     private static final double MAX_EXPECTED_GOODPUT = 0.98;
     private static final double PEAK_LOAD_FACTOR = 1.2;
-    private static final double SHRINKING_RATIO = 0.9;
+    private static final double CHANCE = 0.001;
     private static final int MIN_CALLS = 10;
     private static final int MIN_BASELINE_CALLS = 5;
-    private static final int FIRST_CALLS = 50;
-
-    /// A success is in time unless it takes this many times the usual latency, and `expect.slo`.
-    private static final int SLOW_LATENCY_FACTOR = 10;
-
-    /// After these, a correct system may reject requests until an operator repairs it.
-    private static final Set<String> DAMAGING_FAULT_KINDS =
-            Set.of(
-                    Kind.name(DiskCorruption.class),
-                    Kind.name(DiskError.class),
-                    Kind.name(DiskFull.class));
 
     private final ProgramHistory run;
     private final long baselineLatency;
@@ -136,13 +117,8 @@ public final class GoodputCollapse {
                         .dropWhile(it -> !it.isSuccess())
                         .filter(it -> it.fromNanos() < loadEndNanos(it.client()))
                         .toList();
-        baselineLatency =
-                median(
-                        load.stream()
-                                .filter(TimedCall::isSuccess)
-                                .limit(FIRST_CALLS)
-                                .mapToLong(TimedCall::durationNanos));
-        latencyLimit = Math.max(run.sloNanos(), SLOW_LATENCY_FACTOR * baselineLatency);
+        baselineLatency = Baseline.usualLatencyNanos(load, run.timeline().firstFaultNanos());
+        latencyLimit = Math.max(run.sloNanos(), Baseline.SLOW_LATENCY_FACTOR * baselineLatency);
         calls = conclusiveCalls(load);
     }
 
@@ -167,11 +143,6 @@ public final class GoodputCollapse {
 
     private static boolean isTimely(TimedCall call, long limit) {
         return call.isSuccess() && call.durationNanos() <= limit;
-    }
-
-    private static long median(LongStream values) {
-        var sorted = values.sorted().toArray();
-        return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
     }
 
     private Goodput goodput(List<TimedCall> some) {
@@ -210,10 +181,14 @@ public final class GoodputCollapse {
         var after = callsSince(from);
         if (after.size() < MIN_CALLS) {
             return ProgramDiagnosis.unchecked(
-                    from > faultsEnd.getAsLong()
-                            ? "the load did not return to its level before the calls began to fail"
-                            : "%s followed the last fault, and the check needs %s; let the load last longer"
-                                    .formatted(Quantity.count(after.size(), "call"), MIN_CALLS));
+                            from > faultsEnd.getAsLong()
+                                    ? "the load did not return to its level before the calls began"
+                                            + " to fail"
+                                    : "%s followed the last fault, and the check needs %s; let the load last longer"
+                                            .formatted(
+                                                    Quantity.count(after.size(), "call"),
+                                                    MIN_CALLS))
+                    .until(from > faultsEnd.getAsLong() ? Awaiting.NOTHING : moreLoad());
         }
         var tail = lowGoodputTail(after, expected);
         var scope =
@@ -248,13 +223,23 @@ public final class GoodputCollapse {
                                 + " calls");
     }
 
-    /// The first fault, or the first call after which half of the next ones fail.
+    /// The first fault that harmed a call, or the first call after which half of the next ones
+    /// fail.
     private long collapseOnsetNanos() {
-        long fault =
-                run.timeline().faults().stream()
-                        .mapToLong(FaultPeriod::from)
+        long harm =
+                calls.stream()
+                        .filter(it ->
+                                it.toNanos() >= run.timeline().firstFaultNanos()
+                                        && !isTimely(it, latencyLimit))
+                        .mapToLong(TimedCall::toNanos)
                         .min()
                         .orElse(Long.MAX_VALUE);
+        long fault =
+                run.timeline().faults().stream()
+                        .filter(it -> it.from() <= harm && harm - MIN_COLLAPSE_NANOS <= it.to())
+                        .mapToLong(FaultPeriod::from)
+                        .max()
+                        .orElse(harm);
         for (int i = 0; i + MIN_CALLS <= calls.size() && calls.get(i).fromNanos() < fault; i++) {
             if (!isTimely(calls.get(i), latencyLimit)
                     && goodput(calls.subList(i, i + MIN_CALLS)).timely <= MIN_CALLS / 2) {
@@ -321,54 +306,142 @@ public final class GoodputCollapse {
         return false;
     }
 
+    /// What would bring more calls.
+    private Awaiting moreLoad() {
+        long end = run.endNanos();
+        if (run.setup().loadEndByClient().values().stream().anyMatch(it -> it.nanos() >= end)) {
+            return Awaiting.LOAD;
+        }
+        return callsSince(end - MIN_COLLAPSE_NANOS).stream()
+                        .anyMatch(it ->
+                                loadEndNanos(it.client()) > end
+                                        && run.timeline().isUp(it.client(), end))
+                ? Awaiting.TIME
+                : Awaiting.NOTHING;
+    }
+
     private ProgramDiagnosis diagnoseLowTail(
             Goodput baseline, List<TimedCall> tail, long onset, DiagnosisScope scope) {
-        long from = tail.getFirst().fromNanos();
-        long to = tail.getLast().fromNanos();
-        var abandoned =
-                run.attempts(it -> !it.isAmongReplicas()).stream()
-                        .filter(it ->
-                                it.outcome() == Outcome.ABANDONED
-                                        && from <= it.sentAt()
-                                        && it.sentAt() <= to)
-                        .toList();
-        var lateness =
-                abandoned.stream()
-                        .filter(it -> it.lateResponseAt().isPresent())
-                        .map(it -> it.lateResponseAt().getAsLong() - it.sentAt())
-                        .toList();
+        var period = new Interval(tail.getFirst().fromNanos(), tail.getLast().fromNanos());
+        var work =
+                new SustainingWork(
+                        run,
+                        period,
+                        Latencies.of(
+                                tail.stream()
+                                        .filter(it -> it.isSuccess() && !isTimely(it, latencyLimit))
+                                        .toList()));
         long needed =
-                lateness.size() >= MIN_CALLS ? MIN_COLLAPSE_NANOS : recoveryAllowanceNanos(onset);
-        if (to - from < needed) {
+                work.isVisible() && work.lateResponseCount() >= MIN_CALLS
+                        ? MIN_COLLAPSE_NANOS
+                        : recoveryAllowanceNanos(onset);
+        if (period.length() < needed) {
             return ProgramDiagnosis.unchecked(
-                    "goodput was low for the last %s of the load, but a recovery may take %s; let the load last longer"
-                            .formatted(Quantity.time(to - from), Quantity.time(needed)));
+                            "goodput was low for the last %s of the load, but a recovery may take %s; let the load last longer"
+                                    .formatted(
+                                            Quantity.time(period.length()), Quantity.time(needed)))
+                    .until(moreLoad());
         }
-        var doubt = reasonForDoubt(tail, abandoned.size(), lateness);
-        var after = goodput(tail);
-        var finding =
-                new Finding(
-                        new Metastable().name(),
-                        "",
-                        doubt.isEmpty() ? Certainty.FOUND : Certainty.SUSPECTED,
-                        new SimTime(from),
-                        new SimTime(to),
-                        after.first,
-                        "goodput stayed low for %s after its trigger had gone: %s succeeded in time, against %s before%s%s"
-                                .formatted(
-                                        Quantity.time(to - from),
-                                        after,
-                                        Quantity.share(baseline.timelyFraction()),
-                                        lateness.isEmpty()
-                                                ? ""
-                                                : ", and "
-                                                        + Quantity.count(
-                                                                lateness.size(), "response")
-                                                        + " came too late",
-                                        doubt.map(it -> "; but " + it).orElse("")),
-                        new Collapse(
-                                baseline, after, Duration.ofNanos(latencyLimit), lateness.size()));
-        return new ProgramDiagnosis(List.of(finding), scope);
+        var collapse =
+                new Collapse(
+                        baseline,
+                        goodput(tail),
+                        Duration.ofNanos(latencyLimit),
+                        work.lateResponseCount());
+        if (work.isDraining() || isGoodputRising(tail)) {
+            return new ProgramDiagnosis(
+                    List.of(
+                            finding(
+                                    collapse,
+                                    period,
+                                    Certainty.SUSPECTED,
+                                    "; but the system is catching up, so let the load last"
+                                            + " longer")),
+                    scope,
+                    moreLoad());
+        }
+        if (work.isVisible()) {
+            return new ProgramDiagnosis(
+                    List.of(finding(collapse, period, Certainty.FOUND, "")), scope);
+        }
+        boolean mayBeOverloaded =
+                areFailuresSlow(tail)
+                        && work.isPossible(new Interval(calls.getFirst().fromNanos(), onset));
+        if (mayBeOverloaded && hasRecoveredWithoutLoad(tail)) {
+            return new ProgramDiagnosis(
+                    List.of(
+                            finding(
+                                    collapse,
+                                    period,
+                                    Certainty.FOUND,
+                                    "; the service recovered only after the load had ended")),
+                    scope);
+        }
+        return ProgramDiagnosis.unchecked(
+                        "goodput stayed low, but no work was seen to sustain that; the service may"
+                                + " be stuck")
+                .until(
+                        mayBeOverloaded && loadEndNanos(tail.getLast().client()) < run.endNanos()
+                                ? Awaiting.RELIEF
+                                : Awaiting.NOTHING);
+    }
+
+    private static Finding finding(
+            Collapse collapse, Interval period, Certainty certainty, String remark) {
+        return new Finding(
+                new Metastable().name(),
+                "",
+                certainty,
+                new SimTime(period.from()),
+                new SimTime(period.to()),
+                collapse.after.first,
+                "goodput stayed low for %s after its trigger had gone: %s succeeded in time, against %s before%s%s"
+                        .formatted(
+                                Quantity.time(period.length()),
+                                collapse.after,
+                                Quantity.share(collapse.before.timelyFraction()),
+                                collapse.lateResponses == 0
+                                        ? ""
+                                        : ", and "
+                                                + Quantity.count(collapse.lateResponses, "response")
+                                                + " came too late",
+                                remark),
+                collapse);
+    }
+
+    private boolean isGoodputRising(List<TimedCall> tail) {
+        int third = tail.size() / 3;
+        var last = goodput(tail.subList(tail.size() - third, tail.size()));
+        return last.deviationsAbove(goodput(tail.subList(0, 2 * third)).timelyFraction())
+                >= 2 * SIGNIFICANCE_SIGMAS;
+    }
+
+    /// Whether at least a tenth of the calls that did not succeed in time had to wait.
+    private boolean areFailuresSlow(List<TimedCall> tail) {
+        return Latencies.of(tail.stream().filter(it -> !isTimely(it, latencyLimit)).toList())
+                        .quantile(0.9)
+                >= Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency);
+    }
+
+    /// Whether the calls after the load end with more successes than chance explains. Final reads
+    /// of another operation must have failed at first, or they may never have been affected.
+    private boolean hasRecoveredWithoutLoad(List<TimedCall> tail) {
+        var last = tail.getLast();
+        var later =
+                run.calls().stream()
+                        .filter(it ->
+                                it.client().equals(last.client())
+                                        && !it.isUnfinished()
+                                        && it.fromNanos() >= loadEndNanos(it.client()))
+                        .toList();
+        long successes =
+                later.reversed().stream().takeWhile(it -> isTimely(it, latencyLimit)).count();
+        return Math.pow(goodput(tail).timelyFraction(), successes) < CHANCE
+                && (successes < later.size()
+                        || tail.stream()
+                                .anyMatch(it ->
+                                        it.call().kind() == later.getLast().call().kind()
+                                                && !isTimely(it, latencyLimit)));
     }
 
     /// With exponential backoff, a retry may come as long after an outage as the outage lasted.
@@ -379,50 +452,5 @@ public final class GoodputCollapse {
                 run.setup().recoveryBound().isPresent()
                         ? MIN_COLLAPSE_NANOS
                         : outage + MIN_COLLAPSE_NANOS);
-    }
-
-    /// Why low goodput may have another cause, or may end by itself.
-    ///
-    /// @param lateness the latencies of the late responses, in the order of their requests
-    private Optional<String> reasonForDoubt(
-            List<TimedCall> tail, int abandoned, List<Long> lateness) {
-        int third = tail.size() / 3;
-        var last = goodput(tail.subList(tail.size() - third, tail.size()));
-        if (isLatenessShrinking(lateness)
-                || last.deviationsAbove(goodput(tail.subList(0, 2 * third)).timelyFraction())
-                        >= 2 * SIGNIFICANCE_SIGMAS) {
-            return Optional.of("the system is catching up, so let the load last longer");
-        }
-        return Optional.of("nothing shows overload: calls fail fast, or storage was damaged")
-                .filter(_ -> lateness.size() < MIN_CALLS && !showsOverload(tail, abandoned));
-    }
-
-    private boolean showsOverload(List<TimedCall> tail, int abandoned) {
-        var failed = tail.stream().filter(it -> !isTimely(it, latencyLimit)).toList();
-        long slow =
-                failed.stream()
-                        .filter(it ->
-                                it.durationNanos()
-                                        >= Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency))
-                        .count();
-        return (abandoned >= MIN_CALLS || slow * MIN_CALLS >= failed.size())
-                && run.timeline().faults().stream()
-                        .map(FaultPeriod::kind)
-                        .noneMatch(DAMAGING_FAULT_KINDS::contains);
-    }
-
-    private static boolean isLatenessShrinking(List<Long> lateness) {
-        int third = lateness.size() / 3;
-        var medians =
-                IntStream.range(0, 3)
-                        .mapToLong(it ->
-                                median(
-                                        lateness.stream()
-                                                .skip((long) it * third)
-                                                .limit(third)
-                                                .mapToLong(Long::longValue)))
-                        .toArray();
-        return lateness.size() >= MIN_CALLS
-                && medians[2] < SHRINKING_RATIO * Math.max(medians[0], medians[1]);
     }
 }

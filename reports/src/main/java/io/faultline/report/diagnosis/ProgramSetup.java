@@ -15,6 +15,7 @@ import java.util.Set;
 /// @param replicaGroups the sets of two or more hosts that run the same code
 /// @param servers the hosts that are backing services, or that declared clients call
 /// @param healthCheckedHosts the hosts that have a health check
+/// @param restartedHosts the hosts whose programs are restarted after an error
 /// @param loadEndByClient when each declared client stops its load
 /// @param hasLoadSchedule whether the rate of a declared client changes
 /// @param recoveryBound the scenario's own bound on recovery
@@ -24,6 +25,7 @@ public record ProgramSetup(
         List<List<String>> replicaGroups,
         Set<String> servers,
         Set<String> healthCheckedHosts,
+        Set<String> restartedHosts,
         Map<String, SimTime> loadEndByClient,
         boolean hasLoadSchedule,
         Optional<Duration> recoveryBound,

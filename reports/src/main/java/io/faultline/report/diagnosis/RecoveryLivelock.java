@@ -42,8 +42,8 @@ import java.util.Optional;
             + " that are still failed, do not raise this limit. If `attempts` is `unlimited` or at"
             + " least 1000: the run ends unhealthy after 10 timeouts or 100 attempts per failed"
             + " shard. For programs, `spinning`: from T until the end of the run, a program"
-            + " restarts three times without a successful start, or hosts take a role five times"
-            + " while no write succeeds")
+            + " restarts three times without progress, a step fails five times with a new warning,"
+            + " or hosts take a role five times while no write succeeds")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";

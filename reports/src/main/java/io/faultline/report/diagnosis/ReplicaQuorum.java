@@ -5,12 +5,15 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.report.text.NameRanges;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.RunTimeline;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,6 +27,8 @@ public final class ReplicaQuorum {
 
     private static final int MIN_CLUSTER_SIZE = 3;
 
+    private static final long MIN_STALL_NANOS = Duration.ofSeconds(3).toNanos();
+
     private final ProgramHistory run;
     private final boolean isNamedInScenario;
 
@@ -31,8 +36,14 @@ public final class ReplicaQuorum {
     ///
     /// @param entry the last trace index at that time
     /// @param down those that were not up
+    /// @param stalled those that were up, but under a fault during which no write succeeded
     /// @param connected the most that one of the others could reach, including itself
-    public record Minority(List<String> replicas, int entry, List<String> down, int connected)
+    public record Minority(
+            List<String> replicas,
+            int entry,
+            List<String> down,
+            List<String> stalled,
+            int connected)
             implements Certificate {
 
         int quorumSize() {
@@ -60,9 +71,16 @@ public final class ReplicaQuorum {
 
         @Override
         public List<String> inShort(Trace trace) {
-            return List.of(
-                    "replicas: " + String.join(", ", replicas),
-                    "down: " + (down.isEmpty() ? "none" : String.join(", ", down)));
+            var lines =
+                    new ArrayList<>(
+                            List.of(
+                                    "replicas: " + String.join(", ", replicas),
+                                    "down: "
+                                            + (down.isEmpty() ? "none" : String.join(", ", down))));
+            if (!stalled.isEmpty()) {
+                lines.add("stalled: " + String.join(", ", stalled));
+            }
+            return lines;
         }
     }
 
@@ -89,16 +107,27 @@ public final class ReplicaQuorum {
                 groups.stream()
                         .filter(group ->
                                 run.timeline().changeTimes().stream()
-                                        .anyMatch(it -> hasMajority(groupStateAt(group, it))))
+                                        .anyMatch(it ->
+                                                hasMajority(groupStateAt(group, it, List.of()))))
                         .toList();
         if (formed.isEmpty()) {
             return ProgramDiagnosis.unchecked("a majority of the replicas was never up");
         }
-        return new ProgramDiagnosis(
+        var findings =
                 formed.stream()
                         .flatMap(it -> findQuorumLosses(it).stream())
                         .sorted(Comparator.comparing(Finding::from))
-                        .toList(),
+                        .toList();
+        if (findings.isEmpty()
+                && formed.stream()
+                        .flatMap(it -> impairedPeriods(it).stream())
+                        .anyMatch(it -> it.length() >= MIN_STALL_NANOS && countWrites(it) == 0)) {
+            return ProgramDiagnosis.unchecked(
+                    "faults acted on a majority of the replicas, and no write shows whether they"
+                            + " still worked; add a client that writes");
+        }
+        return new ProgramDiagnosis(
+                findings,
                 DiagnosisScope.limitedTo(
                         "among "
                                 + formed.stream()
@@ -114,35 +143,88 @@ public final class ReplicaQuorum {
         return state.connected >= state.quorumSize();
     }
 
-    private Minority groupStateAt(List<String> group, long time) {
-        var up = group.stream().filter(it -> run.timeline().isUp(it, time)).toList();
+    /// @param stalled replicas that do not count although they are up
+    private Minority groupStateAt(List<String> group, long time, List<String> stalled) {
+        var down = group.stream().filter(it -> !run.timeline().isUp(it, time)).toList();
+        var able =
+                group.stream()
+                        .filter(it -> !down.contains(it) && !stalled.contains(it))
+                        .map(NodeId::new)
+                        .toList();
         var cut = run.timeline().networkPartitionAt(time);
         long connected =
-                up.stream()
+                able.stream()
                         .mapToLong(one ->
-                                up.stream()
+                                able.stream()
                                         .filter(other ->
-                                                cut.filter(it ->
-                                                                it.separates(
-                                                                        new NodeId(one),
-                                                                        new NodeId(other)))
+                                                cut.filter(it -> it.separates(one, other))
                                                         .isEmpty())
                                         .count())
                         .max()
                         .orElse(0);
-        return new Minority(
-                group,
-                run.entryIndexAt(time),
-                group.stream().filter(it -> !up.contains(it)).toList(),
-                (int) connected);
+        return new Minority(group, run.entryIndexAt(time), down, stalled, (int) connected);
+    }
+
+    /// The replicas that are up while a fault, such as a slow disk, acts on them.
+    private List<String> impairedAt(List<String> group, long time) {
+        return group.stream()
+                .filter(host ->
+                        run.timeline().isUp(host, time)
+                                && run.timeline().faults().stream()
+                                        .anyMatch(it ->
+                                                it.isActive(time)
+                                                        && it.effects().isEmpty()
+                                                        && it.target().hosts().contains(host)))
+                .toList();
+    }
+
+    /// The periods in which only impaired replicas could make up a majority, and no other server
+    /// was down.
+    private List<Interval> impairedPeriods(List<String> group) {
+        var timeline = run.timeline();
+        var periods = new ArrayList<Interval>();
+        var times = timeline.changeTimes();
+        for (long time : times) {
+            var impaired = impairedAt(group, time);
+            if (!impaired.isEmpty()
+                    && hasMajority(groupStateAt(group, time, List.of()))
+                    && !hasMajority(groupStateAt(group, time, impaired))
+                    && group.containsAll(timeline.cutOffHosts(time))
+                    && run.setup().servers().stream()
+                            .allMatch(it -> group.contains(it) || timeline.isUp(it, time))) {
+                periods.add(
+                        new Interval(
+                                time,
+                                Objects.requireNonNullElse(times.higher(time), run.endNanos())));
+            }
+        }
+        return Interval.union(periods);
+    }
+
+    private long countWrites(Interval period) {
+        return run.calls().stream()
+                .filter(it ->
+                        it.isWrite()
+                                && it.fromNanos() < period.to()
+                                && it.toNanos() > period.from())
+                .count();
+    }
+
+    /// Whether the writes of a period show that its impaired replicas could not do their part.
+    private boolean isStall(Interval period) {
+        return period.length() >= MIN_STALL_NANOS
+                && countWrites(period) > 0
+                && didAllWritesFail(period.from(), period.to());
     }
 
     private List<Finding> findQuorumLosses(List<String> group) {
         var findings = new ArrayList<Finding>();
         var states = new TreeMap<Long, Minority>();
+        var stalls = impairedPeriods(group).stream().filter(this::isStall).toList();
         boolean hasFormed = false;
         for (long time : run.timeline().changeTimes()) {
-            var state = groupStateAt(group, time);
+            boolean isStalled = stalls.stream().anyMatch(it -> it.from() <= time && time < it.to());
+            var state = groupStateAt(group, time, isStalled ? impairedAt(group, time) : List.of());
             if (hasMajority(state)
                     || group.stream().anyMatch(it -> isFinishedNonServer(it, time))) {
                 hasFormed |= hasMajority(state);
@@ -184,9 +266,12 @@ public final class ReplicaQuorum {
                         new SimTime(from),
                         new SimTime(to),
                         states.firstEntry().getValue().entry,
-                        "no majority of %s was up and connected for %s: %s at worst, %s needed"
+                        "no majority of %s was %s for %s: %s at worst, %s needed"
                                 .formatted(
                                         abbreviateNames(worst.replicas),
+                                        worst.stalled.isEmpty()
+                                                ? "up and connected"
+                                                : "able to work",
                                         Quantity.time(to - from),
                                         worst.connected,
                                         worst.quorumSize()),

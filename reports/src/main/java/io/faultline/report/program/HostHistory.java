@@ -2,6 +2,7 @@ package io.faultline.report.program;
 
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.ArrayList;
 import java.util.HashSet;

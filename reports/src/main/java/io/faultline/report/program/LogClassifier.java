@@ -1,6 +1,7 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.report.text.LogLevel;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -5,6 +5,7 @@ import io.faultline.report.html.Html;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.Comparator;
 import java.util.List;

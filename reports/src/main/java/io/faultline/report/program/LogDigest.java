@@ -4,6 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogLevel;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.LinkedHashMap;
 import java.util.List;

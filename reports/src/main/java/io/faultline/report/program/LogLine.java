@@ -15,6 +15,7 @@ import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.AliasMoved;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.report.text.LogLevel;
 
 /// One line in the merged log of all simulated hosts: either program output, or an event such as a
 /// crash or the start of a fault.

@@ -1,6 +1,8 @@
 package io.faultline.report.program;
 
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogLevel;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.faultline.report.program;
 
-import static io.faultline.report.program.LogLevel.ERROR;
-import static io.faultline.report.program.LogLevel.INFO;
-import static io.faultline.report.program.LogLevel.WARN;
+import static io.faultline.report.text.LogLevel.ERROR;
+import static io.faultline.report.text.LogLevel.INFO;
+import static io.faultline.report.text.LogLevel.WARN;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
@@ -43,6 +43,7 @@ import io.faultline.model.runtime.RequestedExit;
 import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogLevel;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.SentenceTemplate;
 import io.faultline.report.timeline.InjectionId;

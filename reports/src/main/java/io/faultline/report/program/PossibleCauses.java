@@ -9,6 +9,7 @@ import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;

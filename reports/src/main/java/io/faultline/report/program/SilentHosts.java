@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogTemplate;
 import io.faultline.report.text.Quantity;
 
 import java.util.Collections;

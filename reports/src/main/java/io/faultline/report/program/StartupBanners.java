@@ -5,6 +5,8 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogLevel;
+import io.faultline.report.text.LogTemplate;
 
 import java.time.Duration;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.program.LogRecords.LogRecord;
+import io.faultline.report.text.LogLevel;
 
 import java.util.LinkedHashMap;
 import java.util.List;

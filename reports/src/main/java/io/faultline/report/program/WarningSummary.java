@@ -4,6 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.Evidence.Lines;
 import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.LogLevel;
+import io.faultline.report.text.LogTemplate;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -56,6 +56,18 @@ public record FinalReads(List<ClientCall> listResponses, List<ClientCall> acknow
         return writesMissingFrom(listResponses.getLast());
     }
 
+    /// The missing writes that no stored write follows, as in a blocked queue.
+    public List<ClientCall> missingSuffix() {
+        var stored = Set.copyOf(listResponses.getLast().listedItems());
+        int last =
+                acknowledgedWrites.stream()
+                        .filter(it -> it.writtenValue().filter(stored::contains).isPresent())
+                        .mapToInt(ClientCall::invocationIndex)
+                        .max()
+                        .orElse(-1);
+        return missingWrites().stream().filter(it -> it.invocationIndex() > last).toList();
+    }
+
     private List<ClientCall> writesMissingFrom(ClientCall list) {
         var items = Set.copyOf(list.listedItems());
         return acknowledgedWrites.stream()

@@ -6,7 +6,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
-import io.faultline.report.program.LogLevel;
+import io.faultline.report.text.LogLevel;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -128,6 +128,20 @@ final class MissingWrites {
                             + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
                                     .formatted(waited));
         }
+        int blocked = lacking.missingSuffix().size();
+        if (hasDeferredWrites() && blocked > 1 && 2 * blocked > lacking.missingWrites().size()) {
+            var stuck =
+                    "the service is stuck: none of the last %s has arrived"
+                            .formatted(Quantity.count(blocked, "write"));
+            return result.withFinding(
+                            "%s; %s in %s of final reads (clients.settleWithin extends them)%s"
+                                    .formatted(
+                                            result.finding(),
+                                            stuck,
+                                            waited,
+                                            cappedListHint(lacking)))
+                    .withSummary(stuck);
+        }
         return result.withFinding(
                 result.finding()
                         + cappedListHint(lacking)

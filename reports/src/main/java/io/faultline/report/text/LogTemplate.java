@@ -1,4 +1,4 @@
-package io.faultline.report.program;
+package io.faultline.report.text;
 
 import java.util.Locale;
 import java.util.Set;
@@ -7,7 +7,7 @@ import java.util.Set;
 ///
 /// A word that contains a digit is variable: a timestamp, number, address, identifier or numbered
 /// thread. So are the names of months and weekdays in dates. Punctuation and padding are dropped.
-final class LogTemplate {
+public final class LogTemplate {
 
     private static final int MAX_LENGTH = 240;
 
@@ -26,7 +26,7 @@ final class LogTemplate {
 
     private LogTemplate() {}
 
-    static String of(String line) {
+    public static String of(String line) {
         var template = new StringBuilder();
         var previous = "";
         int start = 0;

@@ -1,4 +1,4 @@
-package io.faultline.report.program;
+package io.faultline.report.text;
 
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ public enum LogLevel {
     }
 
     /// The first level that a line names.
-    static Optional<LogLevel> findIn(String line) {
+    public static Optional<LogLevel> findIn(String line) {
         var head = linePrefix(line);
         return fromName(head).or(() -> fromLevelField(head)).or(() -> fromAbbreviation(head));
     }
@@ -47,7 +47,7 @@ public enum LogLevel {
     }
 
     private static String linePrefix(String line) {
-        return Excerpts.truncateLine(line.substring(0, Math.min(line.length(), PREFIX_LENGTH)));
+        return Printable.sanitize(line.substring(0, Math.min(line.length(), PREFIX_LENGTH)));
     }
 
     /// The single characters of etcd 3.4 and of Redis, which follow the timestamp.
@@ -92,7 +92,7 @@ public enum LogLevel {
         return field.find() ? fromName(field.group(1).toUpperCase(Locale.ROOT)) : Optional.empty();
     }
 
-    static boolean namesException(String line) {
+    public static boolean namesException(String line) {
         var head = linePrefix(line);
         return (head.contains("Exception") || head.contains("Error"))
                 && EXCEPTION_NAME.matcher(head).find();

@@ -1,0 +1,158 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.report.diagnosis.Certificate.Fact;
+import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.diagnosis.RecurringLine.Round;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Life;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds a [RecoveryLivelock] inside running programs, such as endless resynchronisations or
+/// rejoins. A step that a healthy host rarely logs repeats until the end of the run, and so does a
+/// new warning. A child process that keeps crashing needs no such step.
+public final class RepeatedSteps {
+
+    /// So many rounds are a reason to let the run go on.
+    private static final int SUSPICIOUS_ROUNDS = 3;
+
+    private final ProgramHistory run;
+    private final long faultsEnd;
+    private final List<Loop> loops = new ArrayList<>();
+
+    /// The repetitions of one failure.
+    ///
+    /// @param failures the trace indices of its warnings or crashes
+    public record StepLoop(String host, List<Integer> failures) implements Certificate {
+        @Override
+        public boolean verify(Trace trace) {
+            return failures.size() >= SUSPICIOUS_ROUNDS
+                    && failures.stream()
+                            .allMatch(it -> it < trace.size() && trace.get(it).actor().equals(host))
+                    && failures.stream()
+                                    .map(trace::get)
+                                    .map(RecurringLine::templateOf)
+                                    .distinct()
+                                    .count()
+                            == 1;
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return failures.stream().map(it -> new Fact(it, "the step fails on " + host)).toList();
+        }
+    }
+
+    /// @param began when the repetitions began
+    /// @param rounds those after the last fault
+    private record Loop(RecurringLine line, long began, List<Round> rounds) {
+        long period() {
+            return (rounds.getLast().time() - rounds.getFirst().time()) / (rounds.size() - 1);
+        }
+    }
+
+    RepeatedSteps(ProgramHistory run, long faultsEnd) {
+        this.run = run;
+        this.faultsEnd = faultsEnd;
+        for (var line : RecurringLine.in(run)) {
+            var all = line.finalRounds(run.endNanos());
+            // The lines of a program that restarts are judged by its lives.
+            long since =
+                    run.timeline().lives(line.host()).stream()
+                            .mapToLong(Life::from)
+                            .reduce(faultsEnd, Math::max);
+            var rounds = all.stream().filter(it -> it.time() >= since).toList();
+            if (rounds.size() >= SUSPICIOUS_ROUNDS) {
+                loops.add(new Loop(line, all.getFirst().time(), rounds));
+            }
+        }
+    }
+
+    /// Empty if no new warning repeats.
+    Optional<ProgramDiagnosis> diagnose(DiagnosisScope scope) {
+        var failures =
+                loops.stream()
+                        .filter(it -> it.line.isWarning() && (it.line.isCrash() || isNew(it)))
+                        .toList();
+        for (var failure : failures) {
+            var step = loops.stream().filter(it -> isStepOf(it, failure)).findFirst();
+            if (step.isPresent() || failure.line.isCrash()) {
+                return Optional.of(
+                        new ProgramDiagnosis(
+                                List.of(finding(failure, step)), scope, awaiting(failure)));
+            }
+        }
+        return failures.stream()
+                .filter(_ -> faultsEnd > 0)
+                .findFirst()
+                .map(it ->
+                        ProgramDiagnosis.unchecked(
+                                        "%s logged a new warning %s until the end, which may be a loop: %s"
+                                                .formatted(
+                                                        it.line.host(),
+                                                        Quantity.count(it.rounds.size(), "time"),
+                                                        it.line.quote()))
+                                .until(awaiting(it)));
+    }
+
+    /// Whether the repetitions began after the host's start-up, or with a fault.
+    private boolean isNew(Loop loop) {
+        long start =
+                run.timeline().lives(loop.line.host()).stream()
+                        .mapToLong(Life::from)
+                        .min()
+                        .orElse(0);
+        return loop.began - start > 2 * loop.period()
+                && (faultsEnd == 0 || loop.began >= run.timeline().firstFaultNanos());
+    }
+
+    /// Whether a line keeps step with a failure, and was logged before it, but at most half as
+    /// often.
+    private boolean isStepOf(Loop step, Loop failure) {
+        long onset = failure.began - failure.period();
+        long healthy = step.line.countBefore(onset);
+        return !step.line.isWarning()
+                && Math.abs(step.rounds.size() - failure.rounds.size())
+                        <= 1 + failure.rounds.size() / 10
+                && healthy > 0
+                && step.line.firstTime() < run.timeline().firstFaultNanos()
+                && onset - step.line.firstTime() >= 2 * healthy * failure.period();
+    }
+
+    private boolean isCertain(Loop loop) {
+        return loop.rounds.size() >= RecurringLine.MIN_ROUNDS
+                && loop.rounds.getLast().time() - loop.rounds.getFirst().time()
+                        >= Math.max(FutileRecovery.MIN_LOOP_NANOS, run.recoveryBoundNanos());
+    }
+
+    private Awaiting awaiting(Loop loop) {
+        return isCertain(loop) ? Awaiting.NOTHING : Awaiting.TIME;
+    }
+
+    private Finding finding(Loop failure, Optional<Loop> step) {
+        var first = failure.rounds.getFirst();
+        var sentence =
+                "%s failed %s, about every %s, with %s%s"
+                        .formatted(
+                                failure.line.host(),
+                                Quantity.count(failure.rounds.size(), "time"),
+                                Quantity.time(failure.period()),
+                                failure.line.quote(),
+                                step.map(it ->
+                                                ", while %s repeated %s"
+                                                        .formatted(it.line.host(), it.line.quote()))
+                                        .orElse(""));
+        return RecoveryLivelock.spinning(
+                isCertain(failure) ? Certainty.FOUND : Certainty.SUSPECTED,
+                new SimTime(first.time()),
+                new SimTime(run.endNanos()),
+                first.entry(),
+                sentence,
+                new StepLoop(
+                        failure.line.host(), failure.rounds.stream().map(Round::entry).toList()));
+    }
+}

@@ -1,0 +1,102 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.model.history.AttemptSeries.Attempt;
+import io.faultline.model.history.AttemptSeries.Outcome;
+import io.faultline.model.history.DependencyTraffic;
+import io.faultline.report.timeline.Interval;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The evidence that work keeps goodput low. A service that hangs also lets its callers time out,
+/// but does nothing for them.
+final class SustainingWork {
+
+    /// So many times the usual attempts are amplification.
+    private static final double AMPLIFICATION = 1.5;
+
+    private final ProgramHistory run;
+    private final Interval period;
+    private final List<DependencyTraffic> traffic;
+    private final Latencies slowSuccesses;
+    private final Latencies lateResponses;
+
+    /// @param period when goodput was low
+    /// @param slowSuccesses those of that period
+    SustainingWork(ProgramHistory run, Interval period, Latencies slowSuccesses) {
+        this.run = run;
+        this.period = period;
+        this.slowSuccesses = slowSuccesses;
+        traffic = run.dependencies().stream().filter(it -> !it.isAmongReplicas()).toList();
+        lateResponses =
+                new Latencies(
+                        traffic.stream()
+                                .flatMap(it -> attempts(it, period))
+                                .filter(it -> it.lateResponseAt().isPresent())
+                                .sorted(Comparator.comparingLong(Attempt::sentAt))
+                                .map(it -> it.lateResponseAt().getAsLong() - it.sentAt())
+                                .toList());
+    }
+
+    private Stream<Attempt> attempts(DependencyTraffic dependency, Interval during) {
+        return dependency
+                .series()
+                .attempts(run.endNanos())
+                .filter(it -> during.from() <= it.sentAt() && it.sentAt() <= during.to());
+    }
+
+    /// How many responses reached callers that had given up.
+    int lateResponseCount() {
+        return lateResponses.count();
+    }
+
+    boolean isDraining() {
+        return lateResponses.areFalling() || slowSuccesses.areFalling();
+    }
+
+    /// Whether servers keep responding from a queue, and do not merely wait for a silent
+    /// dependency.
+    boolean isVisible() {
+        return (lateResponses.areSpread() || slowSuccesses.areRising())
+                && traffic.stream().noneMatch(this::isSilentDependency);
+    }
+
+    private boolean isSilentDependency(DependencyTraffic dependency) {
+        return !run.isClient(dependency.series().caller())
+                && attempts(dependency, period)
+                                .filter(it -> it.outcome() == Outcome.ABANDONED)
+                                .count()
+                        >= Latencies.MIN_COUNT / 2
+                && attempts(dependency, period)
+                        .noneMatch(it ->
+                                it.outcome() == Outcome.ANSWERED
+                                        || it.lateResponseAt().isPresent());
+    }
+
+    /// Whether there is load that an overloaded server could be working on: retries, or requests
+    /// that are answered late.
+    ///
+    /// @param baseline a period of normal service
+    boolean isPossible(Interval baseline) {
+        return lateResponses.count() + slowSuccesses.count() >= Latencies.MIN_COUNT
+                || traffic.stream()
+                        .anyMatch(it ->
+                                attempts(it, period)
+                                                        .filter(attempt ->
+                                                                attempt.outcome() != Outcome.FAILED)
+                                                        .count()
+                                                >= Latencies.MIN_COUNT
+                                        && attemptsPerCall(it, period)
+                                                >= AMPLIFICATION * attemptsPerCall(it, baseline));
+    }
+
+    private double attemptsPerCall(DependencyTraffic dependency, Interval during) {
+        long calls =
+                run.calls().stream()
+                        .filter(it ->
+                                during.from() <= it.fromNanos() && it.fromNanos() <= during.to())
+                        .count();
+        return (double) attempts(dependency, during).count() / Math.max(1, calls);
+    }
+}
