@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 /// @param identifier the word that connects the related lines
 /// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
 ///   the same dump
+/// @param load the load before and during an outage
 public record Evidence(
         String check,
         String finding,
@@ -61,7 +62,8 @@ public record Evidence(
         Optional<Lines> roles,
         Optional<Lines> related,
         Optional<String> identifier,
-        Optional<HostStacks> dump) {
+        Optional<HostStacks> dump,
+        Optional<Lines> load) {
 
     /// @param entry its index in the trace
     /// @param host empty for a fault
@@ -118,6 +120,7 @@ public record Evidence(
     /// The lists that are not empty, in reading order.
     List<Section> nonEmptySections() {
         return List.of(
+                        new Section(LoadComparison.TITLE, load.orElse(Lines.NONE)),
                         new Section(WriteTrail.TITLE, requests.orElse(Lines.NONE)),
                         new Section("Last read of each server", replicas.orElse(Lines.NONE)),
                         new Section("Faults during and after the missing writes", losses),

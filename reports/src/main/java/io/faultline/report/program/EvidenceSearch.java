@@ -302,7 +302,8 @@ final class EvidenceSearch {
                 roleLines(),
                 related.map(it -> it.withMissingCountRemark(lostWrites.size()).lines()),
                 related.map(RelatedLines::identifier),
-                shownDump);
+                shownDump,
+                check.concern() == Concern.SAFETY ? Optional.empty() : LoadComparison.of(run));
     }
 
     private boolean isWitness(int entry) {

@@ -11,6 +11,11 @@ public record Interval(long from, long to) {
         return to - from;
     }
 
+    /// Whether a time lies in it, before its end.
+    public boolean contains(long time) {
+        return from <= time && time < to;
+    }
+
     /// The length of the part that both intervals cover.
     public long overlapLength(Interval other) {
         return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));

@@ -156,8 +156,15 @@ final class ExplainCommand implements Callable<Integer> {
         }
         var subject = Subject.of(meant.scenario(), result);
         if (subject.isEmpty()) {
+            var outage = ProgramExplanation.of(result).filter(ProgramExplanation::showsOutage);
+            if (outage.isPresent()) {
+                show(meant, outage.get());
+            }
             err.println(
-                    "faultline: nothing to explain: no violation in %s".formatted(meant.command()));
+                    (outage.isPresent()
+                                    ? "faultline: the run is inconclusive: no violation in "
+                                    : "faultline: nothing to explain: no violation in ")
+                            + meant.command());
             return Exit.NOTHING;
         }
         var evidence =
@@ -181,6 +188,14 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private int explain(RunSource.Meant meant, ProgramExplanation explanation) throws IOException {
+        show(meant, explanation);
+        progress.printHint(
+                "To find which faults are necessary, add --counterfactual; it reruns the"
+                        + " programs.");
+        return Exit.OK;
+    }
+
+    private void show(RunSource.Meant meant, ProgramExplanation explanation) throws IOException {
         var results = results(meant);
         var text = explanation.toText(meant.command(), lines);
         var data = explanation.toJson(meant.command());
@@ -193,10 +208,6 @@ final class ExplainCommand implements Callable<Integer> {
         Files.deleteIfExists(results.resolve("cascade.dot")); // of an earlier explanation
         Results.list(results, spec.commandLine().getErr());
         print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), text), page);
-        progress.printHint(
-                "To find which faults are necessary, add --counterfactual; it reruns the"
-                        + " programs.");
-        return Exit.OK;
     }
 
     private void check() {

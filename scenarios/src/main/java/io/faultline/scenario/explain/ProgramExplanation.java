@@ -37,6 +37,11 @@ public record ProgramExplanation(
                                 result.scenario(), result.seed(), result.fingerprint(), evidence));
     }
 
+    /// Whether several calls failed or were slow.
+    public boolean showsOutage() {
+        return evidence.getFirst().load().isPresent();
+    }
+
     /// The explanation that a `result.json` stores; empty if there is no such file, or if it has no
     /// evidence for a violation.
     public static Optional<ProgramExplanation> readFrom(Path file) throws IOException {
