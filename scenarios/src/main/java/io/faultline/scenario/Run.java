@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimulationException;
 import io.faultline.model.observation.ProgramObserved;
+import io.faultline.report.Contradictions;
 import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 import io.faultline.report.course.Authority;
@@ -238,6 +239,7 @@ public record Run(Result result, SimulationOutput remains) {
                         timeline,
                         progress.map(ClientProgressCheck::degradations).orElse(List.of()),
                         new PassingRuns());
+        assert Contradictions.in(result).isEmpty() : Contradictions.in(result);
         return new Run(result, remains);
     }
 

@@ -16,6 +16,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceRule;
 
+import io.faultline.model.observation.ProgramObserved.PortClosed;
+import io.faultline.model.observation.ProgramObserved.ProgramHung;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
@@ -175,6 +178,23 @@ class ArrowsTest {
                 .doNotBelongToAnyOf(Scenario.class)
                 .should()
                 .callMethod(Scenario.class, "programs")
+                .check(CLASSES);
+    }
+
+    @Test
+    void theTimelineLiesBelowAllOtherReportPackages() {
+        assertThat(PACKAGE_DEPENDENCIES.get("report.timeline"))
+                .noneMatch(it -> it.startsWith("report"));
+    }
+
+    @Test
+    void diagnosesGoalsAndMetricsLearnOfStartsAndClosedPortsOnlyFromTheTimeline() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("..report.diagnosis", "..report.goal", "..report.metric")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(ProgramStarted.class, PortClosed.class, ProgramHung.class)
                 .check(CLASSES);
     }
 

@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.JobService.Behaviour;
 import io.faultline.scenario.campaign.BaselineFailure;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
+import java.util.List;
 
 /// An acknowledged write that a list lacks is reported as lost only if it is neither late nor was
 /// answered with an error.
@@ -121,5 +123,14 @@ class MissingWritesTest {
                 .containsPattern(
                         "note  without faults: at-least-once fails too: .* check whether the list"
                                 + " is capped");
+    }
+
+    @Test
+    void aQueueThatBlocksWithoutAFaultIsStuck() {
+        var scenario = RecordCopier.in(scenario(Behaviour.STUCK, "", "", ""), "faults", List.of());
+
+        assertThat(Run.of(scenario, "", "").summary())
+                .contains("the service is stuck: none of the last")
+                .doesNotContain("lost: still absent");
     }
 }

@@ -54,19 +54,15 @@ class ProgramDiagnosesTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aShrinkingBacklogIsOnlySuspectedOfBeingMetastable() {
-        var draining = InlineRuns.judgement(runWithPause("450ms", 0, "20s"), "never metastable");
-
-        assertThat(draining.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(draining.finding()).contains("catching up");
+    void aBacklogThatDrainsIsNotMetastable() {
+        assertThat(answer(runWithPause("450ms", 0, "20s"), "metastable")).isEqualTo(Answer.HELD);
     }
 
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aLoadThatEndsWithTheFaultCannotShowARecovery() {
-        assertThat(answer(runWithPause("250ms", 3, "0s"), "metastable"))
-                .isEqualTo(Answer.INCONCLUSIVE);
+    void aLoadThatWouldEndWithTheFaultGoesOnUntilTheDiagnosisIsDecided() {
+        assertThat(answer(runWithPause("250ms", 3, "0s"), "metastable")).isEqualTo(Answer.VIOLATED);
     }
 
     @ParameterizedTest
@@ -214,5 +210,55 @@ class ProgramDiagnosesTest {
         assertThat(result.verdict().judgements())
                 .hasSize(3)
                 .allMatch(it -> it.answer() == Answer.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "write x 1, failed, VIOLATED",
+        "write x 1, returned, HELD",
+        "read x, failed, INCONCLUSIVE"
+    })
+    void impairedMembersLoseTheQuorumOnlyIfNoWriteSucceeds(
+            String call, String outcome, Answer answer) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          db: { main: %s, replicas: 3, properties: { follows: db3 } }
+                          client: { main: %s, arguments: [sleep 2000, 'call 1: %s', sleep 2000, call 1 %s] }
+                        phases: { chaos: 8s }
+                        faults: [{ at: 1s, for: 5s, slow-node: { nodes: [db1, db2], factor: 100 } }]
+                        expect: { never: [quorum-loss] }
+                        """,
+                        SERVER, ScriptedProgram.class.getName(), call, outcome);
+
+        assertThat(answer(result, "quorum-loss")).isEqualTo(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "zone-outage: { zones: [z0] } | db1",
+                "restart: { nodes: [db2], takes: 1s } | db2",
+                "flapping: { nodes: [db2], down: 1s, up: 1s } | db2",
+                "message-delay: { from: [db3], extra: 1ms } | db3",
+                "swizzle: { nodes: [db3], within: 1s } | db3",
+                "idle-timeout: { nodes: [db3], idle: 1s } | db3",
+                "slow-node: { nodes: { zones: [z1] }, factor: 2 } | db2"
+            })
+    void theTimelineKnowsWhatEachFaultHasHit(String fault, String host) {
+        var result =
+                InlineRuns.run(
+                        """
+                        topology: { zones: 3, coordinator: z2 }
+                        programs: { db: { main: %s, replicas: 3, properties: { follows: db3 } } }
+                        phases: { chaos: 5s }
+                        faults: [{ at: 1s, for: 3s, %s }]
+                        """,
+                        SERVER, fault);
+
+        assertThat(result.timeline().injections().getFirst().target().hosts())
+                .containsExactly(host);
     }
 }

@@ -63,7 +63,7 @@ import java.util.stream.Stream;
             + " last recovery action on the shard within the preceding B (a pause, a resume, or a"
             + " transfer in which it takes part). For programs: two hosts that no fault has hit, or"
             + " the last replica of a program, exit, are stopped by their health check, or stop"
-            + " responding")
+            + " responding, and this adds to the harm of the fault")
 public record Cascade() implements Diagnosis {
 
     private static final int LEAST_DEPTH = 2;

@@ -54,7 +54,6 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
         return Optional.of(new Degradation(baseline, sample.subList(onset, sample.size())))
                 .filter(it ->
                         it.badCalls().size() >= MIN_BAD_CALLS
-                                && it.isStillWorse()
                                 && (it.isSignificant() || usual == 0 && it.rise() >= LARGE_RISE));
     }
 
@@ -82,13 +81,12 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
     }
 
     private double rise() {
-        return baseline.badShare(calls) - baseline.badShare(baseline.calls());
+        return baseline.badShare(laterHalf()) - baseline.badShare(baseline.calls());
     }
 
-    /// An outage that is followed by the usual errors is over.
-    private boolean isStillWorse() {
-        double usual = baseline.badShare(baseline.calls());
-        return usual == 0 || baseline.badShare(third(2)) > usual + rise() / 2;
+    /// The first half may be an outage that only the usual errors follow.
+    private List<TimedCall> laterHalf() {
+        return calls.subList(calls.size() / 2, calls.size());
     }
 
     private List<TimedCall> third(int number) {
@@ -98,7 +96,7 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
     /// Whether chance does not explain it. Otherwise the baseline has no bad call, but is too
     /// short.
     public boolean isSignificant() {
-        return pValue(baseline.calls(), calls)
+        return pValue(baseline.calls(), laterHalf())
                 < (rise() >= LARGE_RISE ? LARGE_RISE_SIGNIFICANCE : SIGNIFICANCE);
     }
 

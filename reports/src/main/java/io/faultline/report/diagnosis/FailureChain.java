@@ -128,7 +128,9 @@ public final class FailureChain {
                 servers.stream()
                         .flatMap(new HostFailures(run, faults)::of)
                         .filter(it -> it.from.nanos() >= start)
-                        .sorted(Comparator.comparing(HostFailure::from))
+                        .sorted(
+                                Comparator.comparing(HostFailure::from)
+                                        .thenComparingInt(HostFailure::entry))
                         .toList();
         var found =
                 cascadesAmong(failures.stream().filter(it -> explanation(it).isEmpty()).toList());

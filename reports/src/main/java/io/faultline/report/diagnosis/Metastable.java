@@ -48,7 +48,7 @@ import java.util.stream.IntStream;
             + " metastable, however long that takes. In a retry storm most responses arrive too"
             + " late, and the shards need not be considered healthy. For programs: after the last"
             + " fault or load peak, the share of calls that succeed in time stays below 80 % of the"
-            + " baseline until the load ends")
+            + " baseline until the load ends, and work sustains that")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;

@@ -90,7 +90,11 @@ public record QuorumLoss() implements Diagnosis {
     public String summary(Finding finding) {
         return finding.subtype().equals(PERMANENT)
                 ? Diagnosis.super.summary(finding)
-                : "no majority was up and connected for "
+                : "no majority was "
+                        + (finding.certificate() instanceof ReplicaQuorum.Minority it
+                                ? it.requirement()
+                                : "up and connected")
+                        + " for "
                         + Quantity.time(finding.length().toNanos());
     }
 

@@ -46,6 +46,11 @@ public final class ReplicaQuorum {
             int connected)
             implements Certificate {
 
+        /// What too few replicas were.
+        String requirement() {
+            return stalled.isEmpty() ? "up and connected" : "able to work";
+        }
+
         int quorumSize() {
             return replicas.size() / 2 + 1;
         }
@@ -65,8 +70,12 @@ public final class ReplicaQuorum {
             return List.of(
                     new Fact(
                             entry,
-                            "%s of %s up and connected, %s needed"
-                                    .formatted(connected, replicas.size(), quorumSize())));
+                            "%s of %s %s, %s needed"
+                                    .formatted(
+                                            connected,
+                                            replicas.size(),
+                                            requirement(),
+                                            quorumSize())));
         }
 
         @Override
@@ -223,7 +232,7 @@ public final class ReplicaQuorum {
         var stalls = impairedPeriods(group).stream().filter(this::isStall).toList();
         boolean hasFormed = false;
         for (long time : run.timeline().changeTimes()) {
-            boolean isStalled = stalls.stream().anyMatch(it -> it.from() <= time && time < it.to());
+            boolean isStalled = stalls.stream().anyMatch(it -> it.contains(time));
             var state = groupStateAt(group, time, isStalled ? impairedAt(group, time) : List.of());
             if (hasMajority(state)
                     || group.stream().anyMatch(it -> isFinishedNonServer(it, time))) {
@@ -269,9 +278,7 @@ public final class ReplicaQuorum {
                         "no majority of %s was %s for %s: %s at worst, %s needed"
                                 .formatted(
                                         abbreviateNames(worst.replicas),
-                                        worst.stalled.isEmpty()
-                                                ? "up and connected"
-                                                : "able to work",
+                                        worst.requirement(),
                                         Quantity.time(to - from),
                                         worst.connected,
                                         worst.quorumSize()),

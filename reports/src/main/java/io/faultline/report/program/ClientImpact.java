@@ -195,6 +195,10 @@ final class ClientImpact {
         }
     }
 
+    boolean haveAllOutagesEnded() {
+        return outages.stream().allMatch(Outage::hasRecovered);
+    }
+
     private long successCount() {
         return calls.stream().filter(it -> it.call().status() == Status.OK).count();
     }

@@ -88,6 +88,11 @@ public final class ProgramRun {
         return ClientImpact.of(this).map(ClientImpact::buildTable);
     }
 
+    /// Whether there is an impact table in which every outage ends.
+    public boolean isServiceShownAsBack() {
+        return ClientImpact.of(this).filter(ClientImpact::haveAllOutagesEnded).isPresent();
+    }
+
     /// What the faults cost the clients, in a few words; empty if no call failed.
     public Optional<String> cost() {
         return ClientImpact.of(this).flatMap(ClientImpact::cost);

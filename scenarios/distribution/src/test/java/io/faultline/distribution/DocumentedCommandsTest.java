@@ -95,6 +95,7 @@ class DocumentedCommandsTest {
                 "histories",
                 "languages",
                 "overload",
+                "recovery",
                 "services",
                 "../reference/linux"
             })

@@ -177,4 +177,25 @@ class ExplainCommandTest {
         assertThat(explain.code()).isEqualTo(64);
         assertThat(explain.err()).contains(sentence);
     }
+
+    @Test
+    void anInconclusiveOutageIsExplainedByItsLoad(@TempDir Path directory) throws IOException {
+        var scenario =
+                Files.writeString(
+                        directory.resolve("hang.yaml"),
+                        """
+                        apiVersion: faultline/v2
+                        name: hang
+                        programs: { web: { main: io.faultline.scenario.RelapsingServer, arguments: [hanging] } }
+                        clients: { users: { http: { hosts: web, timeout: 500ms }, read: { get: / } } }
+                        phases: { chaos: 6s, quiet: 1s, verify: 1s }
+                        faults: [{ at: 2s, for: 1s, kill: { nodes: [web] } }]
+                        expect: { progress: off }
+                        """);
+
+        var explain = Cli.run("explain", scenario.toString(), "--out", out("hang"));
+
+        assertThat(explain.code()).isEqualTo(2);
+        assertThat(explain.out()).contains("attempts per call to web: 1.0 before", "busiest host");
+    }
 }

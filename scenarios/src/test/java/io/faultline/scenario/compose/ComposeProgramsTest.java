@@ -3,12 +3,14 @@ package io.faultline.scenario.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.faultline.scenario.Eventually;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.format.Within;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -313,5 +315,15 @@ class ComposeProgramsTest {
     })
     void aServiceNameBecomesAHostname(String service, String program) {
         assertThat(ComposePrograms.programName(service)).isEqualTo(program);
+    }
+
+    @Test
+    void allServicesMustReturnUnlessTheScenarioSaysOtherwise() throws IOException {
+        assertThat(parse(COMPOSE_SETTING).expect().eventually())
+                .containsExactly(new Eventually("programs-up", Within.AUTO));
+        assertThat(parse(COMPOSE_SETTING + "expect: { eventually: [] }").expect().eventually())
+                .isEmpty();
+        assertThat(parse(COMPOSE_SETTING + "expect: { progress: off }").expect().eventually())
+                .isEmpty();
     }
 }

@@ -38,6 +38,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
 
 /// Which waits of clients violate the progress check, and which a healthy system may cause. Times
 /// are in seconds.
@@ -193,6 +195,79 @@ class ClientProgressCheckTest {
                         .writes(10, recovery, ERROR_OUTCOME)
                         .writes(recovery, 60, OK_OUTCOME);
         assertThat(story.answer(60)).contains(answer);
+    }
+
+    /// Five writes a second for 90 s, with a fault from 20 s to 22 s.
+    private static Story randomStory(
+            long seed, DoubleUnaryOperator failureRate, DoubleUnaryOperator latency) {
+        var random = new SplittableRandom(seed);
+        var story = new Story().fault("isolation", 20, 22);
+        for (int i = 0; i < 450; i++) {
+            double time = i / 5.0;
+            story.call(
+                    "client",
+                    time,
+                    time + latency.applyAsDouble(time),
+                    "write x 1",
+                    random.nextDouble() < failureRate.applyAsDouble(time)
+                            ? ERROR_OUTCOME
+                            : OK_OUTCOME);
+        }
+        return story.finishClient("client", 99);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0.5, VIOLATED",
+        "0, 0.2, VIOLATED",
+        "0.1, 0.6, VIOLATED",
+        "0, 0, HELD",
+        "0.02, 0.02, HELD",
+        "0.1, 0.1, HELD",
+        "0.5, 0.5, HELD"
+    })
+    void theErrorRateMustReturnToItsBaseline(double before, double after, Answer answer) {
+        for (int seed = 1; seed <= 20; seed++) {
+            var story = randomStory(seed, it -> it < 20 ? before : it < 30 ? 1 : after, _ -> 0.01);
+
+            assertThat(story.answer(100)).as("seed %s", seed).contains(answer);
+        }
+    }
+
+    @Test
+    void latencyMustReturnToItsBaseline() {
+        assertThat(randomStory(1, _ -> 0, it -> it < 20 ? 0.01 : 2).answer(100))
+                .contains(Answer.VIOLATED);
+        assertThat(randomStory(1, _ -> 0, it -> it < 20 || it > 40 ? 0.01 : 2).answer(100))
+                .contains(Answer.HELD);
+    }
+
+    @Test
+    void latencyMayGoOnGrowingWithTheData() {
+        assertThat(randomStory(1, _ -> 0, it -> 0.01 + it / 20).answer(100)).contains(Answer.HELD);
+    }
+
+    @Test
+    void aBacklogThatIsStillDrainingIsInconclusive() {
+        assertThat(randomStory(1, _ -> 0, it -> it < 20 ? 0.01 : 12 - it / 10).judgement(100))
+                .returns(Answer.INCONCLUSIVE, Judgement::answer)
+                .matches(it -> it.finding().contains("catching up"));
+    }
+
+    @Test
+    void aHigherLoadOrAPermanentFaultMayExplainMoreErrors() {
+        var loaded = randomStory(1, it -> it < 20 ? 0 : 0.5, _ -> 0.01);
+        for (int i = 300; i < 900; i++) {
+            loaded.call("batch", i / 10.0, i / 10.0 + 0.01, "read x", OK_OUTCOME);
+        }
+
+        assertThat(loaded.judgement(100).finding()).contains("the load is higher");
+        assertThat(
+                        randomStory(1, it -> it < 30 ? 0 : 0.5, _ -> 0.01)
+                                .fault("isolation", 30)
+                                .judgement(100)
+                                .finding())
+                .contains("not checked after 30.000s");
     }
 
     @Test

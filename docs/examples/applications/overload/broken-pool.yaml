@@ -1,0 +1,15 @@
+# Remedy: --set reconnect=true
+apiVersion: faultline/v2
+name: broken-pool
+about: a pool never replaces a broken connection
+params: { reconnect: false }
+programs:
+  web:
+    command: [/usr/bin/gunicorn, --bind, "0.0.0.0:8080", pool]
+    environment: { RECONNECT: $reconnect }
+    depends_on: [redis]
+  redis: { service: redis }
+clients:
+  users: { http: { hosts: web }, rate: 4/s, read: { get: / } }
+faults: [{ at: 8s, connection-reset: { nodes: [redis] } }]
+expect: { progress: 30s }

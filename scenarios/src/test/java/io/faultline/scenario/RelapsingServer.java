@@ -1,0 +1,108 @@
+package io.faultline.scenario;
+
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/// An HTTP server on port 8080 with a defect that shows only after a restart. Its first argument
+/// names the defect:
+///
+/// - `half-failing`: every second request gets status 500.
+/// - `hanging`: no request gets a response.
+/// - `crashing`: it exits 11 s after each start.
+/// - `resyncing`: it repeats its first synchronisation, which fails.
+/// - `warning`: it repeats a warning.
+/// - `slow-start`: it listens only after 20 s.
+/// - `deaf`: it closes its port, and keeps running.
+///
+/// With `discarding`, it needs no restart: it takes 250 ms for a request, and sends no response
+/// that is a second late.
+final class RelapsingServer {
+    private static final int PORT = 8080;
+
+    private final String defect;
+    private int requests;
+    private long busyUntil;
+
+    private RelapsingServer(String defect) {
+        this.defect = defect;
+    }
+
+    public static void main(String... arguments) throws IOException, InterruptedException {
+        var marker = new File("started");
+        var defect = marker.exists() || arguments[0].equals("discarding") ? arguments[0] : "none";
+        try (var file = new FileOutputStream(marker);
+                var directory = FileChannel.open(Path.of("."))) {
+            file.getFD().sync();
+            directory.force(true);
+        }
+        new RelapsingServer(defect).run();
+    }
+
+    private void run() throws IOException, InterruptedException {
+        Thread.sleep(defect.equals("slow-start") ? 20_000 : 0); // virtual time
+        System.out.println("INFO synchronising");
+        try (var server = new ServerSocket(PORT, 4096)) {
+            new Thread(() -> accept(server)).start();
+            for (int second = 1; !defect.equals("deaf"); second++) {
+                Thread.sleep(1000); // virtual time
+                tick(second);
+            }
+        }
+        Thread.sleep(Duration.ofDays(1)); // virtual time
+    }
+
+    private void tick(int second) {
+        if (defect.equals("crashing") && second == 11) {
+            Runtime.getRuntime().halt(1);
+        }
+        if (defect.equals("resyncing") || defect.equals("warning")) {
+            System.out.println("WARN the buffer is full");
+        }
+        if (defect.equals("resyncing")) {
+            System.out.println("INFO synchronising");
+        }
+    }
+
+    private void accept(ServerSocket server) {
+        try {
+            while (true) {
+                var socket = server.accept();
+                new Thread(() -> serve(socket)).start();
+            }
+        } catch (IOException _) {
+            // The port is closed.
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            var in = socket.getInputStream();
+            if (in.read(new byte[4096]) > 0 && !defect.equals("hanging") && worksInTime()) {
+                int status = defect.equals("half-failing") && ++requests % 2 == 0 ? 500 : 200;
+                socket.getOutputStream()
+                        .write(
+                                "HTTP/1.1 %s X\r\nConnection: close\r\nContent-Length: 2\r\n\r\nok"
+                                        .formatted(status)
+                                        .getBytes(StandardCharsets.US_ASCII));
+            }
+            in.readAllBytes();
+        } catch (IOException | InterruptedException _) {
+            // The caller has gone.
+        }
+    }
+
+    private boolean worksInTime() throws InterruptedException {
+        long now = System.currentTimeMillis();
+        busyUntil = Math.max(busyUntil, now) + (defect.equals("discarding") ? 250 : 0);
+        long wait = busyUntil - now;
+        Thread.sleep(wait); // virtual time
+        return wait < 990;
+    }
+}

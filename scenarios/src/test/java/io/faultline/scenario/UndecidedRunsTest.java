@@ -1,0 +1,131 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.RecordCopier;
+import io.faultline.report.Contradictions;
+import io.faultline.report.Result;
+import io.faultline.report.verdict.Answer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A run of programs goes on until its liveness checks are decided, and no longer.
+class UndecidedRunsTest {
+    private static final String SESSIONS =
+            "clients: { users: { http: { hosts: web }, rate: 3/s, read: { get: / } } }\n";
+
+    /// Without an extension, it ends 24 s after its warm-up.
+    private static Result runWithKill(String defect, String rest) {
+        return InlineRuns.run(
+                """
+                programs: { web: { main: %s, arguments: [%s] } }
+                phases: { chaos: 20s, quiet: 2s, verify: 2s }
+                faults: [{ at: 8s, for: 1s, kill: { nodes: [web] } }]
+                %s
+                """,
+                RelapsingServer.class.getName(), defect, rest);
+    }
+
+    private static long seconds(Result result) {
+        return result.outcome().clock().since(result.phases().chaos()).toSeconds();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none, 30s, HELD, 24",
+        "slow-start, 30s, HELD, 29",
+        "slow-start, 3s, VIOLATED, 24",
+        "deaf, 14s, VIOLATED, 34",
+        "slow-start, auto, HELD, 29"
+    })
+    void aGoalGetsItsWholeDeadline(String defect, String within, Answer answer, int seconds) {
+        var result =
+                runWithKill(
+                        defect,
+                        "expect: { eventually: [{ programs-up: { within: %s } }] }"
+                                .formatted(within));
+
+        assertThat(result.verdict().answer()).isEqualTo(answer);
+        assertThat(seconds(result)).isBetween((long) seconds, seconds == 24 ? 24L : seconds + 5L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deaf, web stopped listening on port 8080", "crashing, web exited at"})
+    void aProgramThatStaysDownIsNamed(String defect, String summary) {
+        var check =
+                InlineRuns.judgement(
+                        runWithKill(
+                                defect,
+                                "expect: { eventually: [{ programs-up: { within: auto } }] }"),
+                        "eventually");
+
+        assertThat(check.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(check.summary()).startsWith(summary);
+    }
+
+    @Test
+    void sessionsResumeTheirLoadUntilAPartialOutageIsCertain() {
+        var result = runWithKill("half-failing", SESSIONS);
+
+        var progress = InlineRuns.judgement(result, "clients make progress");
+        assertThat(progress.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(progress.summary()).startsWith("users did not recover: ");
+        assertThat(result.phases().verify().since(result.phases().quiet()).toSeconds())
+                .isBetween(20L, 35L);
+        assertThat(
+                        Contradictions.in(
+                                RecordCopier.in(
+                                        result,
+                                        "verdict",
+                                        runWithKill("none", SESSIONS + "expect: { progress: 30s }")
+                                                .verdict())))
+                .containsExactly("the run holds, but a client has not recovered");
+    }
+
+    @Test
+    void aWaitingClientGetsItsWholeBound() {
+        var progress = InlineRuns.judgement(runWithKill("deaf", SESSIONS), "clients make progress");
+
+        assertThat(progress.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(progress.summary()).startsWith("users had no successful read from ");
+    }
+
+    @Test
+    void aViolatedRunKeepsItsLength() {
+        assertThat(
+                        seconds(
+                                runWithKill(
+                                        "deaf",
+                                        SESSIONS
+                                                + "expect: { eventually: [{ programs-up: { within:"
+                                                + " 1s } }] }")))
+                .isEqualTo(24);
+    }
+
+    @Test
+    void aRecurringWarningAloneIsNeitherALivelockNorARecovery() {
+        var check =
+                InlineRuns.judgement(
+                        runWithKill("warning", "expect: { never: [recovery-livelock] }"), "never");
+
+        assertThat(check.answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(check.finding()).contains("the buffer is full");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 2", "12000, 3"})
+    void aProgramThatHasWorkedAndThenCrashesHasNotFailedToStart(int lifetime, int exitCode) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs: { worker: { main: %s, arguments: [sleep %s, exit 1], restartAfter: 5s } }
+                        phases: { chaos: 48s }
+                        expect: { never: [recovery-livelock] }
+                        """,
+                        ScriptedProgram.class.getName(), lifetime);
+
+        assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
+    }
+}
