@@ -5,7 +5,6 @@ import io.faultline.report.diagnosis.FailureChain;
 import io.faultline.report.diagnosis.FutileRecovery;
 import io.faultline.report.diagnosis.RepeatedSteps;
 import io.faultline.report.diagnosis.ReplicaQuorum;
-import io.faultline.report.goal.ProgramsUp;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.timeline.Life;
@@ -20,8 +19,7 @@ import java.util.List;
 /// Compares the verdict of a run of programs with its impact table and its timeline. Every run with
 /// assertions enabled checks that they agree.
 public final class Contradictions {
-    private static final CheckId PROGRAMS_UP =
-            CheckKind.EVENTUALLY.idWithKey(new ProgramsUp().name());
+    private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.idWithKey("programs-up");
 
     private Contradictions() {}
 

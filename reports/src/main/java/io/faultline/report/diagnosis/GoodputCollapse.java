@@ -2,6 +2,8 @@ package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.report.baseline.Baseline;
+import io.faultline.report.baseline.Latencies;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.invariant.history.ClientHistory;

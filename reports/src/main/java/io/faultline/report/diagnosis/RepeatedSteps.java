@@ -99,28 +99,29 @@ public final class RepeatedSteps {
                                 .until(awaiting(it)));
     }
 
-    /// Whether the repetitions began after the host's start-up, or with a fault.
+    /// Whether the repetitions began after a fault; without one, well after the start of the host.
     private boolean isNew(Loop loop) {
         long start =
                 run.timeline().lives(loop.line.host()).stream()
                         .mapToLong(Life::from)
                         .min()
                         .orElse(0);
-        return loop.began - start > 2 * loop.period()
-                && (faultsEnd == 0 || loop.began >= run.timeline().firstFaultNanos());
+        return faultsEnd > 0
+                ? loop.began >= run.timeline().firstFaultNanos()
+                : loop.began - start > 2 * loop.period();
     }
 
-    /// Whether a line keeps step with a failure, and was logged before it, but at most half as
-    /// often.
+    /// Whether a line keeps step with a failure, and was logged before it, but only once or at most
+    /// half as often.
     private boolean isStepOf(Loop step, Loop failure) {
-        long onset = failure.began - failure.period();
+        long onset = failure.began - failure.period() - failure.period() / 5;
         long healthy = step.line.countBefore(onset);
         return !step.line.isWarning()
                 && Math.abs(step.rounds.size() - failure.rounds.size())
                         <= 1 + failure.rounds.size() / 10
                 && healthy > 0
-                && step.line.firstTime() < run.timeline().firstFaultNanos()
-                && onset - step.line.firstTime() >= 2 * healthy * failure.period();
+                && (healthy == 1
+                        || onset - step.line.firstTime() >= 2 * healthy * failure.period());
     }
 
     private boolean isCertain(Loop loop) {

@@ -3,6 +3,7 @@ package io.faultline.report.diagnosis;
 import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.model.history.DependencyTraffic;
+import io.faultline.report.baseline.Latencies;
 import io.faultline.report.timeline.Interval;
 
 import java.util.Comparator;

@@ -98,7 +98,9 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                 anomaly.filter(it -> it.entry() == first.entry())
                         .map(Anomaly::summary)
                         .orElse(first.sentence());
-        return withAnomaly(judgement, mandates).withSummary("at " + first.time() + ": " + summary);
+        return anomaly.map(judgement::showing)
+                .orElse(judgement)
+                .withSummary("at " + first.time() + ": " + summary);
     }
 
     private static String anomalies(List<Violation> violations) {

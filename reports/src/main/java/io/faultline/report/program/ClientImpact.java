@@ -2,8 +2,8 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.history.Operation;
-import io.faultline.report.diagnosis.Baseline;
-import io.faultline.report.diagnosis.Degradation;
+import io.faultline.report.baseline.Baseline;
+import io.faultline.report.baseline.Degradation;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall;

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// @param identifier the word that connects the related lines
 /// @param dump the threads of all hosts, if the failure may be a hang and no earlier evidence has
 ///   the same dump
-/// @param load the load before and during an outage
+/// @param load the load before and during an outage, unless earlier evidence has it
 public record Evidence(
         String check,
         String finding,

@@ -211,7 +211,13 @@ final class EvidenceSearch {
         var evidence = new ArrayList<Evidence>();
         var dumped = new HashSet<SimTime>();
         for (var search : searchesForFailedChecks(run, verdict, MAX_CHECKS)) {
-            evidence.add(search.buildEvidence(search.hangDump.filter(it -> dumped.add(it.time()))));
+            boolean showsLoad =
+                    search.check.concern() != Concern.SAFETY
+                            && evidence.stream().allMatch(it -> it.load().isEmpty());
+            evidence.add(
+                    search.buildEvidence(
+                            search.hangDump.filter(it -> dumped.add(it.time())),
+                            showsLoad ? LoadComparison.of(run) : Optional.empty()));
         }
         return List.copyOf(evidence);
     }
@@ -262,7 +268,7 @@ final class EvidenceSearch {
         threads.read(line);
     }
 
-    private Evidence buildEvidence(Optional<HostStacks> shownDump) {
+    private Evidence buildEvidence(Optional<HostStacks> shownDump, Optional<Lines> load) {
         // If another server has the writes, no crash of a third one explains their absence here.
 
         Predicate<String> suspect =
@@ -303,7 +309,7 @@ final class EvidenceSearch {
                 related.map(it -> it.withMissingCountRemark(lostWrites.size()).lines()),
                 related.map(RelatedLines::identifier),
                 shownDump,
-                check.concern() == Concern.SAFETY ? Optional.empty() : LoadComparison.of(run));
+                load);
     }
 
     private boolean isWitness(int entry) {

@@ -5,7 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.DependencyTraffic;
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.report.diagnosis.Baseline;
+import io.faultline.report.baseline.Baseline;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.program.Evidence.Line;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ final class LoadComparison {
     static final String TITLE = "Load before and during the outage";
 
     private static final int MIN_BAD_CALLS = 5;
+    private static final double MIN_OPEN_REQUESTS = 0.5;
     private static final int MAX_LINES = 3;
     private static final int MAX_MESSAGES = 10_000;
 
@@ -86,12 +88,17 @@ final class LoadComparison {
                 0);
     }
 
-    private Line line(String host, String format, Object... arguments) {
+    private Line line(String host, String what, ToDoubleFunction<Interval> value) {
         return new Line(
                 firstBad.invocationIndex(),
                 new SimTime(during.from()),
                 host,
-                String.format(Locale.ROOT, format, arguments));
+                String.format(
+                        Locale.ROOT,
+                        "%s: %.1f before, %.1f during",
+                        what,
+                        value.applyAsDouble(before),
+                        value.applyAsDouble(during)));
     }
 
     private <K> Stream<List<DependencyTraffic>> trafficBy(Function<DependencyTraffic, K> key) {
@@ -116,10 +123,8 @@ final class LoadComparison {
                 .map(it ->
                         line(
                                 it.getFirst().caller(),
-                                "attempts per call to %s: %.1f before, %.1f during",
-                                it.getFirst().callee(),
-                                attemptsPerCall(it, before),
-                                attemptsPerCall(it, during)));
+                                "attempts per call to " + it.getFirst().callee(),
+                                period -> attemptsPerCall(it, period)));
     }
 
     private double attemptsPerCall(List<DependencyTraffic> traffic, Interval period) {
@@ -132,14 +137,13 @@ final class LoadComparison {
     private Stream<Line> busiestHost() {
         return trafficBy(it -> it.series().callee())
                 .max(Comparator.comparingDouble(it -> openRequests(it, during)))
+                .filter(it -> openRequests(it, during) >= MIN_OPEN_REQUESTS)
                 .stream()
                 .map(it ->
                         line(
                                 it.getFirst().series().callee(),
-                                "busiest host, by its mean number of open requests: %.1f before,"
-                                        + " %.1f during",
-                                openRequests(it, before),
-                                openRequests(it, during)));
+                                "busiest host, by its mean number of open requests",
+                                period -> openRequests(it, period)));
     }
 
     /// A request is open until its response, even a late one, or else until its caller gives up.

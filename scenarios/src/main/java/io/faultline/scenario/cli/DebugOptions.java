@@ -80,6 +80,10 @@ final class DebugOptions {
             var inspection = new Inspection(times, server);
             var run = Run.of(scenario, options, inspection);
             watch.silence();
+            var end = run.result().outcome().clock();
+            if (!watch.isInterrupted() && !end.isBefore(scenario.latestEnd())) {
+                checkTimes(end, "the end of the run");
+            }
             if (server.filter(it -> !it.hasReachedStopTime()).isPresent()) {
                 warnTimeNotReached(run, "--at", stopTime(), err);
             }
@@ -117,16 +121,18 @@ final class DebugOptions {
                     "--debug requires the module jdk.jdwp.agent, which this Java runtime lacks; set"
                             + " FAULTLINE_JAVA_HOME to a full JDK");
         }
-        checkTimeOption("--at", stopTime(), scenario);
-        dumpsAt.forEach(time -> checkTimeOption("--dump-at", SimTime.of(time), scenario));
+        checkTimes(RunExtension.latestEnd(scenario), "the latest possible end of the run");
     }
 
-    private static void checkTimeOption(String option, SimTime time, Scenario scenario) {
-        var end = RunExtension.latestEnd(scenario);
+    private void checkTimes(SimTime end, String noun) {
+        checkTimeOption("--at", stopTime(), end, noun);
+        dumpsAt.forEach(time -> checkTimeOption("--dump-at", SimTime.of(time), end, noun));
+    }
+
+    private static void checkTimeOption(String option, SimTime time, SimTime end, String noun) {
         if (time.isAfter(end)) {
             throw new UsageException(
-                    "%s must not be later than the end of the run, %s; got %s"
-                            .formatted(option, end, time));
+                    "%s must not be later than %s, %s; got %s".formatted(option, noun, end, time));
         }
     }
 

@@ -127,7 +127,7 @@ final class FilesCommand implements Callable<Integer> {
         var end = RunExtension.latestEnd(scenario);
         if (at != null && SimTime.of(at).isAfter(end)) {
             throw new UsageException(
-                    "--at must not be later than the end of the run, %s; got %s"
+                    "--at must not be later than the latest possible end of the run, %s; got %s"
                             .formatted(end, SimTime.of(at)));
         }
     }

@@ -1,9 +1,9 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.report.baseline.Baseline;
+import io.faultline.report.baseline.Degradation;
 import io.faultline.report.diagnosis.Awaiting;
-import io.faultline.report.diagnosis.Baseline;
-import io.faultline.report.diagnosis.Degradation;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
@@ -176,7 +176,7 @@ final class BaselineRecovery {
         if (hasLoadRisen(degradation)) {
             return Optional.of(
                     "the load is higher than before; let it return to its first rate, or set"
-                        + " expect.progress: off");
+                            + " expect.progress: off");
         }
         if (degradation.isImproving()) {
             return Optional.of("the system is catching up; let the load last longer");

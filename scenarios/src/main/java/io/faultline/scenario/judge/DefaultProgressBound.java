@@ -2,7 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.model.fault.AddressChange;
 import io.faultline.model.fault.Fault;
-import io.faultline.report.diagnosis.Degradation;
+import io.faultline.report.baseline.Degradation;
 import io.faultline.report.diagnosis.ProgramHistory;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.invariant.history.TimedCall.Ending;

@@ -35,7 +35,7 @@ record InconclusiveRules(FinishedRun run) {
     }
 
     /// An expected event may be missing only because its program exited. Observed violations stand.
-    /// `programs-up` ignores a program that was down before the first fault.
+    /// `programs-up` is about a return after faults.
     private void adjustForStartupFailure(StartupFailure start, List<Judgement> results) {
         var settled = settledObservationChecks();
         results.replaceAll(it ->

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 /// missing writes as data loss.
 ///
 /// @param listedIdCount the number of the client's ids in the response
-/// @param mayBeDataLoss whether a fault explains the response at least as well as a page limit
+/// @param mayBeDataLoss whether a fault or a blocked queue explains the response at least as well
+///   as a page limit
 record PartialList(
         ClientCall read, int listedIdCount, boolean hasOldestWrites, boolean mayBeDataLoss) {
 
@@ -86,6 +87,7 @@ record PartialList(
                                         && it.from() > 0);
         boolean isPageSize =
                 items.size() % MIN_PAGE_SIZE == 0 || Integer.bitCount(items.size()) == 1;
+        boolean mayBeStuck = isOldest && run.clientHistory().requests().defersWrites();
         boolean hasFaults = faults.firstFaultTime() < run.endTime().nanos();
         return Optional.of(
                 new PartialList(
@@ -93,7 +95,7 @@ record PartialList(
                         items.size(),
                         isOldest,
                         isAtFault
-                                || hasFaults && !isPageSize
+                                || (hasFaults || mayBeStuck) && !isPageSize
                                 || hasClientSeenLongerList(read, run)));
     }
 

@@ -182,7 +182,7 @@ class DebuggerTest {
     }
 
     @Test
-    void invalidOptionsAreRejectedBeforeTheRun() throws IOException {
+    void invalidOptionsAreRejected() throws IOException {
         assertRejected("--at must be used with --debug", resultsDirectory, "--at", "1s");
         assertRejected(
                 "--debug-port must be used with --debug", resultsDirectory, "--debug-port", "1");

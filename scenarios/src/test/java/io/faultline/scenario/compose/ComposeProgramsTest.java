@@ -128,7 +128,12 @@ class ComposeProgramsTest {
                     healthcheck: { test: [CMD-SHELL, ready], interval: 2s }
                 """;
 
-        assertThat(parse(COMPOSE_SETTING)).isEqualTo(parse(written));
+        assertThat(parse(COMPOSE_SETTING))
+                .isEqualTo(
+                        parse(
+                                written
+                                        + "expect: { eventually: [{ programs-up: { within: auto }"
+                                        + " }] }"));
         assertThat(notes).isEmpty();
     }
 

@@ -1,48 +1,48 @@
-package io.faultline.report.diagnosis;
+package io.faultline.report.baseline;
 
 import io.faultline.report.invariant.history.TimedCall;
 
 import java.util.List;
 
 /// Latencies in nanoseconds, in the order of their requests.
-record Latencies(List<Long> values) {
+public record Latencies(List<Long> values) {
 
     /// Fewer show no trend.
-    static final int MIN_COUNT = 10;
+    public static final int MIN_COUNT = 10;
 
     /// Latencies that differ by less than this ratio count as equal.
     private static final double EQUAL_RATIO = 0.9;
 
-    static Latencies of(List<TimedCall> calls) {
+    public static Latencies of(List<TimedCall> calls) {
         return new Latencies(calls.stream().map(TimedCall::durationNanos).toList());
     }
 
-    int count() {
+    public int count() {
         return values.size();
     }
 
     /// 0 if there are none.
-    long quantile(double share) {
+    public long quantile(double share) {
         return values.stream().sorted().skip((long) (share * count())).findFirst().orElse(0L);
     }
 
-    long median() {
+    public long median() {
         return quantile(0.5);
     }
 
     /// Whether they fall, as while a backlog drains.
-    boolean areFalling() {
+    public boolean areFalling() {
         return count() >= MIN_COUNT
                 && medianOfThird(2) < EQUAL_RATIO * Math.max(medianOfThird(0), medianOfThird(1));
     }
 
     /// Whether they rise, as while a backlog grows.
-    boolean areRising() {
+    public boolean areRising() {
         return count() >= MIN_COUNT && medianOfThird(0) < EQUAL_RATIO * medianOfThird(2);
     }
 
     /// Whether they differ, unlike those of responses that a timeout sends.
-    boolean areSpread() {
+    public boolean areSpread() {
         return count() >= MIN_COUNT && quantile(0.1) < EQUAL_RATIO * quantile(0.9);
     }
 

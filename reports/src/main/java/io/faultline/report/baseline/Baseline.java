@@ -1,4 +1,4 @@
-package io.faultline.report.diagnosis;
+package io.faultline.report.baseline;
 
 import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.TimedCall;
