@@ -37,13 +37,21 @@ public final class Contradictions {
         if (result.verdict().judgements().stream()
                 .anyMatch(it -> it.check().equals(PROGRAMS_UP) && it.answer() == Answer.HELD)) {
             timeline.hosts().stream()
-                    .filter(it -> isLost(it, timeline))
+                    .filter(it -> isLost(it, timeline) && !mayEnd(it, result))
                     .forEach(it -> found.add("programs-up holds, but " + it + " has failed"));
         }
         result.findings().stream()
                 .filter(it -> !agreesWithTimeline(it.certificate(), result))
                 .forEach(it -> found.add("the timeline contradicts " + it.label()));
         return found;
+    }
+
+    /// A host without a port may be a client, and any exit may be wanted if the scenario expects
+    /// observations.
+    private static boolean mayEnd(String host, Result result) {
+        return !result.timeline().hasListened(host)
+                || result.verdict().judgements().stream()
+                        .anyMatch(it -> it.is(CheckKind.OBSERVATION));
     }
 
     private static boolean isLost(String host, RunTimeline timeline) {

@@ -5,14 +5,18 @@ import static io.faultline.scenario.LoadedServers.verifiedFinding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.report.HtmlReport;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -180,6 +184,26 @@ class ProgramDiagnosesTest {
                 .isEqualTo(label == null ? Answer.HELD : Answer.VIOLATED);
         assertThat(result.findings())
                 .allMatch(it -> it.is(label) && it.certificate().verify(result.trace()));
+    }
+
+    @Test
+    void aMemberThatHasClosedItsPortIsNotUp(@TempDir Path directory) throws IOException {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs: { db: { main: %s, replicas: 3, arguments: [deaf] } }
+                        phases: { chaos: 6s }
+                        faults:
+                          - { at: 1s, for: 1s, kill: { nodes: [db1] } }
+                          - { at: 3s, for: 2s, pause: { nodes: [db2] } }
+                        expect: { never: [quorum-loss] }
+                        """,
+                        RelapsingServer.class.getName());
+
+        assertThat(answer(result, "quorum-loss")).isEqualTo(Answer.VIOLATED);
+        assertThat(new HtmlReport().write(result, directory))
+                .content()
+                .contains("db1: not listening, 2.000s to 6.000s");
     }
 
     @ParameterizedTest

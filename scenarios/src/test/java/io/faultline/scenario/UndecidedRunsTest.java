@@ -35,10 +35,10 @@ class UndecidedRunsTest {
     @ParameterizedTest
     @CsvSource({
         "none, 30s, HELD, 24",
-        "slow-start, 30s, HELD, 29",
+        "slow-start, 30s, HELD, 34",
         "slow-start, 3s, VIOLATED, 24",
         "deaf, 14s, VIOLATED, 34",
-        "slow-start, auto, HELD, 29"
+        "slow-start, auto, HELD, 34"
     })
     void aGoalGetsItsWholeDeadline(String defect, String within, Answer answer, int seconds) {
         var result =
@@ -48,7 +48,7 @@ class UndecidedRunsTest {
                                 .formatted(within));
 
         assertThat(result.verdict().answer()).isEqualTo(answer);
-        assertThat(seconds(result)).isBetween((long) seconds, seconds == 24 ? 24L : seconds + 5L);
+        assertThat(seconds(result)).isEqualTo(seconds);
     }
 
     @ParameterizedTest
@@ -63,6 +63,17 @@ class UndecidedRunsTest {
 
         assertThat(check.answer()).isEqualTo(Answer.VIOLATED);
         assertThat(check.summary()).startsWith(summary);
+    }
+
+    @Test
+    void aProgramWhoseExitIsExpectedMayStayDown() {
+        var result =
+                runWithKill(
+                        "crashing",
+                        "expect: { eventually: [{ programs-up: { within: auto } }], observed: [{"
+                            + " program-exited: { code: 1 } }] }");
+
+        assertThat(result.verdict().answer()).isEqualTo(Answer.HELD);
     }
 
     @Test

@@ -15,4 +15,10 @@ public record DependencyTraffic(
         String callee,
         boolean isAmongReplicas,
         Optional<Duration> timeout,
-        AttemptSeries series) {}
+        AttemptSeries series) {
+
+    /// Whether the hosts belong to different programs, even if these run the same code.
+    public boolean isBetweenPrograms() {
+        return !caller.equals(callee);
+    }
+}

@@ -143,6 +143,9 @@ public final class ProgramHistory {
     /// Whether a program had completed its start before a life of it ended: it was healthy, served
     /// clients, or ran for a while without waiting for another host.
     public boolean hasWorked(Life life) {
+        if (!calls.isEmpty() && calls.stream().noneMatch(TimedCall::isSuccess)) {
+            return false;
+        }
         long waiting = life.from();
         for (var entry : trace.only(ConnectionFailed.class)) {
             if (entry.time().nanos() <= life.to()

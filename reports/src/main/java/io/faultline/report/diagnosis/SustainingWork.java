@@ -29,7 +29,7 @@ final class SustainingWork {
         this.run = run;
         this.period = period;
         this.slowSuccesses = slowSuccesses;
-        traffic = run.dependencies().stream().filter(it -> !it.isAmongReplicas()).toList();
+        traffic = run.dependencies().stream().filter(DependencyTraffic::isBetweenPrograms).toList();
         lateResponses =
                 new Latencies(
                         traffic.stream()

@@ -16,9 +16,9 @@ import java.util.Optional;
 /// programs. A program that exited with code 0 counts as finished.
 @Definition(
         "every program that was running before the first fault is running, and every port has as"
-            + " many listeners as it had then. A program that exited with code 0 counts as"
-            + " finished; a program whose threads can never run again is not up. With `within:"
-            + " auto`, a program may take any time, but must not stay down")
+                + " many listeners as it had then. A program that exited with code 0 counts as"
+                + " finished; a program whose threads can never run again is not up. With `within:"
+                + " auto`, a program may take any time, but must not stay down")
 public record ProgramsUp() implements Goal {
 
     @Override

@@ -103,7 +103,7 @@ final class LoadComparison {
 
     private <K> Stream<List<DependencyTraffic>> trafficBy(Function<DependencyTraffic, K> key) {
         return run.clientHistory().requests().dependencies().stream()
-                .filter(it -> !it.isAmongReplicas())
+                .filter(DependencyTraffic::isBetweenPrograms)
                 .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream();

@@ -66,6 +66,22 @@ final class ProgramsReturn {
                                                                 .getLast()
                                                                 .hasFailed()))
                         .forEach(missing::add);
+        missing.removeIf(it -> it.hosts().stream().allMatch(this::mayEnd));
+    }
+
+    /// Whether a program is a client, or the scenario expects its exit.
+    private boolean mayEnd(String host) {
+        int exit = timeline.lives(host).getLast().exit();
+        return history.programs().orElseThrow().isClient(host)
+                || exit >= 0
+                        && scenario.expect().observed().stream()
+                                .anyMatch(it ->
+                                        it.count().orElse(1) > 0
+                                                && it.pattern()
+                                                        .matches(
+                                                                history.trace().get(exit).what(),
+                                                                host,
+                                                                it.by()));
     }
 
     static boolean appliesTo(Eventually expected, History history) {
@@ -94,7 +110,7 @@ final class ProgramsReturn {
                                     Concern.COVERAGE,
                                     Answer.INCONCLUSIVE,
                                     "not checked, because a fault is permanent or has damaged"
-                                        + " data"))
+                                            + " data"))
                     .filter(_ -> isOnlyCheck);
         }
         var lost =
