@@ -37,6 +37,10 @@ final class BaselineRecovery {
     /// long has stopped.
     private static final long NOTICEABLE_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /// For this long after a fault, elections and reconnections make calls fail in a healthy
+    /// system.
+    private static final long SETTLING_NANOS = Duration.ofSeconds(3).toNanos();
+
     private static final double HIGHER_LOAD_FACTOR = 1.2;
 
     private final RunTimeline timeline;
@@ -80,7 +84,7 @@ final class BaselineRecovery {
                             disruptions.firstFaultTime(),
                             scenario.expect().slo().toNanos());
             Degradation.in(sample(series), baseline, lastPeriod().from())
-                    .filter(it -> isOpenLoop(it.client()) || isPartial(it))
+                    .filter(it -> isOpenLoop(it.client()) || isPartial(it) && outlastsFaults(it))
                     .ifPresent(degradations::add);
         }
     }
@@ -100,6 +104,16 @@ final class BaselineRecovery {
                         .filter(it -> it.isSuccess() && it.toNanos() < lastBad)
                         .count()
                 > 1;
+    }
+
+    /// Whether calls were also bad well after the end of a fault.
+    private boolean outlastsFaults(Degradation degradation) {
+        var bad = degradation.badCalls();
+        return faultFreePeriods.stream()
+                        .flatMap(it ->
+                                callsIn(new Interval(it.from() + SETTLING_NANOS, it.to()), bad))
+                        .count()
+                >= Degradation.MIN_BAD_CALLS;
     }
 
     /// The calls after the last fault. Sessions stop with chaos and make few of those, so their
