@@ -71,7 +71,7 @@ class UndecidedRunsTest {
                 runWithKill(
                         "crashing",
                         "expect: { eventually: [{ programs-up: { within: auto } }], observed: [{"
-                            + " program-exited: { code: 1 } }] }");
+                                + " program-exited: { code: 1 } }] }");
 
         assertThat(result.verdict().answer()).isEqualTo(Answer.HELD);
     }
