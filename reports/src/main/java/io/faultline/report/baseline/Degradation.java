@@ -19,7 +19,7 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
     /// Fewer bad calls are noise.
     public static final int MIN_BAD_CALLS = 5;
 
-    /// So many bad calls give the current rate.
+    /// The number of bad calls from which the current rate is estimated.
     private static final int RECENT_BAD_CALLS = 10;
 
     private static final double SIGNIFICANCE = 0.001;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// dependency has not failed, and neither has a member of a cluster that waits for its peers.
 record HostFailures(ProgramHistory run, FaultReach faults) {
 
-    /// So many consecutive attempts must time out before a host counts as unresponsive.
+    /// The number of consecutive timeouts after which a host counts as unresponsive.
     private static final int MIN_CONSECUTIVE_TIMEOUTS = 5;
 
     Stream<HostFailure> of(String host) {

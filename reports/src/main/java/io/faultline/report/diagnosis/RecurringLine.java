@@ -16,13 +16,13 @@ import java.util.Locale;
 /// The times at which one host logged one message, or had one kind of process crash.
 final class RecurringLine {
 
-    /// So many repetitions make a loop.
+    /// The minimum number of repetitions in a loop.
     static final int MIN_ROUNDS = 5;
 
     /// Repetitions within this time belong to one round.
     private static final long ROUND_NANOS = Duration.ofMillis(200).toNanos();
 
-    /// Beyond so many different messages, those that appeared only once are forgotten.
+    /// The number of distinct messages above which those that appeared only once are evicted.
     private static final int MAX_MESSAGES = 50_000;
 
     private static final int MAX_QUOTE_LENGTH = 160;

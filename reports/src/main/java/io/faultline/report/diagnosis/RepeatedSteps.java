@@ -17,7 +17,7 @@ import java.util.Optional;
 /// new warning. A child process that keeps crashing needs no such step.
 public final class RepeatedSteps {
 
-    /// So many rounds are a reason to let the run go on.
+    /// The number of rounds at which a loop is suspected.
     private static final int SUSPICIOUS_ROUNDS = 3;
 
     private final ProgramHistory run;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// but does nothing for them.
 final class SustainingWork {
 
-    /// So many times the usual attempts are amplification.
+    /// The factor by which attempts per call must grow to count as amplification.
     private static final double AMPLIFICATION = 1.5;
 
     private final ProgramHistory run;

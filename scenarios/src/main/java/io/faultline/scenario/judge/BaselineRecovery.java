@@ -33,8 +33,7 @@ import java.util.stream.Stream;
 /// fault, no more of their calls may fail or be slow than before the first.
 final class BaselineRecovery {
 
-    /// A shorter degradation does not make a run inconclusive, and a client that is silent for so
-    /// long has stopped.
+    /// The shortest degradation that is reported, and the idle timeout of a client.
     private static final long NOTICEABLE_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// For this long after a fault, elections and reconnections make calls fail in a healthy
