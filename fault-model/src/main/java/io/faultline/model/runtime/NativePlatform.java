@@ -22,8 +22,10 @@ import io.faultline.supervisor.TracedCall;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Provides one native Linux process with the clock, randomness, sockets and disk of its simulated
 /// node. The steps of its threads are simulation events, so they stall while the node is paused.
@@ -120,7 +122,12 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public Runnable scheduleAfterWork(long nanos, Runnable step) {
+    public List<String> pendingRequests() {
+        return process.processors().pendingRequests();
+    }
+
+    @Override
+    public LongSupplier scheduleAfterWork(long nanos, Runnable step) {
         return process.processors().run(nanos, () -> scheduleStep(0, step));
     }
 

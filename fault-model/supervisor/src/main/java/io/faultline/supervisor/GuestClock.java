@@ -12,7 +12,7 @@ final class GuestClock {
     static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /// How often a thread may read the clock without a system call before others run.
-    private static final int CLOCK_READ_BUDGET = 1000;
+    static final int CLOCK_READ_BUDGET = 1000;
 
     /// How often it may lock a mutex likewise. A loop that polls under a mutex makes no system
     /// call.
@@ -23,6 +23,7 @@ final class GuestClock {
     private final SharedPages sharedPages;
     private long monotonicNanos;
     private long realtimeOffsetNanos;
+    private int lastReadBudget;
 
     /// A time on one of the two clocks, in nanoseconds.
     record Deadline(boolean isRealtime, long nanos) {
@@ -46,9 +47,14 @@ final class GuestClock {
     }
 
     /// Writes the time to the shared page, before a guest runs its own code.
-    void writeToSharedPage() {
-        sharedPages.setClock(
-                monotonicNanos, realtimeOffsetNanos, CLOCK_READ_BUDGET, MUTEX_LOCK_BUDGET);
+    void writeToSharedPage(int readBudget) {
+        lastReadBudget = readBudget;
+        sharedPages.setClock(monotonicNanos, realtimeOffsetNanos, readBudget, MUTEX_LOCK_BUDGET);
+    }
+
+    /// How often the guest that has just stopped read the clock since its previous stop.
+    long readsInLastRun() {
+        return lastReadBudget - sharedPages.remainingClockReads();
     }
 
     /// Reads the time back from the shared page, after the guest has stopped.

@@ -41,6 +41,7 @@ final class GuestScheduler {
     private final UnaryOperator<Runnable> kernelEntry;
     private final SpinDetector spinDetector;
     private final ProcessorAffinity affinity;
+    private final WorkDeadlines deadlines;
 
     /// The calls that are blocked, in the order in which they began to wait.
     private final Set<InterceptedCall> blockedCalls = new LinkedHashSet<>();
@@ -63,6 +64,7 @@ final class GuestScheduler {
         kernelEntry = tracing.kernelEntry;
         spinDetector = tracing.spinDetector;
         affinity = tracing.affinity;
+        deadlines = new WorkDeadlines(kernel);
     }
 
     /// No thread is scheduled from now on.
@@ -95,9 +97,8 @@ final class GuestScheduler {
             thread.stepTask = kernelEntry.apply(() -> runStep(thread));
         }
         var step = thread.stepTask;
-        if (thread.pendingWorkNanos > 0) {
-            thread.endWorkCallback = kernel.host().scheduleAfterWork(thread.pendingWorkNanos, step);
-            thread.pendingWorkNanos = 0;
+        if (thread.work.isDue()) {
+            thread.work.start(kernel.host(), step);
         } else {
             kernel.host().scheduleStep(kernel.clock().nanosAhead() + delay, step);
         }
@@ -108,9 +109,8 @@ final class GuestScheduler {
         if (thread.call != null && blockedCalls.remove(thread.call)) {
             cancelTimer(thread.call);
         }
-        if (thread.endWorkCallback != null && !isStopped) {
-            thread.endWorkCallback.run();
-            thread.endWorkCallback = null;
+        if (thread.work.isRunning() && !isStopped) {
+            thread.work.cancel();
         }
     }
 
@@ -160,7 +160,7 @@ final class GuestScheduler {
     }
 
     private void runStep(GuestThread thread) {
-        thread.endWorkCallback = null;
+        thread.work.onEnded();
         var delay =
                 !thread.hasExited && (thread.call == null || attemptCall(thread.call))
                         ? runUntilDescheduled(thread)
@@ -181,9 +181,7 @@ final class GuestScheduler {
         affinity.pinGuest(thread.tracee);
         int signal = 0;
         while (true) {
-            thread.pendingWorkNanos = signal == 0 ? kernel.host().takePendingWork() : 0;
-            if (thread.pendingWorkNanos > 0) {
-                thread.chargeCpuTime(thread.pendingWorkNanos);
+            if (signal == 0 && mustWork(thread)) {
                 return OptionalLong.of(0);
             }
             var stopped = resume(thread, signal);
@@ -198,7 +196,8 @@ final class GuestScheduler {
                 return OptionalLong.empty();
             }
             if (stop.isSeccompStop()) {
-                if (kernel.segfaultHandlers().recordSigaction(thread)) {
+                if (kernel.segfaultHandlers().recordSigaction(thread)
+                        || !deadlineAllowsCall(thread)) {
                     continue;
                 }
                 SpinDetector.onSystemCall(thread);
@@ -229,6 +228,32 @@ final class GuestScheduler {
         }
     }
 
+    /// Charges a thread for the requests that it has read.
+    ///
+    /// @return whether it must work before it continues
+    private boolean mustWork(GuestThread thread) {
+        var requests = kernel.host().pendingRequests();
+        thread.work.add(kernel.host().takePendingWork());
+        if (!requests.isEmpty()) {
+            thread.work.makeDue();
+            thread.work.setDeadline(deadlines.of(thread, requests));
+        }
+        return thread.work.isDue();
+    }
+
+    private static boolean deadlineAllowsCall(GuestThread thread) {
+        var action =
+                thread.work
+                        .deadline()
+                        .onCall(SystemCall.of(thread.tracee.registers().callNumber()));
+        if (action == WorkDeadline.Action.SKIP) {
+            thread.tracee.finishCall(0);
+        } else if (action == WorkDeadline.Action.RESTART) {
+            thread.tracee.restartCall();
+        }
+        return action == WorkDeadline.Action.EXECUTE;
+    }
+
     /// Reports the real processor time that a process of the program has used since the last call.
     void reportCpuTime(GuestProcess process) {
         if (!process.hasExited() && process.sideCommand == null) {
@@ -255,7 +280,7 @@ final class GuestScheduler {
     }
 
     private Optional<PtraceStop> resume(GuestThread thread, int signal) {
-        kernel.clock().writeToSharedPage();
+        kernel.clock().writeToSharedPage(thread.work.deadline().clockReadBudget());
         var stop = spinDetector.run(thread, signal);
         kernel.clock().readFromSharedPage();
         return stop;

@@ -27,11 +27,7 @@ final class GuestThread {
 
     final ProcessorTime cpuTime = new ProcessorTime();
 
-    /// The nanoseconds of declared work that precede its next step.
-    long pendingWorkNanos;
-
-    /// Ends the work that it is doing; else null.
-    Runnable endWorkCallback;
+    final DeclaredWork work = new DeclaredWork(this);
 
     /// Runs its next step. It is created once, because steps are frequent.
     Runnable stepTask;

@@ -96,6 +96,12 @@ final class IntervalTimer {
         onExpiry.accept(periods);
     }
 
+    /// Expires now instead of at its deadline, and stops.
+    void expireEarly() {
+        cancel();
+        onExpiry.accept(1);
+    }
+
     void cancel() {
         cancel.run();
         cancel = () -> {};

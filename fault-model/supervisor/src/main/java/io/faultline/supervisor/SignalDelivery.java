@@ -12,6 +12,7 @@ import java.util.Optional;
 /// masks and handlers and builds the signal frames, but delivers a signal only when the supervisor
 /// resumes the thread that it has chosen.
 final class SignalDelivery {
+    static final int SIGINT = 2;
     static final int SIGKILL = 9;
     static final int SIGSEGV = 11;
     static final int SIGPIPE = 13;
@@ -74,6 +75,9 @@ final class SignalDelivery {
         if (taker.isPresent() && !signalHasEffect(taker.get(), number)) {
             return;
         }
+        candidates.forEach(it -> it.work.deadline().onSignal(signal));
+        taker.filter(it -> it.work.isRunning() && !hasHandler(it, number))
+                .ifPresent(it -> it.work.cancel()); // The signal is fatal.
         int pid = process.leaderTracee.tid();
         if (taker.isPresent() || isForThread) {
             var thread = taker.orElse(candidates.getFirst());
@@ -114,6 +118,10 @@ final class SignalDelivery {
         return (readRealSignalState(process.threads.getFirst()).ignoredMask
                         & PendingSignals.maskBit(number))
                 != 0;
+    }
+
+    boolean hasHandler(GuestThread thread, int number) {
+        return (readRealSignalState(thread).caughtMask & PendingSignals.maskBit(number)) != 0;
     }
 
     boolean hasDefaultAction(GuestThread thread, int number) {

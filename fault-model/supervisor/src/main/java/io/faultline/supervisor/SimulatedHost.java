@@ -5,7 +5,9 @@ import io.faultline.linux.Sockets;
 import io.faultline.linux.abi.Feature;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// The services that the simulation provides to a [Supervisor] of native processes: virtual clocks,
 /// seeded randomness, event scheduling, the network and the disk. No method may block.
@@ -37,10 +39,14 @@ public interface SimulatedHost {
     /// requests that it has read, and clears it.
     long takePendingWork();
 
+    /// The beginning of each request that has been read since [#takePendingWork]. It is empty if
+    /// the scenario declares no costs of requests.
+    List<String> pendingRequests();
+
     /// Schedules a thread's step after work on the host's processors.
     ///
-    /// @return ends the work early
-    Runnable scheduleAfterWork(long nanos, Runnable step);
+    /// @return ends the work early, and returns the nanoseconds that were left
+    LongSupplier scheduleAfterWork(long nanos, Runnable step);
 
     /// Reports real processor time that guests have used.
     void reportCpuTime(long nanos);

@@ -38,10 +38,27 @@ record TimerCalls(Kernel kernel, TimeCalls timeCalls) {
                                                                 ITIMER_SIGNALS.get(which)))));
     }
 
+    /// The process's `ITIMER_REAL`, if it runs.
+    static Optional<IntervalTimer> pendingAlarm(GuestProcess process) {
+        return Optional.ofNullable(process.intervalTimers.get(ITIMER_REAL))
+                .filter(it -> it.remainingNanos() > 0);
+    }
+
+    private void start(InterceptedCall call, int which, long delay, long period) {
+        intervalTimer(call.process, which).startAfter(delay, period);
+        if (which == ITIMER_REAL && delay > 0) {
+            call.thread.work.deadline().onAlarmSet();
+        }
+    }
+
     long alarm(InterceptedCall call) {
         var timer = intervalTimer(call.process, ITIMER_REAL);
         long remaining = Math.ceilDiv(timer.remainingNanos(), GuestClock.NANOS_PER_SECOND);
-        timer.startAfter(Integer.toUnsignedLong(call.intArg(0)) * GuestClock.NANOS_PER_SECOND, 0);
+        start(
+                call,
+                ITIMER_REAL,
+                Integer.toUnsignedLong(call.intArg(0)) * GuestClock.NANOS_PER_SECOND,
+                0);
         return remaining;
     }
 
@@ -49,7 +66,7 @@ record TimerCalls(Kernel kernel, TimeCalls timeCalls) {
         long delay = call.arg(1) == 0 ? 0 : call.readTimeval(call.arg(1) + TIME_STRUCT_SIZE);
         long period = delay == 0 ? 0 : call.readTimeval(call.arg(1));
         getitimer(call, call.arg(2));
-        intervalTimer(call.process, call.intArg(0)).startAfter(delay, period);
+        start(call, call.intArg(0), delay, period);
         return 0;
     }
 

@@ -5,12 +5,15 @@ import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.ProcessorClock;
 import io.faultline.model.runtime.wire.ServedRequest;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /// The processors on which the threads of one program do the work that its [CpuSettings] declare.
 ///
@@ -40,6 +43,7 @@ public final class Processors {
     private long submittedJobs;
     private Optional<Timer> completionTimer = Optional.empty();
     private long owedNanos;
+    private final List<String> pendingRequests = new ArrayList<>();
 
     /// 1 if a wake-up has paid the overhead of a slow node, and no request has used it yet; -1 if a
     /// request waits for such a wake-up.
@@ -68,6 +72,9 @@ public final class Processors {
         prefix.ifPresent(matchedPrefixes::add);
         long cost = prefix.map(settings.requests()::get).orElse(settings.request()).toNanos();
         owedNanos += cost;
+        if (cost > 0 || !settings.requests().isEmpty()) {
+            pendingRequests.add(request.text());
+        }
         profile.beginRequest(request.kind(), cost);
         if (host.laboursOverMessages()) {
             chargeSlowNodeOverhead();
@@ -89,28 +96,36 @@ public final class Processors {
         prepaidOverheadBalance = Math.min(1, prepaidOverheadBalance + 1);
     }
 
+    /// The requests that have been read since [#takeOwedNanos], if any request has a cost.
+    public List<String> pendingRequests() {
+        return List.copyOf(pendingRequests);
+    }
+
     /// Returns the nanoseconds of work that the running thread owes, and clears them.
     public long takeOwedNanos() {
         long nanos = owedNanos;
         owedNanos = 0;
+        pendingRequests.clear();
         return nanos;
     }
 
     /// Does the work of one thread.
     ///
     /// @param completed runs in an event of the program
-    /// @return ends the work at once, for a thread that has been killed
-    public Runnable run(long nanos, Runnable completed) {
+    /// @return ends the work at once, and returns the nanoseconds that were left
+    public LongSupplier run(long nanos, Runnable completed) {
         updateProgress();
         var job = new Job(cumulativeNanosPerJob + nanos, submittedJobs++, completed);
         jobs.add(job);
         scheduleNextCompletion();
         return () -> {
             updateProgress();
-            if (jobs.remove(job)) {
-                jobs.add(new Job(cumulativeNanosPerJob, job.sequenceNumber, completed));
-                scheduleNextCompletion();
+            if (!jobs.remove(job)) {
+                return 0;
             }
+            jobs.add(new Job(cumulativeNanosPerJob, job.sequenceNumber, completed));
+            scheduleNextCompletion();
+            return (long) Math.max(0, job.progressAtCompletion - cumulativeNanosPerJob);
         };
     }
 
@@ -127,6 +142,7 @@ public final class Processors {
     public void clear() {
         jobs.clear();
         owedNanos = 0;
+        pendingRequests.clear();
         scheduleNextCompletion();
     }
 

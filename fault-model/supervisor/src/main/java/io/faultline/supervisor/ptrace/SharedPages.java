@@ -117,6 +117,10 @@ public final class SharedPages implements AutoCloseable {
         return clock.getLong(Vdso.MONOTONIC_SLOT);
     }
 
+    public long remainingClockReads() {
+        return clock.getLong(Vdso.BUDGET_SLOT);
+    }
+
     /// The address of code that counts the calls of a function, and jumps to it; the function's own
     /// if the page is full.
     public long countingTrampoline(long function) {

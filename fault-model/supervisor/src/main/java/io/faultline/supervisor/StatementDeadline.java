@@ -1,0 +1,149 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.arch.SystemCall;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/// The deadline of one statement in a PostgreSQL backend: `statement_timeout`, or a cancel request.
+/// Both reach the backend as `SIGINT`, which cancels the work.
+///
+/// An [AlarmDeadline] cannot find it. A backend multiplexes its timeouts on one alarm, and does not
+/// set that alarm while an earlier one is pending (`schedule_alarm` in `timeout.c`), so no system
+/// call marks the start of the timeout. This class therefore stops the backend when it reads the
+/// clock, and lets a pending alarm expire early. The backend tolerates that, and sets a new alarm.
+final class StatementDeadline implements WorkDeadline {
+
+    /// A backend reads the clock for the statement's start, for `pg_stat_activity`, and then for
+    /// the timeout (`exec_simple_query` in `postgres.c`).
+    private static final int TIMEOUT_CLOCK_READ = 3;
+
+    /// At other calls, a backend may hold a lock that all others need, as when it writes its WAL.
+    private static final Set<SystemCall> RESPONSES_AND_WAITS =
+            EnumSet.of(
+                    SystemCall.SENDTO,
+                    SystemCall.RECVFROM,
+                    SystemCall.EPOLL_WAIT,
+                    SystemCall.EPOLL_PWAIT);
+
+    private enum Phase {
+        /// No timeout is expected, so the work precedes the statement.
+        BEFORE_STATEMENT,
+        /// The work is deferred until the backend starts its timeout.
+        STARTING,
+        /// The timeout runs.
+        TIMED,
+        /// A cancel request has ended the work. A backend ignores one between two messages, so it
+        /// is repeated until the backend reports the error.
+        CANCELLING,
+        /// Nothing can cancel the statement any more.
+        FINISHED
+    }
+
+    private final Kernel kernel;
+    private final GuestThread thread;
+    private final DeclaredWork work;
+    private final Runnable onTimeoutSeen;
+    private Phase phase = Phase.BEFORE_STATEMENT;
+    private SignalInfo cancelRequest;
+    private int clockReads;
+
+    /// Whether the thread has stopped at a read of the clock, which it has yet to repeat.
+    private boolean isReadingClock;
+
+    StatementDeadline(
+            Kernel kernel, GuestThread thread, boolean expectsTimeout, Runnable onTimeoutSeen) {
+        this.kernel = kernel;
+        this.thread = thread;
+        this.onTimeoutSeen = onTimeoutSeen;
+        work = thread.work;
+        if (expectsTimeout && work.isOwed()) {
+            phase = Phase.STARTING;
+            work.defer();
+        }
+    }
+
+    private boolean stopsAtClockReads() {
+        return phase == Phase.STARTING || phase == Phase.CANCELLING;
+    }
+
+    @Override
+    public int clockReadBudget() {
+        if (!stopsAtClockReads()) {
+            return GuestClock.CLOCK_READ_BUDGET;
+        }
+        return isReadingClock ? 1 : 0;
+    }
+
+    @Override
+    public Action onCall(SystemCall call) {
+        if (stopsAtClockReads() && call == SystemCall.CLOCK_SPIN) {
+            onClockRead();
+            return Action.SKIP;
+        }
+        isReadingClock = stopsAtClockReads() && isInAlarmHandler();
+        if (phase == Phase.BEFORE_STATEMENT
+                && call == SystemCall.SETITIMER
+                && kernel.clock().readsInLastRun() == TIMEOUT_CLOCK_READ) {
+            onTimeoutSeen.run();
+        }
+        if (phase == Phase.BEFORE_STATEMENT
+                || RESPONSES_AND_WAITS.contains(call)
+                || phase == Phase.CANCELLING && call == SystemCall.WRITE) {
+            finish();
+        }
+        return work.isDue() ? Action.RESTART : Action.EXECUTE;
+    }
+
+    private void onClockRead() {
+        isReadingClock = true;
+        if (phase == Phase.CANCELLING) {
+            kernel.signalDelivery().send(thread, cancelRequest);
+        } else if (!isInAlarmHandler()) {
+            clockReads++;
+            if (clockReads > TIMEOUT_CLOCK_READ) {
+                finish();
+            } else {
+                TimerCalls.pendingAlarm(thread.process).ifPresent(IntervalTimer::expireEarly);
+            }
+        }
+    }
+
+    private boolean isInAlarmHandler() {
+        return (thread.signalMask() & PendingSignals.maskBit(SignalDelivery.SIGALRM)) != 0;
+    }
+
+    private void finish() {
+        phase = Phase.FINISHED;
+        work.makeDue();
+    }
+
+    @Override
+    public void onAlarmSet() {
+        if (phase == Phase.STARTING && !isInAlarmHandler()) {
+            if (clockReads == 1) {
+                clockReads = 0; // That read only ended an idle timeout.
+            } else {
+                phase = Phase.TIMED;
+                onTimeoutSeen.run();
+            }
+        }
+        if (phase == Phase.TIMED) {
+            work.makeDue();
+        }
+    }
+
+    @Override
+    public void onSignal(SignalInfo signal) {
+        if (phase == Phase.FINISHED || !work.isRunning() && !work.isOwed()) {
+            return;
+        }
+        if (signal.number() == SignalDelivery.SIGALRM && phase == Phase.TIMED) {
+            work.interrupt();
+        } else if (signal.number() == SignalDelivery.SIGINT) {
+            work.cancel();
+            cancelRequest = signal;
+            phase = signal.senderPid() == thread.process.id ? Phase.FINISHED : Phase.CANCELLING;
+        }
+    }
+}

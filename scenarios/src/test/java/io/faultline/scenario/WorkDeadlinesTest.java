@@ -1,0 +1,88 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+
+/// A server's deadline cancels the work that the scenario declares, and nothing else does.
+@Tag("slow")
+@Tag("servers")
+class WorkDeadlinesTest {
+
+    private static final Path SCRIPTS = Path.of("src/test/resources/deadlines").toAbsolutePath();
+
+    @BeforeAll
+    static void needsPython() {
+        ServerScenarios.assumeSupervisorAvailable();
+        InstalledPrograms.assumeInstalled("python3");
+    }
+
+    /// The statement costs 15 s, during which the backend's timer for statistics expires. 57014 is
+    /// the SQLSTATE `query_canceled`.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    0     | select 42, select 42, prepared                           | ok 15.0, ok 15.0, ok 15.0
+                    500   | select 42, select 42, reconnect, select 42               | 57014 0.5, 57014 0.5, 57014 0.5
+                    500   | begin, idle, select 42, rollback, prepared               | 57014 0.5, 57014 0.5
+                    12000 | table pg_am, table pg_am, select 42                      | 57014 12.0
+                    20000 | table pg_am, table pg_am, select 42, select 42           | ok 15.0, ok 15.0
+                    0     | begin, set local statement_timeout = 900, select 42, rollback, select 42 | 57014 0.9, ok 15.0
+                    2000  | set idle_in_transaction_session_timeout = 999, table pg_am, begin, select 42 | 57014 2.0
+                    500   | set statement_timeout = 0, set idle_in_transaction_session_timeout = 999, begin, select 42, commit | ok 15.0
+                    0     | select 1, cancel soon, select 42, cancel soon, prepared, select 42 | 57014 0.7, 57014 0.7, ok 15.0
+                    9000  | cancel soon, select 42, cancel soon, prepared, select 42 | 57014 0.7, 57014 0.7, 57014 9.0
+                    """)
+    void aStatementEndsAtItsTimeoutOrCancellationOrElseAfterItsCost(
+            int timeout, String steps, String outcomes) {
+        var scenario =
+                InlineRuns.scenario(
+                        """
+                        programs:
+                          db:
+                            service: postgres
+                            server: { substitute: never }
+                            properties: { statement_timeout: %s }
+                            cpu: { requests: { select 42: 15s } }
+                          app: { command: [python3, statements.py, %s], directory: '%s', starts: 2s }
+                        phases: { chaos: 50s }
+                        """,
+                        timeout, steps, SCRIPTS);
+
+        assertThat(ServerScenarios.printedLines(Run.of(scenario, "", ""), "app"))
+                .containsExactly(outcomes.split(", "));
+    }
+
+    /// The outcome is the exit code of the worker, and the seconds that it took.
+    @ParameterizedTest
+    @CsvSource({
+        "after, 1 1.0",
+        "before, 1 1.0",
+        "fatal, -14 1.0",
+        "none, 0 4.5",
+        "generous, 0 4.5",
+        "periodic, 0 4.5",
+        "renewed, 0 4.5"
+    })
+    void onlyAnAlarmThatEndsTheRequestCancelsItsWork(String timer, String outcome) {
+        var scenario =
+                InlineRuns.scenario(
+                        """
+                        programs:
+                          web: { command: [python3, alarms.py, %2$s], directory: '%1$s', cpu: { request: 4500ms } }
+                          app: { command: [python3, alarms.py, client], directory: '%1$s', starts: 1s }
+                        phases: { chaos: 10s }
+                        """,
+                        SCRIPTS, timer);
+
+        assertThat(ServerScenarios.printedLines(Run.of(scenario, "", ""), "web"))
+                .containsExactly(outcome);
+    }
+}
