@@ -46,10 +46,9 @@ public final class Contradictions {
         return found;
     }
 
-    /// A host without a port may be a client, and any exit may be wanted if the scenario expects
-    /// observations.
+    /// A client may end, and any exit may be wanted if the scenario expects observations.
     private static boolean mayEnd(String host, Result result) {
-        return !result.timeline().hasListened(host)
+        return result.programs().filter(it -> it.hasMadeCalls(host)).isPresent()
                 || result.verdict().judgements().stream()
                         .anyMatch(it -> it.is(CheckKind.OBSERVATION));
     }

@@ -9,11 +9,14 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /// An HTTP server on port 8080 with a defect that shows only after a restart. Its first argument
 /// names the defect:
 ///
 /// - `half-failing`: every second request gets status 500.
+/// - `half-refusing`: every second request gets status 429.
+/// - `one-port`: it does not reopen its second port.
 /// - `hanging`: no request gets a response.
 /// - `crashing`: it exits 11 s after each start.
 /// - `resyncing`: it repeats its first synchronisation, which fails.
@@ -25,6 +28,8 @@ import java.time.Duration;
 /// that is a second late.
 final class RelapsingServer {
     private static final int PORT = 8080;
+    private static final Map<String, Integer> ERRORS =
+            Map.of("half-failing", 500, "half-refusing", 429);
 
     private final String defect;
     private int requests;
@@ -42,7 +47,12 @@ final class RelapsingServer {
             file.getFD().sync();
             directory.force(true);
         }
-        new RelapsingServer(defect).run();
+        try (var _ =
+                arguments[0].equals("one-port") && defect.equals("none")
+                        ? new ServerSocket(PORT + 1)
+                        : null) {
+            new RelapsingServer(defect).run();
+        }
     }
 
     private void run() throws IOException, InterruptedException {
@@ -85,7 +95,7 @@ final class RelapsingServer {
         try (socket) {
             var in = socket.getInputStream();
             if (in.read(new byte[4096]) > 0 && !defect.equals("hanging") && worksInTime()) {
-                int status = defect.equals("half-failing") && ++requests % 2 == 0 ? 500 : 200;
+                int status = ++requests % 2 == 0 ? ERRORS.getOrDefault(defect, 200) : 200;
                 socket.getOutputStream()
                         .write(
                                 "HTTP/1.1 %s X\r\nConnection: close\r\nContent-Length: 2\r\n\r\nok"

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.report.Contradictions;
+import io.faultline.report.HtmlReport;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
 
 /// A run of programs goes on until its liveness checks are decided, and no longer.
 class UndecidedRunsTest {
@@ -52,7 +57,11 @@ class UndecidedRunsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"deaf, web stopped listening on port 8080", "crashing, web exited at"})
+    @CsvSource({
+        "deaf, web stopped listening on port 8080",
+        "one-port, web stopped listening on port 8081",
+        "crashing, web exited at"
+    })
     void aProgramThatStaysDownIsNamed(String defect, String summary) {
         var check =
                 InlineRuns.judgement(
@@ -63,6 +72,14 @@ class UndecidedRunsTest {
 
         assertThat(check.answer()).isEqualTo(Answer.VIOLATED);
         assertThat(check.summary()).startsWith(summary);
+    }
+
+    @Test
+    void theLaneOfAProgramThatHasLostOneOfItsPortsIsNotUp(@TempDir Path directory)
+            throws IOException {
+        assertThat(new HtmlReport().write(runWithKill("one-port", ""), directory))
+                .content()
+                .contains("web: not listening, 9.000s to 24.000s");
     }
 
     @Test
@@ -93,6 +110,60 @@ class UndecidedRunsTest {
                                         runWithKill("none", SESSIONS + "expect: { progress: 30s }")
                                                 .verdict())))
                 .containsExactly("the run holds, but a client has not recovered");
+    }
+
+    @Test
+    void lastingRefusalsAreNoRecovery() {
+        var progress =
+                InlineRuns.judgement(
+                        runWithKill(
+                                "half-refusing",
+                                SESSIONS.replace("hosts: web", "hosts: web, refused: [429]")),
+                        "clients make progress");
+
+        assertThat(progress.answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(progress.finding()).contains("reads were refused", "a refusal may be correct");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"half-failing, INCONCLUSIVE", "none, HELD"})
+    void aPartialOutageWithoutABaselineIsInconclusive(String defect, Answer answer) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs: { web: { main: %s, arguments: [%s] } }
+                        phases: { chaos: 20s, quiet: 2s, verify: 2s }
+                        faults: [{ at: 0s, for: 3s, kill: { nodes: [web] } }]
+                        %s
+                        """,
+                        RelapsingServer.class.getName(), defect, SESSIONS);
+
+        assertThat(InlineRuns.judgement(result, "clients make progress").answer())
+                .isEqualTo(answer);
+    }
+
+    @Test
+    void aVerdictOrDiagnosisOfAnotherRunContradictsTheTimeline() {
+        var goal = "expect: { eventually: [{ programs-up: { within: auto } }] }";
+        var healthy = runWithKill("none", goal);
+
+        assertThat(Contradictions.in(healthy)).isEmpty();
+        assertThat(
+                        Contradictions.in(
+                                RecordCopier.in(
+                                        runWithKill("crashing", goal),
+                                        "verdict",
+                                        healthy.verdict())))
+                .containsExactly("programs-up holds, but web has failed");
+        assertThat(
+                        Contradictions.in(
+                                RecordCopier.in(
+                                        healthy,
+                                        "findings",
+                                        runWithKill("resyncing", goal).findings())))
+                .singleElement()
+                .asString()
+                .startsWith("the timeline contradicts recovery-livelock");
     }
 
     @Test

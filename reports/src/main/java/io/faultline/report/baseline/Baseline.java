@@ -23,11 +23,25 @@ public final class Baseline {
     /// By how many nanoseconds latency grew per nanosecond, as it may with the data.
     private final double growth;
 
+    private final long startNanos;
+    private final boolean countsRefusals;
     private final List<TimedCall> calls;
 
     /// @param series finished calls, in the order in which they ended
     /// @param sloNanos a call that takes no longer is never slow
     public Baseline(List<TimedCall> series, long firstFaultNanos, long sloNanos) {
+        this(series, firstFaultNanos, sloNanos, false);
+    }
+
+    private Baseline(
+            List<TimedCall> series, long firstFaultNanos, long sloNanos, boolean countsRefusals) {
+        this.countsRefusals = countsRefusals;
+        startNanos =
+                series.stream()
+                        .filter(TimedCall::isSuccess)
+                        .mapToLong(TimedCall::fromNanos)
+                        .min()
+                        .orElse(0);
         latencyLimit =
                 Math.max(
                         sloNanos, SLOW_LATENCY_FACTOR * usualLatencyNanos(series, firstFaultNanos));
@@ -42,6 +56,16 @@ public final class Baseline {
                         .dropWhile(it -> !it.isSuccess() && it.toNanos() < firstFaultNanos)
                         .takeWhile(it -> it.toNanos() < firstFaultNanos || !isBad(it))
                         .toList();
+    }
+
+    /// A baseline for which a call that the service has refused is also bad.
+    public static Baseline countingRefusals(
+            List<TimedCall> series, long firstFaultNanos, long sloNanos) {
+        return new Baseline(series, firstFaultNanos, sloNanos, true);
+    }
+
+    public boolean countsRefusals() {
+        return countsRefusals;
     }
 
     /// The median of the first successes before the first fault. Without any, it is the first
@@ -69,8 +93,11 @@ public final class Baseline {
     /// Whether a call failed or was slow. One that returns all data is never slow.
     public boolean isBad(TimedCall call) {
         return call.ending() == TimedCall.Ending.FAILED
+                || countsRefusals && call.ending() == TimedCall.Ending.DECLINED
                 || call.call().kind() != Operation.LIST
-                        && call.durationNanos() > latencyLimit + 2 * growth * call.fromNanos();
+                        && call.durationNanos()
+                                > latencyLimit
+                                        + 2 * growth * Math.max(0, call.fromNanos() - startNanos);
     }
 
     public List<TimedCall> calls() {

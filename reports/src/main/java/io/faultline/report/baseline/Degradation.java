@@ -37,7 +37,7 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
                 IntStream.range(0, sample.size())
                         .filter(it -> baseline.isBad(sample.get(it)))
                         .toArray();
-        if (bad.length < MIN_BAD_CALLS || baseline.calls().isEmpty()) {
+        if (bad.length < MIN_BAD_CALLS) {
             return Optional.empty();
         }
         int last = bad[bad.length - 1];

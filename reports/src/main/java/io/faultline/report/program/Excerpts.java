@@ -18,9 +18,14 @@ public final class Excerpts {
 
     /// Shortens a finding, which may quote the message of an exception.
     public static String truncateSentence(String text) {
-        return text.length() <= MAX_SENTENCE_LENGTH
+        return truncate(text, MAX_SENTENCE_LENGTH);
+    }
+
+    /// At most `length` characters of a text, and an ellipsis if there are more.
+    public static String truncate(String text, int length) {
+        return text.length() <= length
                 ? text
-                : text.substring(0, codePointBoundary(text, MAX_SENTENCE_LENGTH)) + "…";
+                : text.substring(0, codePointBoundary(text, length)) + "…";
     }
 
     static String truncateLine(String text) {

@@ -1,6 +1,7 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.Trace;
+import io.faultline.report.goal.ExpectedHosts;
 import io.faultline.report.timeline.HostStatus;
 import io.faultline.report.timeline.RunTimeline;
 
@@ -15,8 +16,8 @@ enum HostState {
     CRASHED("crashed", "f-down"),
     STOPPED("stopped", "f-stopped"),
     EXITED("exited", "f-grid"),
-    NOT_LISTENING("not listening", "f-queued"),
-    HUNG("hung", "f-queued");
+    NOT_LISTENING("not listening", "f-waiting"),
+    HUNG("hung", "f-waiting");
 
     private final String label;
     private final String cssClass;
@@ -43,7 +44,16 @@ enum HostState {
         if (status.hang().isPresent()) {
             return HUNG;
         }
-        return timeline.isUp(status) ? UP : NOT_LISTENING;
+        return timeline.isUp(status) && !hasLostPort(status, timeline) ? UP : NOT_LISTENING;
+    }
+
+    /// Whether a host ends the run in this status, without a port that `programs-up` expects.
+    private static boolean hasLostPort(HostStatus status, RunTimeline timeline) {
+        return timeline.statusAt(status.host(), RunTimeline.NEVER).orElseThrow().equals(status)
+                && new ExpectedHosts(timeline)
+                        .missingAt(RunTimeline.NEVER).stream()
+                                .anyMatch(it ->
+                                        !it.isEphemeral() && it.hosts().contains(status.host()));
     }
 
     /// Tells a kill from a power failure; the trace records both as `node-crashed`.

@@ -25,8 +25,10 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
@@ -226,6 +228,8 @@ public final class MergedLog {
                     eventLine(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
             case ProcessCrashed(var executable, var cause) ->
                     eventLine(entry, ERROR, executable + " crashed with " + cause);
+            case ProgramHealthy _ -> eventLine(entry, INFO, "healthy");
+            case ProgramUnhealthy(var reason) -> eventLine(entry, WARN, "unhealthy: " + reason);
             case PortOpened(int port) -> eventLine(entry, INFO, "listening on port " + port);
             case PortClosed(int port) -> eventLine(entry, INFO, "closed port " + port);
             case ThreadStuck(var thread, var why) ->

@@ -109,6 +109,7 @@ final class TimelineHtml {
         for (var state : List.of(HostState.PAUSED, HostState.KILLED, HostState.CRASHED)) {
             writeLegendBar(state.cssClass(), 18, state.description());
         }
+        writeLegendBar(HostState.NOT_LISTENING.cssClass(), 18, "not listening or hung");
         if (!run.rolePeriods().isEmpty()) {
             writeLegendBar("f-detecting", 18, "role");
         }

@@ -76,16 +76,29 @@ final class BaselineRecovery {
                                         it -> List.of(it.client(), it.call().kind()),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
+        long firstFault = disruptions.firstFaultTime();
+        long slo = scenario.expect().slo().toNanos();
         for (var series : byOperation.values()) {
-            var baseline =
-                    new Baseline(
-                            series,
-                            disruptions.firstFaultTime(),
-                            scenario.expect().slo().toNanos());
-            Degradation.in(sample(series), baseline, lastPeriod().from())
-                    .filter(it -> isOpenLoop(it.client()) || isPartial(it) && outlastsFaults(it))
-                    .ifPresent(degradations::add);
+            if (series.stream().anyMatch(TimedCall::isSuccess)) {
+                degradation(series, new Baseline(series, firstFault, slo))
+                        .or(() ->
+                                declared.containsKey(series.getFirst().client())
+                                        ? degradation(
+                                                series,
+                                                Baseline.countingRefusals(series, firstFault, slo))
+                                        : Optional.empty())
+                        .ifPresent(degradations::add);
+            }
         }
+    }
+
+    /// Refusals count only if there were none before, since their share varies with conflicts.
+    private Optional<Degradation> degradation(List<TimedCall> series, Baseline baseline) {
+        return Degradation.in(sample(series), baseline, lastPeriod().from())
+                .filter(it -> isOpenLoop(it.client()) || isPartial(it) && outlastsFaults(it))
+                .filter(it ->
+                        !baseline.countsRefusals()
+                                || it.isSignificant() && baseline.countBad(baseline.calls()) == 0);
     }
 
     private Interval lastPeriod() {
@@ -158,6 +171,9 @@ final class BaselineRecovery {
     /// not count, because it may repeat them at once.
     private boolean hasLoadRisen(Degradation degradation) {
         var baseline = degradation.baseline().calls();
+        if (baseline.isEmpty()) {
+            return false;
+        }
         var before = new Interval(baseline.getFirst().fromNanos(), baseline.getLast().toNanos());
         var after =
                 new Interval(
@@ -198,6 +214,9 @@ final class BaselineRecovery {
             return Optional.of(
                     "a recovery may take %s; let the load last longer"
                             .formatted(Quantity.time(allowedNanos.applyAsLong(degradation))));
+        }
+        if (degradation.baseline().countsRefusals()) {
+            return Optional.of("a refusal may be correct; if it is, set expect.progress: off");
         }
         return Optional.of("too few calls precede the first fault; lengthen phases.warmup")
                 .filter(_ -> !degradation.isSignificant());
@@ -240,7 +259,8 @@ final class BaselineRecovery {
         var bad = degradation.badCalls();
         var noun = bad.getFirst().isWrite() ? "write" : CallSeries.READ_NOUN;
         var symptom =
-                bad.stream().noneMatch(TimedCall::isSuccess) ? "failed" : "failed or were slow";
+                (baseline.countsRefusals() ? "were refused" : "failed")
+                        + (bad.stream().anyMatch(TimedCall::isSuccess) ? " or were slow" : "");
         var doubt = doubt(degradation);
         var summary =
                 "%s did not recover: %s of %s %s"

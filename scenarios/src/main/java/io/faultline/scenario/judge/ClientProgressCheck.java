@@ -1,5 +1,9 @@
 package io.faultline.scenario.judge;
 
+import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
+import static io.faultline.scenario.judge.StallDescriptions.isBlockedOnOneCall;
+import static io.faultline.scenario.judge.StallDescriptions.witnessEntryIndex;
+
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.UnexpectedFinding;
@@ -48,9 +52,6 @@ public final class ClientProgressCheck {
     /// which never ends is reported.
     private static final int BOUND_DIVISOR = 3;
 
-    private static final int MAX_QUOTE_LENGTH = 160;
-    private static final int MAX_LISTED = 3;
-
     private final Scenario scenario;
     private final Trace trace;
     private final long endNanos;
@@ -58,6 +59,7 @@ public final class ClientProgressCheck {
     private final long baseBound;
     private final Set<String> declaredClients;
     private final Disruptions disruptions;
+    private final StallDescriptions descriptions;
     private final List<Interval> faultFreePeriods;
     private final List<CallSeries> seriesByKind;
     private final DefaultProgressBound defaultBound;
@@ -81,6 +83,7 @@ public final class ClientProgressCheck {
         declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
         var all = history.timedCalls(endNanos);
         disruptions = new Disruptions(scenario.system(), all, timeline, endNanos);
+        descriptions = new StallDescriptions(trace, disruptions);
         faultFreePeriods = disruptions.faultFreePeriods();
         var series =
                 faultFreePeriods.isEmpty()
@@ -383,15 +386,15 @@ public final class ClientProgressCheck {
                         Answer.VIOLATED,
                         "%s (%s: %s): %s%s"
                                 .formatted(
-                                        stallHeadline(stall),
+                                        descriptions.headline(stall),
                                         configuredBound.isPresent()
                                                 ? "limit"
                                                 : "default of expect.progress",
                                         Quantity.time(allowedWaitNanos(stall).orElseThrow()),
-                                        stallDetails(stall),
+                                        descriptions.details(stall),
                                         remedyHint(stall)),
                         OptionalInt.of(witnessEntryIndex(stall)))
-                .withSummary(stallSummary(stall))
+                .withSummary(StallDescriptions.summary(stall))
                 .about(
                         Stream.concat(
                                         Stream.of(stall.series().client()),
@@ -423,8 +426,8 @@ public final class ClientProgressCheck {
         var bound = allowedWaitNanos(stall);
         return "%s, and none later: %s; progress is undecided, because %s"
                 .formatted(
-                        stallHeadline(stall),
-                        stallDetails(stall),
+                        descriptions.headline(stall),
+                        descriptions.details(stall),
                         bound.isEmpty()
                                 ? legitimateCause(stall)
                                                 .orElse("a storage fault may need an operator")
@@ -433,68 +436,6 @@ public final class ClientProgressCheck {
                                         .formatted(
                                                 Quantity.time(bound.getAsLong()),
                                                 configuredBound.isPresent() ? "lower" : "set"));
-    }
-
-    private String stallHeadline(ClientStall stall) {
-        long faultFree =
-                faultFreePeriods.stream()
-                        .mapToLong(Interval::from)
-                        .filter(it -> it <= stall.span().from())
-                        .max()
-                        .orElseThrow();
-        return stallSummary(stall) + ", with no fault active since " + formatInstant(faultFree);
-    }
-
-    private static String stallSummary(ClientStall stall) {
-        return "%s had no successful %s from %s to %s"
-                .formatted(
-                        stall.series().client(),
-                        stall.series().noun(),
-                        formatInstant(stall.span().from()),
-                        formatInstant(stall.span().to()));
-    }
-
-    private String stallDetails(ClientStall stall) {
-        var parts = new ArrayList<String>();
-        if (isBlockedOnOneCall(stall)) {
-            parts.add(
-                    "'%s' has waited since %s"
-                            .formatted(
-                                    quoteEntry(stall.longestAttempt().call().invocationIndex()),
-                                    formatInstant(stall.longestAttempt().fromNanos())));
-        }
-        stall.lastFailure()
-                .ifPresent(last ->
-                        parts.add(
-                                "%s failed, the last with '%s'"
-                                        .formatted(
-                                                Quantity.count(
-                                                        stall.failedAttempts().size(), "call"),
-                                                quoteEntry(last.call().endIndex().orElseThrow()))));
-        for (var exit : disruptions.fatalExits().stream().limit(MAX_LISTED).toList()) {
-            parts.add(
-                    "%s exited at %s with code %s and has no restartAfter"
-                            .formatted(
-                                    exit.host(),
-                                    formatInstant(exit.to()),
-                                    exit.exitCode().orElseThrow()));
-        }
-        return String.join("; ", parts);
-    }
-
-    /// Whether one call accounts for most of a wait.
-    private static boolean isBlockedOnOneCall(ClientStall stall) {
-        return stall.failedAttempts().isEmpty()
-                || stall.longestAttempt().durationNanos() > stall.span().length() / 2;
-    }
-
-    /// The invocation of the call that hangs, or the last failure.
-    private static int witnessEntryIndex(ClientStall stall) {
-        return stall.lastFailure()
-                .filter(_ -> !isBlockedOnOneCall(stall))
-                .map(TimedCall::call)
-                .flatMap(it -> it.endIndex())
-                .orElse(stall.longestAttempt().call().invocationIndex());
     }
 
     private Optional<Judgement> passResult() {
@@ -543,14 +484,5 @@ public final class ClientProgressCheck {
                 ? "; not checked after %s, when a lasting disruption began"
                         .formatted(formatInstant(last.to()))
                 : "";
-    }
-
-    private String quoteEntry(int entry) {
-        var line = trace.get(entry).what().toString();
-        return line.length() > MAX_QUOTE_LENGTH ? line.substring(0, MAX_QUOTE_LENGTH) + "…" : line;
-    }
-
-    private static String formatInstant(long nanos) {
-        return Quantity.inMilliseconds(SimTime.format(nanos));
     }
 }

@@ -91,9 +91,12 @@ final class DefaultProgressBound {
     /// For how long a degradation may outlast the last disruption.
     long boundFor(Degradation degradation) {
         var last = disruptions.getLast();
+        var healthy = degradation.baseline().calls();
         long outage =
                 last.to()
-                        - Math.min(last.from(), degradation.baseline().calls().getLast().toNanos());
+                        - Math.min(
+                                last.from(),
+                                healthy.isEmpty() ? last.from() : healthy.getLast().toNanos());
         return boundFrom(last.to(), last.to() + Math.min(outage, MAX_BACKOFF_NANOS));
     }
 

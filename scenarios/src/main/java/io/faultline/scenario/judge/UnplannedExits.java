@@ -8,6 +8,7 @@ import io.faultline.model.runtime.RequestedExit;
 import io.faultline.model.runtime.health.HealthRestart;
 import io.faultline.report.diagnosis.FailureChain;
 import io.faultline.report.diagnosis.FutileRecovery;
+import io.faultline.report.program.Excerpts;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.Judge;
 
@@ -146,9 +147,6 @@ final class UnplannedExits {
     }
 
     private static String excerpt(String line) {
-        return Printable.sanitize(
-                line.length() > MAX_QUOTE_LENGTH
-                        ? line.substring(0, MAX_QUOTE_LENGTH) + "…"
-                        : line);
+        return Printable.sanitize(Excerpts.truncate(line, MAX_QUOTE_LENGTH));
     }
 }

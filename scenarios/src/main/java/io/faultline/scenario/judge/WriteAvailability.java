@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.program.Excerpts;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
 import io.faultline.report.verdict.Answer;
@@ -82,6 +83,6 @@ record WriteAvailability(
 
     private String excerpt(int entry) {
         var line = trace.get(entry).what().toString();
-        return line.length() > MAX_QUOTE_LENGTH ? line.substring(0, MAX_QUOTE_LENGTH) + "…" : line;
+        return Excerpts.truncate(line, MAX_QUOTE_LENGTH);
     }
 }
