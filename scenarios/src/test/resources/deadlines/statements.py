@@ -29,9 +29,9 @@ class Connection:
 
     def measure(self, request):
         began = time.monotonic()
-        fields = self.send(request).get(b"E", b"Cok").split(b"\0")
-        state = next(field[1:].decode() for field in fields if field.startswith(b"C"))
-        print(state, round(time.monotonic() - began, 1))
+        fields = self.send(request).get(b"E", b"Mok").split(b"\0")
+        outcome = next(field[1:].decode() for field in fields if field.startswith(b"M"))
+        print(outcome.split()[-1], round(time.monotonic() - began, 1))
 
 
 connection = Connection()

@@ -6,8 +6,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /// A server's deadline cancels the work that the scenario declares, and nothing else does.
 @Tag("slow")
@@ -22,42 +24,59 @@ class WorkDeadlinesTest {
         InstalledPrograms.assumeInstalled("python3");
     }
 
-    /// The statement costs 15 s, during which the backend's timer for statistics expires. 57014 is
-    /// the SQLSTATE `query_canceled`.
+    /// The statement costs 15 s, during which the backend's timer for statistics expires. An
+    /// outcome has the last word of the error: "statement timeout" or "user request".
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
                     0     | select 42, select 42, prepared                           | ok 15.0, ok 15.0, ok 15.0
-                    500   | select 42, select 42, reconnect, select 42               | 57014 0.5, 57014 0.5, 57014 0.5
-                    500   | begin, idle, select 42, rollback, prepared               | 57014 0.5, 57014 0.5
-                    12000 | table pg_am, table pg_am, select 42                      | 57014 12.0
+                    500   | select 42, select 42, reconnect, select 42               | timeout 0.5, timeout 0.5, timeout 0.5
+                    500   | begin, idle, select 42, rollback, prepared               | timeout 0.5, timeout 0.5
+                    12000 | table pg_am, table pg_am, select 42                      | timeout 12.0
                     20000 | table pg_am, table pg_am, select 42, select 42           | ok 15.0, ok 15.0
-                    0     | begin, set local statement_timeout = 900, select 42, rollback, select 42 | 57014 0.9, ok 15.0
-                    2000  | set idle_in_transaction_session_timeout = 999, table pg_am, begin, select 42 | 57014 2.0
+                    0     | begin, set local statement_timeout = 900, select 42, rollback, select 42 | timeout 0.9, ok 15.0
+                    2000  | set idle_in_transaction_session_timeout = 999, table pg_am, begin, select 42 | timeout 2.0
                     500   | set statement_timeout = 0, set idle_in_transaction_session_timeout = 999, begin, select 42, commit | ok 15.0
-                    0     | select 1, cancel soon, select 42, cancel soon, prepared, select 42 | 57014 0.7, 57014 0.7, ok 15.0
-                    9000  | cancel soon, select 42, cancel soon, prepared, select 42 | 57014 0.7, 57014 0.7, 57014 9.0
+                    0     | select 1, cancel soon, select 42, cancel soon, prepared, select 42 | request 0.7, request 0.7, ok 15.0
+                    9000  | cancel soon, select 42, cancel soon, prepared, select 42 | request 0.7, request 0.7, timeout 9.0
                     """)
     void aStatementEndsAtItsTimeoutOrCancellationOrElseAfterItsCost(
             int timeout, String steps, String outcomes) {
+        assertThat(outcomes("substitute: never", timeout, steps))
+                .containsExactly(outcomes.split(", "));
+    }
+
+    /// Version 13 sets its alarm for each statement, and the signal handlers of 18 make a system
+    /// call.
+    @ParameterizedTest
+    @ValueSource(ints = {13, 18})
+    void otherVersionsOfPostgresAreCancelledToo(int version) {
+        assertThat(
+                        outcomes(
+                                "version: " + version,
+                                2000,
+                                "begin, select 42, rollback, prepared, cancel soon, prepared"))
+                .containsExactly("timeout 2.0", "timeout 2.0", "request 0.7");
+    }
+
+    private static List<String> outcomes(String server, int timeout, String steps) {
         var scenario =
                 InlineRuns.scenario(
                         """
                         programs:
                           db:
                             service: postgres
-                            server: { substitute: never }
+                            server: { %s }
                             properties: { statement_timeout: %s }
                             cpu: { requests: { select 42: 15s } }
                           app: { command: [python3, statements.py, %s], directory: '%s', starts: 2s }
                         phases: { chaos: 50s }
                         """,
-                        timeout, steps, SCRIPTS);
+                        server, timeout, steps, SCRIPTS);
 
-        assertThat(ServerScenarios.printedLines(Run.of(scenario, "", ""), "app"))
-                .containsExactly(outcomes.split(", "));
+        return ServerScenarios.printedLines(Run.of(scenario, "", ""), "app");
     }
 
     /// The outcome is the exit code of the worker, and the seconds that it took.

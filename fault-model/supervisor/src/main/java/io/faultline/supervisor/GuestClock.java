@@ -47,9 +47,13 @@ final class GuestClock {
     }
 
     /// Writes the time to the shared page, before a guest runs its own code.
-    void writeToSharedPage(int readBudget) {
-        lastReadBudget = readBudget;
-        sharedPages.setClock(monotonicNanos, realtimeOffsetNanos, readBudget, MUTEX_LOCK_BUDGET);
+    void writeToSharedPage(WorkDeadline deadline) {
+        lastReadBudget = deadline.clockReadBudget();
+        sharedPages.setClock(
+                monotonicNanos,
+                realtimeOffsetNanos - deadline.clockLagNanos(),
+                lastReadBudget,
+                MUTEX_LOCK_BUDGET);
     }
 
     /// How often the guest that has just stopped read the clock since its previous stop.

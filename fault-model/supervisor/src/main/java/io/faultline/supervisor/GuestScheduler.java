@@ -280,7 +280,7 @@ final class GuestScheduler {
     }
 
     private Optional<PtraceStop> resume(GuestThread thread, int signal) {
-        kernel.clock().writeToSharedPage(thread.work.deadline().clockReadBudget());
+        kernel.clock().writeToSharedPage(thread.work.deadline());
         var stop = spinDetector.run(thread, signal);
         kernel.clock().readFromSharedPage();
         return stop;

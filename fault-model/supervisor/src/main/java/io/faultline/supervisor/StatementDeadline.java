@@ -18,6 +18,14 @@ final class StatementDeadline implements WorkDeadline {
     /// the timeout (`exec_simple_query` in `postgres.c`).
     private static final int TIMEOUT_CLOCK_READ = 3;
 
+    /// These stops take no virtual time, so a backend that behaves otherwise must not repeat them
+    /// forever.
+    private static final int MAX_CLOCK_STOPS = 100;
+
+    private static final long HANDLED_SIGNALS =
+            PendingSignals.maskBit(SignalDelivery.SIGALRM)
+                    | PendingSignals.maskBit(SignalDelivery.SIGINT);
+
     /// At other calls, a backend may hold a lock that all others need, as when it writes its WAL.
     private static final Set<SystemCall> RESPONSES_AND_WAITS =
             EnumSet.of(
@@ -33,6 +41,10 @@ final class StatementDeadline implements WorkDeadline {
         STARTING,
         /// The timeout runs.
         TIMED,
+        /// The timeout has ended the work. A simple query now starts its timeout again, and would
+        /// then report a cancel request. That timeout gets the start time of the first, and expires
+        /// at once.
+        TIMED_OUT,
         /// A cancel request has ended the work. A backend ignores one between two messages, so it
         /// is repeated until the backend reports the error.
         CANCELLING,
@@ -48,8 +60,19 @@ final class StatementDeadline implements WorkDeadline {
     private SignalInfo cancelRequest;
     private int clockReads;
 
-    /// Whether the thread has stopped at a read of the clock, which it has yet to repeat.
+    /// The stack pointer and the time of the read of the clock that started the timeout.
+    private long timeoutStackPointer;
+
+    private long timeoutStartNanos;
+    private long clockLagNanos;
+
+    /// Whether the statement has stopped at a read of the clock, which it has yet to repeat.
     private boolean isReadingClock;
+
+    /// The same for a signal handler, which may run in between.
+    private boolean isHandlerReadingClock;
+
+    private int clockStops;
 
     StatementDeadline(
             Kernel kernel, GuestThread thread, boolean expectsTimeout, Runnable onTimeoutSeen) {
@@ -64,7 +87,7 @@ final class StatementDeadline implements WorkDeadline {
     }
 
     private boolean stopsAtClockReads() {
-        return phase == Phase.STARTING || phase == Phase.CANCELLING;
+        return phase == Phase.STARTING || phase == Phase.TIMED_OUT || phase == Phase.CANCELLING;
     }
 
     @Override
@@ -72,7 +95,12 @@ final class StatementDeadline implements WorkDeadline {
         if (!stopsAtClockReads()) {
             return GuestClock.CLOCK_READ_BUDGET;
         }
-        return isReadingClock ? 1 : 0;
+        return isReadingClock || isHandlerReadingClock ? 1 : 0;
+    }
+
+    @Override
+    public long clockLagNanos() {
+        return clockLagNanos;
     }
 
     @Override
@@ -81,7 +109,11 @@ final class StatementDeadline implements WorkDeadline {
             onClockRead();
             return Action.SKIP;
         }
-        isReadingClock = stopsAtClockReads() && isInAlarmHandler();
+        isHandlerReadingClock = false;
+        if (isReadingClock && !isInHandler()) {
+            isReadingClock = false;
+            clockLagNanos = 0;
+        }
         if (phase == Phase.BEFORE_STATEMENT
                 && call == SystemCall.SETITIMER
                 && kernel.clock().readsInLastRun() == TIMEOUT_CLOCK_READ) {
@@ -96,31 +128,49 @@ final class StatementDeadline implements WorkDeadline {
     }
 
     private void onClockRead() {
-        isReadingClock = true;
-        if (phase == Phase.CANCELLING) {
-            kernel.signalDelivery().send(thread, cancelRequest);
-        } else if (!isInAlarmHandler()) {
-            clockReads++;
-            if (clockReads > TIMEOUT_CLOCK_READ) {
-                finish();
-            } else {
-                TimerCalls.pendingAlarm(thread.process).ifPresent(IntervalTimer::expireEarly);
-            }
+        clockStops++;
+        isHandlerReadingClock = isInHandler();
+        if (clockStops > MAX_CLOCK_STOPS) {
+            finish();
+        } else if (!isHandlerReadingClock) {
+            isReadingClock = true;
+            onStatementClockRead(thread.tracee.registers().stackPointer());
         }
     }
 
-    private boolean isInAlarmHandler() {
-        return (thread.signalMask() & PendingSignals.maskBit(SignalDelivery.SIGALRM)) != 0;
+    private void onStatementClockRead(long stackPointer) {
+        if (phase == Phase.CANCELLING) {
+            kernel.signalDelivery().send(thread, cancelRequest);
+        } else if (phase == Phase.STARTING && clockReads < TIMEOUT_CLOCK_READ) {
+            clockReads++;
+            timeoutStackPointer = stackPointer;
+            timeoutStartNanos = kernel.clock().realtimeNanos();
+            expirePendingAlarm();
+        } else if (phase == Phase.TIMED_OUT && stackPointer == timeoutStackPointer) {
+            clockLagNanos = kernel.clock().realtimeNanos() - timeoutStartNanos;
+            expirePendingAlarm();
+        } else {
+            finish();
+        }
+    }
+
+    private void expirePendingAlarm() {
+        TimerCalls.pendingAlarm(thread.process).ifPresent(IntervalTimer::expireEarly);
+    }
+
+    private boolean isInHandler() {
+        return (thread.signalMask() & HANDLED_SIGNALS) != 0;
     }
 
     private void finish() {
         phase = Phase.FINISHED;
+        clockLagNanos = 0;
         work.makeDue();
     }
 
     @Override
     public void onAlarmSet() {
-        if (phase == Phase.STARTING && !isInAlarmHandler()) {
+        if (phase == Phase.STARTING && !isInHandler()) {
             if (clockReads == 1) {
                 clockReads = 0; // That read only ended an idle timeout.
             } else {
@@ -130,6 +180,9 @@ final class StatementDeadline implements WorkDeadline {
         }
         if (phase == Phase.TIMED) {
             work.makeDue();
+        } else if (phase == Phase.TIMED_OUT && !isInHandler()) {
+            finish();
+            expirePendingAlarm();
         }
     }
 
@@ -143,7 +196,7 @@ final class StatementDeadline implements WorkDeadline {
         } else if (signal.number() == SignalDelivery.SIGINT) {
             work.cancel();
             cancelRequest = signal;
-            phase = signal.senderPid() == thread.process.id ? Phase.FINISHED : Phase.CANCELLING;
+            phase = signal.senderPid() == thread.process.id ? Phase.TIMED_OUT : Phase.CANCELLING;
         }
     }
 }

@@ -36,4 +36,9 @@ interface WorkDeadline {
     default int clockReadBudget() {
         return GuestClock.CLOCK_READ_BUDGET;
     }
+
+    /// By how much the real-time clock is behind for the thread, until its next stop.
+    default long clockLagNanos() {
+        return 0;
+    }
 }
