@@ -168,4 +168,24 @@ class PossibleCausesTest {
                 .containsPattern("crash of db at 4.000s +1.100s")
                 .endsWith("longest outage 4.000s");
     }
+
+    @ParameterizedTest
+    @CsvSource({"58000, no outage", "40000, not seen"})
+    void anOpenCallThatALaterOneHasOvertakenIsAnOutageOnlyIfItHangs(int at, String serviceBack) {
+        var trace =
+                new ProgramTrace("db", "client")
+                        .outage(at - 1000, "kill", "db")
+                        .print(at, "client", "call 1: read x")
+                        .print(at + 1, "client", "call 2: read x")
+                        .print(at + 2, "client", "call 2 returned 1");
+
+        assertThat(
+                        trace.result()
+                                .programs()
+                                .orElseThrow()
+                                .impactTable()
+                                .orElseThrow()
+                                .terminalLines(5, ""))
+                .anyMatch(it -> it.contains("kill of db") && it.contains(serviceBack));
+    }
 }

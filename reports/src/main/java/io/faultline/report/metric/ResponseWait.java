@@ -4,7 +4,6 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +18,6 @@ import java.util.TreeMap;
 ///
 /// @param until the response to the call or to its retry; without one, when the client gave up
 record ResponseWait(String client, String operation, SimTime from, SimTime until, Ending ending) {
-
-    /// A call that is cut off after waiting this long has failed; a younger one may be healthy.
-    private static final Duration HANG_THRESHOLD = Duration.ofSeconds(10);
 
     /// How a call ended.
     enum Ending {
@@ -78,7 +74,7 @@ record ResponseWait(String client, String operation, SimTime from, SimTime until
                 ending = Ending.FAILED;
                 if (!isCutOff(call)) {
                     until = endOfRetries(call);
-                } else if (until.isBefore(from.plus(HANG_THRESHOLD))
+                } else if (until.isBefore(from.plus(TimedCall.HANG_THRESHOLD))
                         || call.call().endIndex().isEmpty() && !isRunOver) {
                     ending = Ending.CUT_OFF;
                 }

@@ -165,7 +165,20 @@ final class ClientImpact {
                 first = i + 1;
             }
         }
-        var rest = byEnd.subList(first, byEnd.size());
+        int lastServed =
+                series.stream()
+                        .filter(TimedCall::isSuccess)
+                        .mapToInt(TimedCall::invocationIndex)
+                        .max()
+                        .orElse(0);
+        // A recent call that is still open is no outage if a later one has succeeded.
+        var rest =
+                byEnd.subList(first, byEnd.size()).stream()
+                        .filter(it ->
+                                hasFailed(it)
+                                        || it.invocationIndex() > lastServed
+                                        || it.durationNanos() >= TimedCall.HANG_THRESHOLD.toNanos())
+                        .toList();
         var since = lastSuccess;
         firstInvocationTime(rest)
                 .map(begin ->

@@ -2,6 +2,8 @@ package io.faultline.report.invariant.history;
 
 import io.faultline.model.history.Operation;
 
+import java.time.Duration;
+
 /// A call with its times and outcome. Metrics, checks, diagnoses and the impact table all use this
 /// timing.
 ///
@@ -9,6 +11,9 @@ import io.faultline.model.history.Operation;
 /// @param hasClientFailed whether the client exited with an error during the call
 public record TimedCall(
         ClientCall call, long fromNanos, long toNanos, Ending ending, boolean hasClientFailed) {
+
+    /// A call that is cut off after waiting this long has failed; a younger one may be healthy.
+    public static final Duration HANG_THRESHOLD = Duration.ofSeconds(10);
 
     /// How a call ended.
     public enum Ending {
