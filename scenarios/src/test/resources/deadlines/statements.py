@@ -31,7 +31,7 @@ class Connection:
         began = time.monotonic()
         fields = self.send(request).get(b"E", b"Mok").split(b"\0")
         outcome = next(field[1:].decode() for field in fields if field.startswith(b"M"))
-        print(outcome.split()[-1], round(time.monotonic() - began, 1))
+        sys.stdout.write(f"{outcome.split()[-1]} {time.monotonic() - began:.1f}\n")
 
 
 connection = Connection()
@@ -45,6 +45,12 @@ for step in sys.argv[1:]:
     elif step == "prepared":
         connection.send(message(b"P", b"\0select 42\0\0\0") + message(b"S", b""))
         connection.measure(message(b"B", bytes(8)) + message(b"E", bytes(5)) + message(b"S", b""))
+    elif step == "pipelined":
+        assert b"E" not in connection.send(message(b"Q", b"begin\0") + message(b"Q", b"select 42\0"))
+        connection.measure(b"")
+    elif step == "crowd":
+        for other in [Connection() for _ in range(90)]:
+            threading.Thread(target=other.measure, args=[message(b"Q", b"select 42\0")]).start()
     elif step == "select 42":
         connection.measure(message(b"Q", b"select 42\0"))
     else:

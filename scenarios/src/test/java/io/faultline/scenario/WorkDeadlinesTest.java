@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,8 @@ class WorkDeadlinesTest {
                     0     | select 42, select 42, prepared                           | ok 15.0, ok 15.0, ok 15.0
                     500   | select 42, select 42, reconnect, select 42               | timeout 0.5, timeout 0.5, timeout 0.5
                     500   | begin, idle, select 42, rollback, prepared               | timeout 0.5, timeout 0.5
+                    500   | pipelined, rollback, pipelined                           | timeout 0.5, timeout 0.5
+                    0     | select 1, pipelined, rollback, cancel soon, pipelined    | ok 15.0, request 0.7
                     12000 | table pg_am, table pg_am, select 42                      | timeout 12.0
                     20000 | table pg_am, table pg_am, select 42, select 42           | ok 15.0, ok 15.0
                     0     | begin, set local statement_timeout = 900, select 42, rollback, select 42 | timeout 0.9, ok 15.0
@@ -46,6 +49,14 @@ class WorkDeadlinesTest {
             int timeout, String steps, String outcomes) {
         assertThat(outcomes("substitute: never", timeout, steps))
                 .containsExactly(outcomes.split(", "));
+    }
+
+    /// Some backends are preempted right after they have read their statement.
+    @Test
+    void eachOfManyConcurrentStatementsEndsAtItsOwnTimeout() {
+        assertThat(outcomes("substitute: never", 500, "crowd"))
+                .hasSize(90)
+                .containsOnly("timeout 0.5");
     }
 
     /// Version 13 sets its alarm for each statement, and the signal handlers of 18 make a system

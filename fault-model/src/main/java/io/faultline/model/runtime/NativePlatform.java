@@ -16,6 +16,7 @@ import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.supervisor.PendingRequest;
 import io.faultline.supervisor.ProcessObserver;
 import io.faultline.supervisor.SimulatedHost;
 import io.faultline.supervisor.TracedCall;
@@ -122,7 +123,7 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public List<String> pendingRequests() {
+    public List<PendingRequest> pendingRequests() {
         return process.processors().pendingRequests();
     }
 

@@ -59,7 +59,7 @@ final class AlarmDeadline implements WorkDeadline {
     @Override
     public void onSignal(SignalInfo signal) {
         if (signal.number() == SignalDelivery.SIGALRM
-                && work.isRunning()
+                && (work.isRunning() || work.isDue())
                 && TimerCalls.pendingAlarm(process).isEmpty()) {
             hasExpired = true;
             work.interrupt();

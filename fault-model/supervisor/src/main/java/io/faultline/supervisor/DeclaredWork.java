@@ -68,8 +68,8 @@ final class DeclaredWork {
             owedNanos = job.getAsLong();
             thread.chargeCpuTime(-owedNanos);
             job = null;
-            defer();
         }
+        defer();
     }
 
     /// Lets the thread continue at once, and discards the rest of its work.

@@ -37,6 +37,9 @@ final class GuestScheduler {
     /// After how many sleeps, about 10 s, a loop with a counter is taken to wait for nothing.
     private static final int MAX_COUNTING_SLEEPS = 164;
 
+    /// The delay of a step that follows declared work.
+    private static final long AFTER_WORK = -1;
+
     private final Kernel kernel;
     private final UnaryOperator<Runnable> kernelEntry;
     private final SpinDetector spinDetector;
@@ -97,7 +100,7 @@ final class GuestScheduler {
             thread.stepTask = kernelEntry.apply(() -> runStep(thread));
         }
         var step = thread.stepTask;
-        if (thread.work.isDue()) {
+        if (delay == AFTER_WORK) {
             thread.work.start(kernel.host(), step);
         } else {
             kernel.host().scheduleStep(kernel.clock().nanosAhead() + delay, step);
@@ -179,10 +182,11 @@ final class GuestScheduler {
     /// @return the time until the thread's next step; empty if it has blocked or ended
     private OptionalLong runUntilDescheduled(GuestThread thread) {
         affinity.pinGuest(thread.tracee);
+        chargeRequests(thread);
         int signal = 0;
         while (true) {
-            if (signal == 0 && mustWork(thread)) {
-                return OptionalLong.of(0);
+            if (signal == 0 && thread.work.isDue()) {
+                return OptionalLong.of(AFTER_WORK);
             }
             var stopped = resume(thread, signal);
             if (stopped.isEmpty()) {
@@ -204,6 +208,7 @@ final class GuestScheduler {
                 if (!attemptCall(beginCall(thread))) {
                     return OptionalLong.empty();
                 }
+                chargeRequests(thread);
             } else {
                 var trap =
                         stop.signal() == SignalDelivery.SIGSEGV
@@ -228,17 +233,14 @@ final class GuestScheduler {
         }
     }
 
-    /// Charges a thread for the requests that it has read.
-    ///
-    /// @return whether it must work before it continues
-    private boolean mustWork(GuestThread thread) {
+    /// Charges a thread for the requests that it has read, before any other thread runs.
+    private void chargeRequests(GuestThread thread) {
         var requests = kernel.host().pendingRequests();
         thread.work.add(kernel.host().takePendingWork());
         if (!requests.isEmpty()) {
             thread.work.makeDue();
             thread.work.setDeadline(deadlines.of(thread, requests));
         }
-        return thread.work.isDue();
     }
 
     private static boolean deadlineAllowsCall(GuestThread thread) {

@@ -39,9 +39,9 @@ public interface SimulatedHost {
     /// requests that it has read, and clears it.
     long takePendingWork();
 
-    /// The beginning of each request that has been read since [#takePendingWork]. It is empty if
-    /// the scenario declares no costs of requests.
-    List<String> pendingRequests();
+    /// The requests that have been read since [#takePendingWork]. It is empty if the scenario
+    /// declares no costs of requests.
+    List<PendingRequest> pendingRequests();
 
     /// Schedules a thread's step after work on the host's processors.
     ///

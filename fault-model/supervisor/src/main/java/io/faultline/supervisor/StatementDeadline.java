@@ -35,6 +35,9 @@ final class StatementDeadline implements WorkDeadline {
                     SystemCall.EPOLL_PWAIT);
 
     private enum Phase {
+        /// The client has pipelined other statements, such as `BEGIN`, which must not be cancelled
+        /// instead.
+        QUEUED,
         /// No timeout is expected, so the work precedes the statement.
         BEFORE_STATEMENT,
         /// The work is deferred until the backend starts its timeout.
@@ -56,7 +59,9 @@ final class StatementDeadline implements WorkDeadline {
     private final GuestThread thread;
     private final DeclaredWork work;
     private final Runnable onTimeoutSeen;
-    private Phase phase = Phase.BEFORE_STATEMENT;
+    private final boolean expectsTimeout;
+    private Phase phase = Phase.QUEUED;
+    private int earlierResponses;
     private SignalInfo cancelRequest;
     private int clockReads;
 
@@ -74,15 +79,31 @@ final class StatementDeadline implements WorkDeadline {
 
     private int clockStops;
 
+    /// @param earlierResponses how many the backend sends before it starts the statement
     StatementDeadline(
-            Kernel kernel, GuestThread thread, boolean expectsTimeout, Runnable onTimeoutSeen) {
+            Kernel kernel,
+            GuestThread thread,
+            int earlierResponses,
+            boolean expectsTimeout,
+            Runnable onTimeoutSeen) {
         this.kernel = kernel;
         this.thread = thread;
         this.onTimeoutSeen = onTimeoutSeen;
+        this.earlierResponses = earlierResponses;
+        this.expectsTimeout = expectsTimeout;
         work = thread.work;
+        work.defer();
+        if (earlierResponses == 0 || !work.isOwed()) {
+            beginStatement();
+        }
+    }
+
+    private void beginStatement() {
         if (expectsTimeout && work.isOwed()) {
             phase = Phase.STARTING;
-            work.defer();
+        } else {
+            phase = Phase.BEFORE_STATEMENT;
+            work.makeDue();
         }
     }
 
@@ -105,6 +126,13 @@ final class StatementDeadline implements WorkDeadline {
 
     @Override
     public Action onCall(SystemCall call) {
+        if (phase == Phase.QUEUED && call == SystemCall.SENDTO) {
+            earlierResponses--;
+            if (earlierResponses == 0) {
+                beginStatement();
+            }
+            return Action.EXECUTE;
+        }
         if (stopsAtClockReads() && call == SystemCall.CLOCK_SPIN) {
             onClockRead();
             return Action.SKIP;
@@ -188,7 +216,9 @@ final class StatementDeadline implements WorkDeadline {
 
     @Override
     public void onSignal(SignalInfo signal) {
-        if (phase == Phase.FINISHED || !work.isRunning() && !work.isOwed()) {
+        if (phase == Phase.QUEUED
+                || phase == Phase.FINISHED
+                || !work.isRunning() && !work.isOwed()) {
             return;
         }
         if (signal.number() == SignalDelivery.SIGALRM && phase == Phase.TIMED) {

@@ -1,5 +1,7 @@
 package io.faultline.supervisor;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,8 +16,8 @@ final class WorkDeadlines {
         this.kernel = kernel;
     }
 
-    /// @param requests the beginning of each request that the thread has just read
-    WorkDeadline of(GuestThread thread, List<String> requests) {
+    /// @param requests those that the thread has just read
+    WorkDeadline of(GuestThread thread, List<PendingRequest> requests) {
         var process = thread.process;
         if (process.threads.size() > 1) {
             return WorkDeadline.NONE;
@@ -31,13 +33,21 @@ final class WorkDeadlines {
 
     /// A statement that turns out to have no timeout has run before its work. So a timeout is
     /// expected only of the first statement, and on a server that is known to use one.
-    private WorkDeadline ofStatements(GuestThread thread, List<String> statements) {
+    private WorkDeadline ofStatements(GuestThread thread, List<PendingRequest> statements) {
         usesStatementTimeout |=
                 statements.stream()
-                        .anyMatch(it -> it.toLowerCase(Locale.ROOT).contains("statement_timeout"));
+                        .anyMatch(it ->
+                                it.text().toLowerCase(Locale.ROOT).contains("statement_timeout"));
         boolean expectsTimeout = usesStatementTimeout || !hasReadStatement;
         hasReadStatement = true;
+        var costliest =
+                Collections.max(
+                        statements.reversed(), Comparator.comparingLong(PendingRequest::costNanos));
         return new StatementDeadline(
-                kernel, thread, expectsTimeout, () -> usesStatementTimeout = true);
+                kernel,
+                thread,
+                costliest.batch() - statements.getFirst().batch(),
+                expectsTimeout,
+                () -> usesStatementTimeout = true);
     }
 }

@@ -4,6 +4,7 @@ import io.faultline.kernel.Timer;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.ProcessorClock;
 import io.faultline.model.runtime.wire.ServedRequest;
+import io.faultline.supervisor.PendingRequest;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +44,7 @@ public final class Processors {
     private long submittedJobs;
     private Optional<Timer> completionTimer = Optional.empty();
     private long owedNanos;
-    private final List<String> pendingRequests = new ArrayList<>();
+    private final List<PendingRequest> pendingRequests = new ArrayList<>();
 
     /// 1 if a wake-up has paid the overhead of a slow node, and no request has used it yet; -1 if a
     /// request waits for such a wake-up.
@@ -73,7 +74,7 @@ public final class Processors {
         long cost = prefix.map(settings.requests()::get).orElse(settings.request()).toNanos();
         owedNanos += cost;
         if (cost > 0 || !settings.requests().isEmpty()) {
-            pendingRequests.add(request.text());
+            pendingRequests.add(new PendingRequest(request.text(), request.batch(), cost));
         }
         profile.beginRequest(request.kind(), cost);
         if (host.laboursOverMessages()) {
@@ -97,7 +98,7 @@ public final class Processors {
     }
 
     /// The requests that have been read since [#takeOwedNanos], if any request has a cost.
-    public List<String> pendingRequests() {
+    public List<PendingRequest> pendingRequests() {
         return List.copyOf(pendingRequests);
     }
 

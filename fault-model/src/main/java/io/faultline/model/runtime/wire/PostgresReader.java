@@ -19,6 +19,7 @@ final class PostgresReader implements RequestReader {
     /// By name; looked up, never iterated.
     private final Map<String, ServedRequest> preparedStatements = new HashMap<>();
 
+    private int batch;
     private boolean isNegotiatingEncryption;
     private Optional<RequestReader> encryptedReader = Optional.empty();
 
@@ -51,14 +52,17 @@ final class PostgresReader implements RequestReader {
 
     private void readMessage(char type, ByteBuffer body) {
         switch (type) {
-            case 'Q' -> onRequest.accept(ServedRequest.ofSql(readCString(body)));
+            case 'Q' -> onRequest.accept(ServedRequest.ofSql(readCString(body)).inBatch(batch++));
+            case 'S' -> batch++;
             case 'P' ->
                     preparedStatements.put(
                             readCString(body), ServedRequest.ofSql(readCString(body)));
             case 'B' -> {
                 readCString(body); // the portal
                 onRequest.accept(
-                        preparedStatements.getOrDefault(readCString(body), ServedRequest.UNKNOWN));
+                        preparedStatements
+                                .getOrDefault(readCString(body), ServedRequest.UNKNOWN)
+                                .inBatch(batch));
             }
             case 'C' -> {
                 if (body.get() == 'S') {

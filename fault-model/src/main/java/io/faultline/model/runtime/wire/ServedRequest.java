@@ -5,7 +5,9 @@ package io.faultline.model.runtime.wire;
 /// @param text its beginning: the method and target of HTTP, an SQL statement, or the words of a
 ///   Redis command; empty for any other protocol
 /// @param kind the prefix of the text that requests with other arguments share
-public record ServedRequest(String text, String kind) {
+/// @param batch for PostgreSQL, the number of earlier messages of the connection after which the
+///   server sends a response; else 0
+public record ServedRequest(String text, String kind, int batch) {
 
     static final ServedRequest UNKNOWN = new ServedRequest("", "");
 
@@ -13,6 +15,14 @@ public record ServedRequest(String text, String kind) {
     static final int MAX_TEXT_BYTES = 512;
 
     private static final int MAX_KIND_LENGTH = 60;
+
+    public ServedRequest(String text, String kind) {
+        this(text, kind, 0);
+    }
+
+    ServedRequest inBatch(int number) {
+        return new ServedRequest(text, kind, number);
+    }
 
     /// Its kind ends before the query, or before the first segment with a digit.
     static ServedRequest ofHttp(String method, String target) {
