@@ -11,6 +11,10 @@ import java.util.stream.Stream;
 /// blocks with a command and its output.
 final class ConsolePage {
 
+    /// A run prints these only if it takes long, which depends on the machine.
+    private static final Pattern PROGRESS_LINE =
+            Pattern.compile("running \\d+ % \\| .*|(judging|writing) [\\d\\h]+events?");
+
     private static final Pattern STEP_PATTERN =
             Pattern.compile(
                     "(?ms)^`([\\w.-]+)`:\\n\\n```\\w+\\n(.*?)^```$|^```console\\n\\$ ([^\\n]+?)(?:"
@@ -31,6 +35,7 @@ final class ConsolePage {
                             .map(it -> it.equals("…") ? "(?s:.*\\n)??" : linePattern(it))
                             .collect(Collectors.joining());
             return printed.lines()
+                    .filter(it -> !PROGRESS_LINE.matcher(it).matches())
                     .map(it -> it.stripTrailing() + "\n")
                     .collect(Collectors.joining())
                     .matches(pattern);

@@ -187,6 +187,15 @@ class DocumentedCommandsTest {
     }
 
     @Test
+    void progressLinesAreIgnored() {
+        assertThat(
+                        new ConsolePage.Command("", 0, "HELD\n")
+                                .matchesOutput(
+                                        "running 9 % | 1s of 11s\njudging 1 462 events\nHELD\n"))
+                .isTrue();
+    }
+
+    @Test
     void anEllipsisInExpectedOutputMatchesAnyLinesAndOtherLinesMustBeEqual() {
         var command = new ConsolePage.Command("", 0, "first\n…\nlast\n");
         assertThat(command.matchesOutput("first\nlast\n")).isTrue();
