@@ -1,7 +1,7 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.Trace;
-import io.faultline.report.goal.ExpectedHosts;
+import io.faultline.report.timeline.ExpectedHosts;
 import io.faultline.report.timeline.HostStatus;
 import io.faultline.report.timeline.RunTimeline;
 

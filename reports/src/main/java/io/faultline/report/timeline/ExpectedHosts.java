@@ -1,9 +1,4 @@
-package io.faultline.report.goal;
-
-import io.faultline.report.text.Quantity;
-import io.faultline.report.timeline.FaultPeriod;
-import io.faultline.report.timeline.HostStatus;
-import io.faultline.report.timeline.RunTimeline;
+package io.faultline.report.timeline;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The hosts and listeners that a run had before its first fault, which [ProgramsUp] expects to
+/// The hosts and listeners that a run had before its first fault, which `programs-up` expects to
 /// return.
 public final class ExpectedHosts {
 
@@ -71,8 +66,10 @@ public final class ExpectedHosts {
                                                 ? "port %s has %s instead of %s"
                                                         .formatted(
                                                                 port,
-                                                                Quantity.count(
-                                                                        left.size(), "listener"),
+                                                                left.size() == 1
+                                                                        ? "1 listener"
+                                                                        : left.size()
+                                                                                + " listeners",
                                                                 hosts.size())
                                                 : "%s stopped listening on port %s"
                                                         .formatted(
