@@ -26,6 +26,9 @@ import java.util.Map;
 ///
 /// With `discarding`, it needs no restart: it takes 250 ms for a request, and sends no response
 /// that is a second late.
+///
+/// A second argument changes the first start: with `always` it has the defect too, and with
+/// `one-error` its third request gets status 500.
 final class RelapsingServer {
     private static final int PORT = 8080;
     private static final Map<String, Integer> ERRORS =
@@ -41,7 +44,11 @@ final class RelapsingServer {
 
     public static void main(String... arguments) throws IOException, InterruptedException {
         var marker = new File("started");
-        var defect = marker.exists() || arguments[0].equals("discarding") ? arguments[0] : "none";
+        var initial = arguments.length > 1 ? arguments[1] : "none";
+        var defect =
+                marker.exists() || initial.equals("always") || arguments[0].equals("discarding")
+                        ? arguments[0]
+                        : initial;
         try (var file = new FileOutputStream(marker);
                 var directory = FileChannel.open(Path.of("."))) {
             file.getFD().sync();
@@ -95,7 +102,7 @@ final class RelapsingServer {
         try (socket) {
             var in = socket.getInputStream();
             if (in.read(new byte[4096]) > 0 && !defect.equals("hanging") && worksInTime()) {
-                int status = ++requests % 2 == 0 ? ERRORS.getOrDefault(defect, 200) : 200;
+                int status = status(++requests);
                 socket.getOutputStream()
                         .write(
                                 "HTTP/1.1 %s X\r\nConnection: close\r\nContent-Length: 2\r\n\r\nok"
@@ -106,6 +113,13 @@ final class RelapsingServer {
         } catch (IOException | InterruptedException _) {
             // The caller has gone.
         }
+    }
+
+    private int status(int request) {
+        if (defect.equals("one-error") && request == 3) {
+            return 500;
+        }
+        return request % 2 == 0 ? ERRORS.getOrDefault(defect, 200) : 200;
     }
 
     private boolean worksInTime() throws InterruptedException {

@@ -7,6 +7,7 @@ import io.faultline.report.Contradictions;
 import io.faultline.report.HtmlReport;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,34 +113,42 @@ class UndecidedRunsTest {
                 .containsExactly("the run holds, but a client has not recovered");
     }
 
-    @Test
-    void lastingRefusalsAreNoRecovery() {
-        var progress =
-                InlineRuns.judgement(
-                        runWithKill(
-                                "half-refusing",
-                                SESSIONS.replace("hosts: web", "hosts: web, refused: [429]")),
-                        "clients make progress");
+    /// The baseline is clean, has one error, or is empty.
+    @ParameterizedTest
+    @CsvSource({"half-refusing, 8s", "'half-refusing, one-error', 8s", "half-refusing, 0s"})
+    void lastingRefusalsAreNoRecovery(String arguments, String killTime) {
+        var progress = progressAfterKill(arguments, killTime);
 
         assertThat(progress.answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(progress.finding()).contains("reads were refused", "a refusal may be correct");
     }
 
+    @Test
+    void refusalsThatAlsoPrecedeTheFaultAreNormal() {
+        assertThat(progressAfterKill("half-refusing, always", "8s").answer())
+                .isEqualTo(Answer.HELD);
+    }
+
     @ParameterizedTest
     @CsvSource({"half-failing, INCONCLUSIVE", "none, HELD"})
     void aPartialOutageWithoutABaselineIsInconclusive(String defect, Answer answer) {
+        assertThat(progressAfterKill(defect, "0s").answer()).isEqualTo(answer);
+    }
+
+    private static Judgement progressAfterKill(String arguments, String killTime) {
         var result =
                 InlineRuns.run(
                         """
                         programs: { web: { main: %s, arguments: [%s] } }
                         phases: { chaos: 20s, quiet: 2s, verify: 2s }
-                        faults: [{ at: 0s, for: 3s, kill: { nodes: [web] } }]
+                        faults: [{ at: %s, for: 3s, kill: { nodes: [web] } }]
                         %s
                         """,
-                        RelapsingServer.class.getName(), defect, SESSIONS);
-
-        assertThat(InlineRuns.judgement(result, "clients make progress").answer())
-                .isEqualTo(answer);
+                        RelapsingServer.class.getName(),
+                        arguments,
+                        killTime,
+                        SESSIONS.replace("hosts: web", "hosts: web, refused: [429]"));
+        return InlineRuns.judgement(result, "clients make progress");
     }
 
     @Test

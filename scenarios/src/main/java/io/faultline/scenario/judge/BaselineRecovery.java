@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.model.history.Operation;
 import io.faultline.report.baseline.Baseline;
 import io.faultline.report.baseline.Degradation;
 import io.faultline.report.diagnosis.Awaiting;
@@ -19,6 +20,7 @@ import io.faultline.scenario.client.DeclaredClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,16 @@ final class BaselineRecovery {
     private static final long SETTLING_NANOS = Duration.ofSeconds(3).toNanos();
 
     private static final double HIGHER_LOAD_FACTOR = 1.2;
+
+    /// A healthy service refuses some of these, even if a short baseline happens to show none.
+    private static final Set<Operation> CONFLICTING =
+            EnumSet.of(
+                    Operation.SWAP,
+                    Operation.ACQUIRE,
+                    Operation.RELEASE,
+                    Operation.APPEND,
+                    Operation.TRANSFER,
+                    Operation.TRANSACTION);
 
     private final RunTimeline timeline;
     private final Map<String, DeclaredClient> declared;
@@ -92,13 +104,18 @@ final class BaselineRecovery {
         }
     }
 
-    /// Refusals count only if there were none before, since their share varies with conflicts.
     private Optional<Degradation> degradation(List<TimedCall> series, Baseline baseline) {
         return Degradation.in(sample(series), baseline, lastPeriod().from())
                 .filter(it -> isOpenLoop(it.client()) || isPartial(it) && outlastsFaults(it))
-                .filter(it ->
-                        !baseline.countsRefusals()
-                                || it.isSignificant() && baseline.countBad(baseline.calls()) == 0);
+                .filter(it -> !baseline.countsRefusals() || areRefusalsNew(it));
+    }
+
+    /// The share of refusals varies with conflicts, so they count only if there were none before.
+    private static boolean areRefusalsNew(Degradation degradation) {
+        return degradation.baseline().calls().stream()
+                        .noneMatch(it -> it.ending() == TimedCall.Ending.DECLINED)
+                && (degradation.isSignificant()
+                        || !CONFLICTING.contains(degradation.calls().getFirst().call().kind()));
     }
 
     private Interval lastPeriod() {
