@@ -42,6 +42,9 @@ for step in sys.argv[1:]:
         time.sleep(0.3)
     elif step == "cancel soon":
         threading.Timer(0.7, connection.cancel).start()
+    elif step == "signal soon":
+        query = b"select pg_cancel_backend(%d)\0" % struct.unpack_from("!i", connection.key)
+        threading.Timer(0.7, Connection().send, [message(b"Q", query)]).start()
     elif step == "prepared":
         connection.send(message(b"P", b"\0select 42\0\0\0") + message(b"S", b""))
         connection.measure(message(b"B", bytes(8)) + message(b"E", bytes(5)) + message(b"S", b""))

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A server's deadline cancels the work that the scenario declares, and nothing else does.
+/// A server's deadline cancels the work that the scenario declares.
 @Tag("slow")
 @Tag("servers")
 class WorkDeadlinesTest {
@@ -43,6 +43,8 @@ class WorkDeadlinesTest {
                     2000  | set idle_in_transaction_session_timeout = 999, table pg_am, begin, select 42 | timeout 2.0
                     500   | set statement_timeout = 0, set idle_in_transaction_session_timeout = 999, begin, select 42, commit | ok 15.0
                     0     | select 1, cancel soon, select 42, cancel soon, prepared, select 42 | request 0.7, request 0.7, ok 15.0
+                    0     | select 1, signal soon, select 42, select 42              | request 0.7, ok 15.0
+                    0     | select 1, alter role postgres set statement_timeout = 800, select 42, reconnect, select 42 | ok 15.0, timeout 0.8
                     9000  | cancel soon, select 42, cancel soon, prepared, select 42 | request 0.7, request 0.7, timeout 9.0
                     """)
     void aStatementEndsAtItsTimeoutOrCancellationOrElseAfterItsCost(
@@ -101,7 +103,7 @@ class WorkDeadlinesTest {
         "periodic, 0 4.5",
         "renewed, 0 4.5"
     })
-    void onlyAnAlarmThatEndsTheRequestCancelsItsWork(String timer, String outcome) {
+    void anAlarmCancelsTheWorkUnlessItRepeats(String timer, String outcome) {
         var scenario =
                 InlineRuns.scenario(
                         """
