@@ -26,7 +26,8 @@ final class ConsolePage {
 
     record ShownFile(String name, String content) implements Step {}
 
-    /// @param output a line `…` stands for any lines, and `1.2…s` for a time with more digits
+    /// @param output a line `…` stands for any lines, a last word `…` for the rest of its line, and
+    ///   `1.2…s` for a time with more digits
     record Command(String line, int exitCode, String output) implements Step {
 
         boolean matchesOutput(String printed) {
@@ -42,6 +43,9 @@ final class ConsolePage {
         }
 
         private static String linePattern(String line) {
+            if (line.endsWith(" …")) {
+                return Pattern.quote(line.substring(0, line.length() - 1)) + ".+\\n";
+            }
             return Stream.of(line.stripTrailing().split("(?<=\\d)…(?=s)", -1))
                     .map(Pattern::quote)
                     .collect(Collectors.joining("\\d+", "", "\\n"));

@@ -204,6 +204,14 @@ class DocumentedCommandsTest {
         assertThat(command.matchesOutput("first\nlast\nmore\n")).isFalse();
     }
 
+    @Test
+    void anEllipsisAtTheEndOfALineMatchesOnlyTheRestOfThatLine() {
+        var command = new ConsolePage.Command("", 0, "failed: …\n");
+        assertThat(command.matchesOutput("failed: 5 of 9\n")).isTrue();
+        assertThat(command.matchesOutput("held: 5 of 9\n")).isFalse();
+        assertThat(command.matchesOutput("failed: 5 of 9\nmore\n")).isFalse();
+    }
+
     private static void replayGuidePage(String page, Path checkout) throws Exception {
         linkLauncherAndDocs(checkout);
         var steps =
