@@ -26,7 +26,7 @@ final class ConsolePage {
 
     record ShownFile(String name, String content) implements Step {}
 
-    /// @param output a line `…` stands for any lines, a last word `…` for the rest of its line, and
+    /// @param output a line `…` stands for any lines, a word `…` for itself or a number, and
     ///   `1.2…s` for a time with more digits
     record Command(String line, int exitCode, String output) implements Step {
 
@@ -43,12 +43,18 @@ final class ConsolePage {
         }
 
         private static String linePattern(String line) {
-            if (line.endsWith(" …")) {
-                return Pattern.quote(line.substring(0, line.length() - 1)) + ".+\\n";
+            return Stream.of(line.stripTrailing().split(" "))
+                    .map(Command::wordPattern)
+                    .collect(Collectors.joining(" ", "", "\\n"));
+        }
+
+        private static String wordPattern(String word) {
+            if (word.equals("…")) {
+                return "(?:…|\\d+(?:\\.\\d+)?)";
             }
-            return Stream.of(line.stripTrailing().split("(?<=\\d)…(?=s)", -1))
+            return Stream.of(word.split("(?<=\\d)…(?=s)", -1))
                     .map(Pattern::quote)
-                    .collect(Collectors.joining("\\d+", "", "\\n"));
+                    .collect(Collectors.joining("\\d+"));
         }
     }
 

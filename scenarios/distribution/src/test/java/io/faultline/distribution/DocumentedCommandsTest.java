@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -204,12 +205,18 @@ class DocumentedCommandsTest {
         assertThat(command.matchesOutput("first\nlast\nmore\n")).isFalse();
     }
 
-    @Test
-    void anEllipsisAtTheEndOfALineMatchesOnlyTheRestOfThatLine() {
-        var command = new ConsolePage.Command("", 0, "failed: …\n");
-        assertThat(command.matchesOutput("failed: 5 of 9\n")).isTrue();
-        assertThat(command.matchesOutput("held: 5 of 9\n")).isFalse();
-        assertThat(command.matchesOutput("failed: 5 of 9\nmore\n")).isFalse();
+    @ParameterizedTest
+    @CsvSource({
+        "5 failed at 1.25s:  50.4, true",
+        "5 failed at 1.25s:  …, true",
+        "5 held at 1.25s:  50.4, false",
+        "none failed at 1.25s:  50.4, false",
+        "5 failed at 1.35s:  50.4, false",
+        "5 failed at 1.25s:  50.4 or more, false"
+    })
+    void anEllipsisWithinALineMatchesOnlyItselfOrANumber(String printed, boolean matches) {
+        var command = new ConsolePage.Command("", 0, "… failed at 1.2…s:  …\n");
+        assertThat(command.matchesOutput(printed)).isEqualTo(matches);
     }
 
     private static void replayGuidePage(String page, Path checkout) throws Exception {
