@@ -187,6 +187,7 @@ final class DraftRun {
 
     /// Writes the logs of its hosts below a directory.
     Path writeLogs(Path directory) throws IOException {
-        return HostLogs.write(run.result().trace(), List.of(), Files.createDirectories(directory));
+        return HostLogs.write(
+                run.result().trace(), List.of(), false, Files.createDirectories(directory));
     }
 }

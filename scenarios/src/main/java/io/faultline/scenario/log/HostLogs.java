@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
 
 /// Writes the logs of the simulated programs to `hosts/` in a run's results directory: `merged.log`
 /// for all hosts and, per host, `start-N.stdout` and `start-N.stderr` for each start of the program
-/// and `crash-N.txt` for the unsynced changes that each crash discarded.
+/// and `crash-N.txt` for the unsynced changes that each crash discarded. Entities may be numerous,
+/// so they get these files only for the starts in which they log something.
 public final class HostLogs implements Closeable {
 
     private static final Pattern LOG_FILE_NAME =
@@ -35,12 +36,14 @@ public final class HostLogs implements Closeable {
                     "(merged\\.log|start-\\d+\\.std(out|err)|crash-\\d+\\.txt)(\\..*\\.part)?");
 
     private final Path hostsDirectory;
+    private final boolean skipsSilentStarts;
     private final LogFile mergedLog;
     private final Map<String, Start> currentStarts = new TreeMap<>();
 
     private record Start(int startNumber, LogFile stdout, LogFile stderr) {}
 
-    private HostLogs(Path hostsDirectory) throws IOException {
+    private HostLogs(Path hostsDirectory, boolean skipsSilentStarts) throws IOException {
+        this.skipsSilentStarts = skipsSilentStarts;
         this.hostsDirectory = Files.createDirectories(hostsDirectory);
         mergedLog = new LogFile(hostsDirectory.resolve("merged.log"));
     }
@@ -48,13 +51,14 @@ public final class HostLogs implements Closeable {
     /// Writes the logs, replacing those of an earlier run. A run without real programs has no logs.
     ///
     /// @return the `hosts` directory
-    public static Path write(Trace trace, List<DiskLoss> losses, Path results) throws IOException {
+    public static Path write(Trace trace, List<DiskLoss> losses, boolean isOfEntities, Path results)
+            throws IOException {
         var hosts = results.resolve("hosts");
         removeOldLogs(hosts);
         if (!trace.has(ProgramStarted.class) && !trace.has(Printed.class)) {
             return hosts;
         }
-        try (var logs = new HostLogs(hosts)) {
+        try (var logs = new HostLogs(hosts, isOfEntities)) {
             MergedLog.forEachLine(trace, logs::appendLine);
             for (var loss : losses) {
                 var name = "crash-" + loss.crash() + ".txt";
@@ -114,6 +118,9 @@ public final class HostLogs implements Closeable {
     private void appendLine(HostLine line) {
         try {
             mergedLog.appendLine(line.toString());
+            if (skipsSilentStarts && line.origin() == Origin.EVENT) {
+                return;
+            }
             var start = line.start() == 0 ? null : openLogsOfStart(line.host(), line.start());
             if (line.origin() != Origin.EVENT) {
                 var file = line.origin() == Origin.STDERR ? start.stderr : start.stdout;

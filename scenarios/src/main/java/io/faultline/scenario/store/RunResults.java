@@ -28,7 +28,12 @@ public final class RunResults {
                 result,
                 directory,
                 List.of(
-                        () -> HostLogs.write(result.trace(), run.remains().diskLosses(), directory),
+                        () ->
+                                HostLogs.write(
+                                        result.trace(),
+                                        run.remains().diskLosses(),
+                                        result.entityDetails().isPresent(),
+                                        directory),
                         () ->
                                 WholeFile.write(
                                         directory.resolve(CampaignDirectory.Kind.SEARCH.planFile()),

@@ -25,7 +25,7 @@ class HostLogsTest {
         for (int i = 0; i < hosts.length; i++) {
             trace.add(new Trace.Entry(i, SimTime.ZERO, hosts[i], line, Trace.NO_CAUSE), line);
         }
-        HostLogs.write(trace.trace(), List.of(), results);
+        HostLogs.write(trace.trace(), List.of(), false, results);
     }
 
     private List<String> entries(String directory) throws IOException {
