@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -400,14 +401,11 @@ final class Draw {
         double share = random.nextUniform();
         int wanted = 1 + (int) (strength * share * share * values.size());
         int count = Math.min(Math.clamp(wanted, least, Math.max(least, most)), values.size());
-        var chosen = new ArrayList<Integer>();
+        var chosen = new TreeSet<Integer>();
         while (chosen.size() < count) {
-            int next = random.nextInt(values.size());
-            if (!chosen.contains(next)) {
-                chosen.add(next);
-            }
+            chosen.add(random.nextInt(values.size()));
         }
-        return chosen.stream().sorted().<T>map(values::get).toList();
+        return chosen.stream().<T>map(values::get).toList();
     }
 
     /// More for strong faults; a few more where as many were refused.

@@ -250,30 +250,15 @@ public record Swarm(
         return chaos.toNanos() < 1_000_000_000 ? 1 : 1_000_000;
     }
 
-    /// The faults that the seed draws.
+    /// The faults that the seed draws. A second plan is never empty, since a run without faults
+    /// would hold.
     private List<PlannedFault> drawn(Scenario scenario) {
         var drawn = drawn(scenario, SwarmTargets.of(scenario));
-        if (scenario.system() instanceof SystemUnderTest.Model
-                && scenario.topology().partitions() == 0) {
-            // Custom actors keep their released plans, except those that aim at nothing.
-            var targets = new SwarmTargets(scenario, this);
-            if (drawn.stream().map(PlannedFault::fault).allMatch(targets::missesActors)) {
-                return redrawn(scenario, targets).orElse(drawn);
-            }
-        } else if (scenario.entities().isPresent()
-                && drawn.stream().noneMatch(it -> FaultSettings.messages(it.fault()).isEmpty())) {
-            // A message of the warm-up, such as a vote, recurs only after some other fault.
-            var targets = new SwarmTargets(scenario, this, scenario.phases().at(Duration.ZERO));
-            if (drawn.stream().map(PlannedFault::fault).noneMatch(targets::allowsLinks)) {
-                return redrawn(scenario, targets).orElse(drawn);
-            }
-        }
-        return drawn;
-    }
-
-    /// Empty if no fault fits these targets, since a run without faults would hold.
-    private Optional<List<PlannedFault>> redrawn(Scenario scenario, SwarmTargets targets) {
-        return Optional.of(drawn(scenario, Optional.of(targets))).filter(it -> !it.isEmpty());
+        return SwarmTargets.missedBy(
+                        drawn.stream().map(PlannedFault::fault).toList(), scenario, this)
+                .map(targets -> drawn(scenario, Optional.of(targets)))
+                .filter(it -> !it.isEmpty())
+                .orElse(drawn);
     }
 
     private List<PlannedFault> drawn(Scenario scenario, Optional<SwarmTargets> targets) {

@@ -40,8 +40,10 @@ import io.faultline.model.fault.ThreadStarvation;
 import io.faultline.model.fault.ZoneSplit;
 import io.faultline.model.network.OwnMessages;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,6 +100,10 @@ final class SwarmTargets {
     /// In a smaller ring, every node reaches every other.
     private static final int MIN_RING_SIZE = 4;
 
+    /// Ground truth records a cut for each pair of entities that a fault separates from one
+    /// another.
+    private static final int MAX_MUTUALLY_SEPARATED = 100;
+
     private final Scenario scenario;
 
     /// Empty for programs.
@@ -113,7 +119,7 @@ final class SwarmTargets {
     }
 
     /// @param from messages that are sent only before this time are no targets
-    SwarmTargets(Scenario scenario, Swarm swarm, SimTime from) {
+    private SwarmTargets(Scenario scenario, Swarm swarm, SimTime from) {
         this.scenario = scenario;
         this.traffic =
                 scenario.system().isBlackBox()
@@ -134,6 +140,24 @@ final class SwarmTargets {
         return scenario.swarm()
                 .filter(_ -> scenario.system().hasHosts())
                 .map(swarm -> new SwarmTargets(scenario, swarm));
+    }
+
+    /// Narrower targets for a second plan, if all faults of the first miss them.
+    static Optional<SwarmTargets> missedBy(List<Fault> plan, Scenario scenario, Swarm swarm) {
+        if (scenario.system() instanceof SystemUnderTest.Model
+                && scenario.topology().partitions() == 0) {
+            // Custom actors keep their released plans, except those that aim at nothing.
+            return Optional.of(new SwarmTargets(scenario, swarm))
+                    .filter(it -> plan.stream().allMatch(it::missesActors));
+        }
+        if (scenario.entities().isPresent()
+                && plan.stream().noneMatch(it -> FaultSettings.messages(it).isEmpty())) {
+            // A message of the warm-up, such as a vote, recurs only after some other fault.
+            return Optional.of(
+                            new SwarmTargets(scenario, swarm, scenario.phases().at(Duration.ZERO)))
+                    .filter(it -> plan.stream().noneMatch(it::allowsLinks));
+        }
+        return Optional.empty();
     }
 
     private boolean startsBeforeChaosEnds(NodeId host) {
@@ -216,7 +240,7 @@ final class SwarmTargets {
 
     /// Whether a fault that was drawn for a model aims at messages or parts that custom actors
     /// lack.
-    boolean missesActors(Fault fault) {
+    private boolean missesActors(Fault fault) {
         var from = FaultSettings.selector(fault, "from");
         var to = FaultSettings.selector(fault, "to");
         if (from.isPresent() && to.isPresent()) {
@@ -228,7 +252,7 @@ final class SwarmTargets {
         return MODEL_ONLY_FAULTS.contains(fault.getClass());
     }
 
-    boolean allowsLinks(Fault fault) {
+    private boolean allowsLinks(Fault fault) {
         var from = FaultSettings.selector(fault, "from");
         var to = FaultSettings.selector(fault, "to");
         return allowsLinksBetween(from, to)
@@ -254,8 +278,16 @@ final class SwarmTargets {
                                     Stream.of(it.bridge(), it.half())
                                             .flatMap(side -> side.nodes().stream())
                                             .toList());
+            case CloggedLink it when it.isTotal() && separatesTooMany(it.from(), it.to()) -> false;
+            case MessageLoss it when it.isTotal() && separatesTooMany(it.from(), it.to()) -> false;
             default -> allowsLinks(fault);
         };
+    }
+
+    private boolean separatesTooMany(Selector from, Selector to) {
+        var onBothSides = new HashSet<>(from.isEmpty() ? hosts : from.nodes());
+        onBothSides.retainAll(new HashSet<>(to.isEmpty() ? hosts : to.nodes()));
+        return scenario.entities().isPresent() && onBothSides.size() > MAX_MUTUALLY_SEPARATED;
     }
 
     /// An empty selector means any host. With two of them, every host must be a target.
@@ -269,12 +301,12 @@ final class SwarmTargets {
     }
 
     private boolean omitsSomeHost(Collection<NodeId> named) {
-        return !Set.copyOf(named).containsAll(hosts);
+        return !new HashSet<>(named).containsAll(hosts);
     }
 
     private static boolean areDisjoint(Selector one, Selector other) {
         return !one.nodes().isEmpty()
                 && !other.nodes().isEmpty()
-                && Collections.disjoint(one.nodes(), other.nodes());
+                && Collections.disjoint(new HashSet<>(one.nodes()), other.nodes());
     }
 }

@@ -31,6 +31,7 @@ final class Majority {
     private final int[] sides;
 
     private boolean isLed;
+    private boolean hasMet;
     private int total;
     private int[] members = {0};
     private int[] sizes;
@@ -89,7 +90,8 @@ final class Majority {
 
     /// Nodes learn only after they were made which partitions they host.
     private void meet() {
-        if (total == 0) {
+        if (!hasMet) {
+            hasMet = true;
             for (var node : nodes) {
                 up[node.index()] = true;
                 total += node.partitions().size();

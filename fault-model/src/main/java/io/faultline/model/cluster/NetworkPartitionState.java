@@ -3,6 +3,7 @@ package io.faultline.model.cluster;
 import io.faultline.kernel.SimTime;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -42,19 +43,19 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
                 sides.stream()
                         .mapToInt(side -> (int) side.stream().filter(nodes::contains).count())
                         .toArray();
-        var blocked = Set.copyOf(closed);
+
         if (Arrays.stream(counts).sum() < nodes.size()) {
             return nodes.size(); // A node on no side is separated from none.
         }
+        var blocked = new BitSet[counts.length];
+        Arrays.setAll(blocked, _ -> new BitSet());
+        for (var way : closed) {
+            blocked[way.from].set(way.to);
+            blocked[way.to].set(way.from);
+        }
         return IntStream.range(0, counts.length)
                 .filter(side -> counts[side] > 0)
-                .map(side ->
-                        IntStream.range(0, counts.length)
-                                .filter(other ->
-                                        !blocked.contains(new Way(side, other))
-                                                && !blocked.contains(new Way(other, side)))
-                                .map(other -> counts[other])
-                                .sum())
+                .map(side -> nodes.size() - blocked[side].stream().map(it -> counts[it]).sum())
                 .max()
                 .orElse(0);
     }

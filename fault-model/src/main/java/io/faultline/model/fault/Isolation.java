@@ -6,6 +6,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.network.MessageType;
 
+import java.util.HashSet;
 import java.util.List;
 
 /// Some nodes are cut off from the rest, but not from each other. If only one direction is cut, the
@@ -40,7 +41,7 @@ public record Isolation(
 
     @Override
     public Cut cut(World world, Effect effect) {
-        var chosen = effect.choose("nodes", nodes, world);
+        var chosen = new HashSet<>(effect.choose("nodes", nodes, world));
         return Cut.of(
                 world,
                 node -> chosen.contains(node) ? CUT_OFF : REST,

@@ -16,6 +16,7 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -160,8 +161,9 @@ public record Selector(
     }
 
     private Stream<Node> inQuestion(World world) {
+        var named = new HashSet<>(nodes);
         return world.nodes().stream()
-                .filter(node -> nodes.isEmpty() || nodes.contains(node.id()))
+                .filter(node -> named.isEmpty() || named.contains(node.id()))
                 .filter(node ->
                         partitions.isEmpty()
                                 || node.partitions().stream().anyMatch(partitions::contains))
@@ -179,7 +181,7 @@ public record Selector(
         if (role.isEmpty()) {
             return !nodes.isEmpty()
                     || !node.partitions().isEmpty()
-                    || world.partitions().isEmpty() && world.members().contains(node);
+                    || world.partitions().isEmpty() && node.index() < world.members().size();
         }
         NodeRole wanted = role.get();
         return switch (wanted) {

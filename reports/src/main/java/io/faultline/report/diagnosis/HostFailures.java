@@ -17,10 +17,21 @@ import java.util.stream.Stream;
 /// Finds the failures of hosts. A host fails if it exits by itself, if its health check stops it,
 /// or if it stops responding although it waits for no other host. One that only waits for a failed
 /// dependency has not failed, and neither has a member of a cluster that waits for its peers.
-record HostFailures(ProgramHistory run, FaultReach faults) {
+///
+/// @param independentGroups the groups of replicas that do not form a cluster
+record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> independentGroups) {
 
     /// The number of consecutive timeouts after which a host counts as unresponsive.
     private static final int MIN_CONSECUTIVE_TIMEOUTS = 5;
+
+    HostFailures(ProgramHistory run, FaultReach faults) {
+        this(
+                run,
+                faults,
+                run.setup().replicaGroups().stream()
+                        .filter(it -> !run.areReplicasInterconnected(it))
+                        .toList());
+    }
 
     Stream<HostFailure> of(String host) {
         return Stream.concat(exitFailures(host), stallFailures(host));
@@ -44,8 +55,8 @@ record HostFailures(ProgramHistory run, FaultReach faults) {
     /// the load of another host.
     private Stream<HostFailure> stallFailures(String host) {
         var replicas =
-                run.setup().replicaGroups().stream()
-                        .filter(it -> it.contains(host) && !run.areReplicasInterconnected(it))
+                independentGroups.stream()
+                        .filter(it -> it.contains(host))
                         .flatMap(List::stream)
                         .filter(it -> !it.equals(host))
                         .toList();

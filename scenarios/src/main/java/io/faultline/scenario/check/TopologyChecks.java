@@ -80,8 +80,9 @@ final class TopologyChecks extends ScenarioValidator {
 
     /// Checks references to nodes that have custom names.
     private void checkNodesExist(List<String> names) {
+        var known = new HashSet<>(names);
         for (var node : bindings.all(NodeId.class)) {
-            if (!names.contains(node.value().name())
+            if (!known.contains(node.value().name())
                     && !node.value().name().equals(COORDINATOR)
                     && !isAliasInClient(node)) {
                 reportUnknown("node", node, abbreviateList(names), names);

@@ -192,13 +192,4 @@ class ProtocolExamplesTest {
                         "--out=" + results);
         assertThat(code).as(output.toString()).isZero();
     }
-
-    @Test
-    @Tag("slow")
-    @Tag("protocols")
-    void gossipAmongTenThousandEntitiesConvergesUnlessItsMessagesAreLost() {
-        example("gossip").run().mustHold();
-        assertThat(violations(example("gossip").with("topology.network.loss", "95%")))
-                .containsExactly("eventually converges");
-    }
 }

@@ -1,0 +1,115 @@
+package io.faultline.scenario.entity;
+
+import static io.faultline.scenario.entity.EntityRuns.example;
+import static io.faultline.scenario.entity.EntityRuns.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.entity.NodeEntity;
+import io.faultline.model.fault.CloggedLink;
+import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.cli.Main;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/// Large systems of entities stay within the limits of a process.
+@DisabledOnOs(OS.WINDOWS)
+class EntityScaleTest {
+    @TempDir private Path folder;
+
+    static class Greeter extends NodeEntity {
+        Greeter() {
+            if (index() > 0) {
+                IntStream.range(0, index() == 1 ? 2_000 : 1).forEach(it -> log("hello " + it));
+            }
+        }
+    }
+
+    /// Runs the command line with 256 file descriptors and a heap of 1.5 GB.
+    private void assertRunHolds(Path scenario) throws Exception {
+        var process =
+                new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                "ulimit -n 256 && exec \"$@\"",
+                                "sh",
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Xmx1500m",
+                                "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Main.class.getName(),
+                                "run",
+                                scenario.toString(),
+                                "--out=" + folder.resolve("out"))
+                        .redirectErrorStream(true)
+                        .start();
+        try (var reader = process.inputReader()) {
+            var output = reader.readAllAsString();
+            assertThat(process.waitFor()).as(output).isZero();
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void moreEntitiesThanFileDescriptorsGetTheirLogs() throws Exception {
+        assertRunHolds(
+                Files.writeString(
+                        folder.resolve("many.yaml"),
+                        """
+                        apiVersion: faultline/v2
+                        name: many
+                        entities: { e: { class: %s, replicas: 400 } }
+                        phases: { chaos: 1s }
+                        expect: { observed: [{ printed: {} }] }
+                        """
+                                .formatted(Greeter.class.getCanonicalName())));
+
+        var hosts = folder.resolve("out/hosts");
+        assertThat(hosts.resolve("e400/start-1.stdout")).content().endsWith("hello 0\n");
+        assertThat(hosts.resolve("e2/start-1.stdout")).content().hasLineCount(2_000);
+        assertThat(hosts.resolve("e1")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @CsvSource({"100, true", "101, false"})
+    void aSwarmClogsAllLinksOnlyInASmallSystem(int members, boolean clogsAll) {
+        var scenario =
+                example("gossip")
+                        .with("members", members)
+                        .with("swarm", "{ replace: true, kinds: [clogged-link] }")
+                        .scenario();
+
+        assertThat(
+                        LongStream.rangeClosed(1, 30)
+                                .mapToObj(it -> scenario.withSeed(it).drawn().faults())
+                                .flatMap(List::stream)
+                                .map(it -> (CloggedLink) it.fault())
+                                .anyMatch(it ->
+                                        it.isTotal() && it.from().isEmpty() && it.to().isEmpty()))
+                .isEqualTo(clogsAll);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("protocols")
+    void gossipAmongTenThousandEntitiesConvergesUnlessItsMessagesAreLost() throws Exception {
+        assertRunHolds(EntityRuns.EXAMPLES.resolve("gossip/gossip.yaml"));
+
+        var lossy = example("gossip").with("topology.network.loss", "95%").run();
+        assertThat(result(lossy, "eventually converges").answer()).isEqualTo(Answer.VIOLATED);
+    }
+}
