@@ -69,6 +69,9 @@ public final class Shrink {
     /// With how many other seeds a smaller scenario with programs is tried.
     private static final int SEEDS = 4;
 
+    /// The same for entities, whose runs are far cheaper.
+    private static final int SEEDS_OF_ENTITIES = 32;
+
     /// How many nodes are tried, one by one, where a trace does not say which of them were struck.
     private static final int MOST_NODES = 16;
 
@@ -248,11 +251,12 @@ public final class Shrink {
         if (!hasHosts) {
             return;
         }
+        int seeds = reduced.smallestScenario().entities().isPresent() ? SEEDS_OF_ENTITIES : SEEDS;
         for (int i = draft().size(FAULTS) - 1; i >= 0; i--) {
             var without = draft().without(FAULTS.then(i));
             long seed = reduced.smallestScenario().seed();
             reduced.first(
-                    LongStream.rangeClosed(1, SEEDS)
+                    LongStream.rangeClosed(1, seeds)
                             .mapToObj(n -> without.with(SEED, Long.toString(seed + n))));
         }
     }

@@ -75,10 +75,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
     /// It on one line: `2 of 8 faults, 5 of 12 partitions, 11.000s of 62.000s`.
     public String line() {
         return rows().stream()
-                        .filter(row ->
-                                LINE.contains(row.what())
-                                        && !(shrunk.scenario().entities().isPresent()
-                                                && "partitions".equals(row.what())))
+                        .filter(row -> LINE.contains(row.what()))
                         .map(row ->
                                 row.after()
                                         + " of "
@@ -158,15 +155,23 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
     List<Row> rows() {
         var before = shrunk.original();
         var after = shrunk.scenario();
-        return List.of(
-                row("faults", before.faults().size(), after.faults().size()),
-                row("scripted actions", before.script().size(), after.script().size()),
-                row("partitions", before.topology().partitions(), after.topology().partitions()),
+        var rows = new ArrayList<Row>();
+        rows.add(row("faults", before.faults().size(), after.faults().size()));
+        if (before.entities().isEmpty()) {
+            rows.add(row("scripted actions", before.script().size(), after.script().size()));
+            rows.add(
+                    row(
+                            "partitions",
+                            before.topology().partitions(),
+                            after.topology().partitions()));
+        }
+        rows.add(
                 new Row(
                         VIRTUAL_TIME,
                         Quantity.time(before.phases().end().nanos()),
-                        Quantity.time(after.phases().end().nanos())),
-                row("settings", settings(before).size(), needed().size()));
+                        Quantity.time(after.phases().end().nanos())));
+        rows.add(row("settings", settings(before).size(), needed().size()));
+        return rows;
     }
 
     private static Row row(String what, int before, int after) {

@@ -1,0 +1,63 @@
+package io.faultline.scenario.entity;
+
+import static io.faultline.scenario.entity.EntityRuns.example;
+import static io.faultline.scenario.entity.EntityRuns.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.shrink.Shrink;
+import io.faultline.scenario.shrink.ShrinkReport;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+
+/// Shrinking keeps the faults that a failure of entities needs, and no others.
+@Tag("extended")
+class EntityShrinkTest {
+    static class Account extends NodeEntity {
+        private int deposits;
+
+        Account() {
+            after(Duration.ofSeconds(1), () -> others(Account.class).forEach(Account::deposit));
+        }
+
+        public void deposit() {
+            deposits++;
+        }
+
+        @Invariant
+        static boolean isPaidOnce(Account account) {
+            return account.deposits < 2;
+        }
+    }
+
+    private static Shrink.Shrunk shrink(Scenario scenario) {
+        return Shrink.of(scenario, new LocalEngine(1), 1, () -> false).orElseThrow();
+    }
+
+    @Test
+    void aDuplicationIsNotWidenedToRpcs() {
+        var shrunk =
+                shrink(
+                        scenario(Account.class, 2)
+                                .fault(
+                                        "{ during: 0s..5s, message-duplication: { chance: 100%,"
+                                                + " messages: [deposit] } }")
+                                .scenario());
+        assertThat(shrunk.yaml()).contains("messages: [own.deposit]");
+        assertThat(new ShrinkReport(shrunk).text()).contains("faults").doesNotContain("shards");
+    }
+
+    @Test
+    void faultsThatOnlyChangeRandomChoicesAreRemoved() {
+        var shrunk = shrink(example("raft").with("bug", "local-read").scenario().withSeed(56));
+        assertThat(shrunk.original().faults()).hasSizeGreaterThan(10);
+        assertThat(shrunk.scenario().faults()).hasSizeLessThan(3);
+    }
+}
