@@ -125,7 +125,8 @@ public final class GuestAudit implements EventWatcher {
             var fields = new LinkedHashMap<String, String>();
             for (var field : UserFields.of(guest.getClass())) {
                 if (!UserFields.isOfSimulator(field.getType())) {
-                    fields.put(field.getName(), ValueText.of(UserFields.read(field, guest)));
+                    fields.put(
+                            field.getName(), ValueText.unabridged(UserFields.read(field, guest)));
                 }
             }
             return fields;

@@ -21,6 +21,7 @@ import java.util.function.Function;
 final class ValueText {
     private static final int MAX_DEPTH = 6;
     private static final int MAX_LENGTH = 1_000;
+    private static final int MAX_UNABRIDGED_LENGTH = 1_000_000;
 
     /// A long collection shows its first and its last items; in a log, the last matter most.
     private static final int FIRST_ITEMS = 2;
@@ -30,26 +31,35 @@ final class ValueText {
             Instant.ofEpochSecond(0, Platform.DEFAULT_START_EPOCH_NANOS);
 
     private final StringBuilder text = new StringBuilder();
+    private final int maxLength;
+    private final int lastItems;
     private int depth;
 
-    private ValueText(int depth) {
+    private ValueText(int depth, int maxLength, int lastItems) {
         this.depth = depth;
+        this.maxLength = maxLength;
+        this.lastItems = lastItems;
     }
 
     static String of(Object value) {
-        return new ValueText(0).print(value);
+        return new ValueText(0, MAX_LENGTH, LAST_ITEMS).print(value);
+    }
+
+    /// With every item of its collections, for comparison. Only cyclic or huge values are cut.
+    static String unabridged(Object value) {
+        return new ValueText(0, MAX_UNABRIDGED_LENGTH, MAX_UNABRIDGED_LENGTH).print(value);
     }
 
     /// Only the scalars that a value contains directly.
     static String shallow(Object value) {
-        return new ValueText(MAX_DEPTH - 1).print(value);
+        return new ValueText(MAX_DEPTH - 1, MAX_LENGTH, LAST_ITEMS).print(value);
     }
 
     private String print(Object value) {
         append(value);
-        return text.length() <= MAX_LENGTH
+        return text.length() <= maxLength
                 ? text.toString()
-                : text.substring(0, text.offsetByCodePoints(MAX_LENGTH + 1, -1)) + "…";
+                : text.substring(0, text.offsetByCodePoints(maxLength + 1, -1)) + "…";
     }
 
     private void append(Object value) {
@@ -57,7 +67,7 @@ final class ValueText {
             case null -> text.append("null");
             case CharSequence string ->
                     text.append('"')
-                            .append(string, 0, Math.min(string.length(), MAX_LENGTH))
+                            .append(string, 0, Math.min(string.length(), maxLength))
                             .append('"');
             case Enum<?> constant -> text.append(constant.name());
             case Duration time -> appendTime(time);
@@ -74,7 +84,7 @@ final class ValueText {
                     text.append(value);
             case Object _ when ValueType.of(value).shape() == ValueType.Shape.SCALAR ->
                     text.append(value);
-            case Object _ when depth >= MAX_DEPTH || text.length() > MAX_LENGTH -> text.append('…');
+            case Object _ when depth >= MAX_DEPTH || text.length() > maxLength -> text.append('…');
             default -> {
                 depth++;
                 appendComposite(value);
@@ -128,7 +138,7 @@ final class ValueText {
 
     private void appendItems(char open, Object array, char close) {
         int length = Array.getLength(array);
-        int omitted = Math.max(0, length - FIRST_ITEMS - LAST_ITEMS);
+        int omitted = Math.max(0, length - FIRST_ITEMS - lastItems);
         text.append(open);
         for (int i = 0; i < length - omitted; i++) {
             text.append(i == 0 ? "" : ", ");

@@ -43,6 +43,7 @@ class CustomActorFaultsTest {
     static class Peer extends Guest {
         private final World world;
         private final String habit;
+        private final int[] slots = new int[1_000];
         private int calls;
         private int served;
 
@@ -69,6 +70,7 @@ class CustomActorFaultsTest {
 
         public void serve(int call) {
             served++;
+            slots[500] = call;
             send(world.guest("Client"), new Value(call));
         }
 
@@ -85,6 +87,7 @@ class CustomActorFaultsTest {
         @NonEvent
         public void nodeRestarted() {
             served = "remembering".equals(habit) ? served : 0;
+            slots[500] = "caching".equals(habit) ? slots[500] : 0;
         }
     }
 
@@ -107,7 +110,8 @@ class CustomActorFaultsTest {
     @CsvSource({
         "undead, crash, n1, Client ran start() while its node was down",
         "direct, isolation, n1, Client called Server.serve(int) directly",
-        "remembering, crash, n0, Server kept its field 'served'"
+        "remembering, crash, n0, Server kept its field 'served'",
+        "caching, crash, n0, Server kept its field 'slots'"
     })
     void anEvadedFaultMakesTheRunInconclusive(
             String habit, String kind, String node, String reason) {
