@@ -15,8 +15,8 @@ import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class CodeInspection {
     private final Class<?> entity;
     private final String origin;
     private final Set<Capability> capabilities = EnumSet.noneOf(Capability.class);
-    private final Set<Class<?>> seen = new HashSet<>();
+    private final Set<Class<?>> seen = new LinkedHashSet<>();
     private final Deque<Class<?>> pending = new ArrayDeque<>();
 
     /// Where each is first used.
@@ -64,8 +64,29 @@ final class CodeInspection {
         while (!inspection.pending.isEmpty()) {
             inspection.read(inspection.pending.remove());
         }
+        Stream.concat(Stream.of(entity.getNestMembers()), inspection.seen.stream())
+                .forEach(CodeInspection::rejectStrayInvariants);
         inspection.staticFields.forEach(SharedState::requireConstant);
         return inspection.capabilities;
+    }
+
+    /// Reads the class file, because reflection fails for a class whose dependencies are missing,
+    /// such as an enclosing JUnit test on the command line.
+    private static void rejectStrayInvariants(Class<?> type) {
+        if (NodeEntity.class.isAssignableFrom(type)) {
+            return;
+        }
+        for (var method : ClassFiles.read(type).methods()) {
+            if (method.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
+                    .flatMap(it -> it.annotations().stream())
+                    .anyMatch(it ->
+                            it.className().equalsString(Invariant.class.descriptorString()))) {
+                throw new IllegalArgumentException(
+                        "the @Invariant %s.%s would never be evaluated; move it into a class that extends NodeEntity"
+                                .formatted(
+                                        type.getSimpleName(), method.methodName().stringValue()));
+            }
+        }
     }
 
     private void include(Class<?> type) {

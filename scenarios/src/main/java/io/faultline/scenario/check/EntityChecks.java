@@ -26,6 +26,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.Entities;
+import io.faultline.scenario.entity.EntitySettings;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
 import io.faultline.scenario.format.Names;
@@ -72,6 +73,7 @@ final class EntityChecks extends ScenarioValidator {
                 .ifPresent(entities -> {
                     checkNoOtherSystem();
                     checkNodes(entities);
+                    entities.entities().forEach(this::checkSpellingOfReplicas);
                     checkOccurrences();
                 });
     }
@@ -125,6 +127,27 @@ final class EntityChecks extends ScenarioValidator {
                         by.place(),
                         "'by' must name one entity, such as %s1; remove it to match any"
                                 .formatted(by.value()));
+            }
+        }
+    }
+
+    /// Parameters are checked when the class is loaded, which an unknown replica prevents.
+    private void checkSpellingOfReplicas(String name, EntitySettings settings) {
+        if (settings.replicas().isPresent()
+                || bindings.all(NodeId.class).stream()
+                        .map(it -> it.value().name())
+                        .noneMatch(it ->
+                                it.matches(name + "\\d+")
+                                        && !entities().orElseThrow().expandName().contains(it))) {
+            return;
+        }
+        for (var key : settings.parameters().keySet()) {
+            var hint = Names.hint(key, List.of("replicas"));
+            if (!hint.isEmpty()) {
+                reject(
+                        "entities.%s.%s#key".formatted(name, key),
+                        "%s has no replicas, because '%s' is taken as a parameter%s"
+                                .formatted(name, key, hint));
             }
         }
     }

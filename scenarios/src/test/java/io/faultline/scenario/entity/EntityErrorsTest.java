@@ -6,6 +6,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,8 @@ class EntityErrorsTest {
                     void m() { io.faultline.kernel.entity.Kronos.sleep(1); } | use the entity's own after
                     @Invariant boolean ok(A a) { return true; }           | must be static
                     A p; @Invariant static boolean ok(A a) { return a.p != a; } | compare them with equals
+                    static class C { @Invariant static boolean ok(A a) { return false; } } | C.ok would never be evaluated
+                    void m() throws Exception { wait(); }                 | cannot call Object.wait
                     A(int size) {}                                        | e requires 'size'
                     A() {} A(int size) {}                                 | exactly one constructor
                     int x = ;                                             | A.java:2:
@@ -73,5 +76,17 @@ class EntityErrorsTest {
         assertThatThrownBy(EntityChecksTest.register("none").with(path, value)::scenario)
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aMisspeltReplicasIsReportedAlthoughItAlsoBreaksAFault() {
+        assertThatThrownBy(
+                        Scenario.v2("a")
+                                        .chaos("1s")
+                                        .with("entities.e", "{ class: demo.A, replica: 2 }")
+                                        .fault("{ at: 0s, crash: { nodes: [e2] } }")
+                                ::scenario)
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("did you mean 'replicas'?");
     }
 }
