@@ -212,7 +212,6 @@ public record TextSummary(boolean colour) {
                     parts.getOrDefault(metric.key(), new LinkedHashMap<>()).entrySet().stream()
                             .filter(it -> !it.getValue().isEmpty())
                             .sorted(Comparator.comparingLong(it -> -it.getValue().percentile(100)))
-                            .limit(MAX_OPERATIONS)
                             .map(it ->
                                     row(
                                             "  "
@@ -223,7 +222,10 @@ public record TextSummary(boolean colour) {
                             .toList();
             if (!rows.isEmpty()) {
                 lines.addAll(List.of("", row(metric.key(), "n", "p50", "p99", "max")));
-                lines.addAll(rows);
+                rows.stream().limit(MAX_OPERATIONS).forEach(lines::add);
+            }
+            if (rows.size() > MAX_OPERATIONS) {
+                lines.add("    and %s more in the report".formatted(rows.size() - MAX_OPERATIONS));
             }
         }
     }

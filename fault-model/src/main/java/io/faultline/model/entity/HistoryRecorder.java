@@ -8,10 +8,13 @@ import io.faultline.model.history.Refused;
 import io.faultline.model.history.Returned;
 import io.faultline.model.history.Unanswered;
 
+import java.lang.reflect.Array;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 /// Records the operations of one entity in the client history.
 final class HistoryRecorder {
@@ -26,7 +29,7 @@ final class HistoryRecorder {
     boolean record(Operation operation, String object, Object argument, Callable<?> call) {
         int number = ++callCount;
         var values = new ArrayList<String>();
-        (argument instanceof List<?> several ? several : List.of(argument))
+        (argument instanceof List<?> several ? several : Collections.singletonList(argument))
                 .forEach(it -> values.add(text(it)));
         simulation.observe(new Called(number, object, operation, values));
         try {
@@ -48,6 +51,11 @@ final class HistoryRecorder {
             case null -> "";
             case String text -> text;
             case Optional<?> optional -> text(optional.orElse(null));
+            case Object array when array.getClass().isArray() ->
+                    IntStream.range(0, Array.getLength(array))
+                            .mapToObj(i -> text(Array.get(array, i)))
+                            .toList()
+                            .toString();
             default -> Values.detach(value).toString();
         };
     }

@@ -106,10 +106,7 @@ public final class SequenceDiagram {
     private String changes(Step step) {
         return states.getOrDefault(new Point(step.index(), step.lane()), List.of()).stream()
                 .filter(it -> step.beginsEvent() && it.hasChanged())
-                .map(it ->
-                        Math.max(it.before().length(), it.after().length()) > MAX_SHORT_VALUE_LENGTH
-                                ? it.name() + " changes"
-                                : "%s: %s → %s".formatted(it.name(), it.before(), it.after()))
+                .map(it -> StateChange.describe(it, MAX_SHORT_VALUE_LENGTH))
                 .collect(Collectors.joining("; "));
     }
 

@@ -15,6 +15,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.entity.SideRun;
 import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.YamlWriter;
 
 import java.util.Collection;
@@ -63,8 +64,21 @@ public final class EntityRerun implements EntityDetails {
     @Override
     public String faultSettings(int position) {
         return position >= 0 && position < scenario.faults().size()
-                ? YamlWriter.flow(Unbinder.any(scenario.faults().get(position)))
+                ? YamlWriter.flow(withoutEmptyLists(Unbinder.any(scenario.faults().get(position))))
                 : "";
+    }
+
+    private static Yaml withoutEmptyLists(Yaml node) {
+        return node instanceof Yaml.Mapping(var place, var entries)
+                ? new Yaml.Mapping(
+                        place,
+                        entries.stream()
+                                .filter(it ->
+                                        !(it.value() instanceof Yaml.Sequence(_, var items)
+                                                && items.isEmpty()))
+                                .map(it -> new Yaml.Entry(it.key(), withoutEmptyLists(it.value())))
+                                .toList())
+                : node;
     }
 
     private Messages recordMessages() {

@@ -455,7 +455,8 @@ public final class ClientProgressCheck {
     }
 
     /// Declared clients stop writing at their first success after chaos. If a fault lasts longer,
-    /// only their final reads show a recovery, which is a weaker result.
+    /// only their final reads show a recovery, which is a weaker result. The same applies to an
+    /// entity that has finished its writes.
     private Optional<Judgement> finalReadsPassResult() {
         var tried = seriesByKind.stream().filter(it -> !hasStoppedWriting(it)).toList();
         return seriesByKind.stream()
@@ -467,14 +468,21 @@ public final class ClientProgressCheck {
                                 CheckKind.READ_PROGRESS.idWithoutKey(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
-                                "%s began no write after the last fault; end the faults within phases.chaos to check writes too%s"
-                                        .formatted(writes.client(), uncheckedPeriodNote())));
+                                "%s began no write after the last fault; %s to check writes too%s"
+                                        .formatted(
+                                                writes.client(),
+                                                declaredClients.contains(writes.client())
+                                                        ? "end the faults within phases.chaos"
+                                                        : "let it keep writing",
+                                                uncheckedPeriodNote())));
     }
 
     private boolean hasStoppedWriting(CallSeries calls) {
-        return declaredClients.contains(calls.client())
+        var last = calls.attempts().getLast();
+        return (declaredClients.contains(calls.client())
+                        || scenario.entities().isPresent() && last.ending() == Ending.SUCCEEDED)
                 && !calls.noun().equals(CallSeries.READ_NOUN)
-                && calls.attempts().getLast().fromNanos() < faultFreePeriods.getLast().from();
+                && last.fromNanos() < faultFreePeriods.getLast().from();
     }
 
     /// A remark on the final period that was not checked; empty if there is none.

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Each check of entities fails for a defect, and holds for its healthy twin.
@@ -109,6 +110,12 @@ class EntityChecksTest {
         assertThat(result(register(defect).fault(CRASH).run(), check).answer())
                 .isEqualTo(Answer.VIOLATED);
         register("none").fault(CRASH).run().mustHold();
+    }
+
+    @Test
+    void aClientThatOnlyReadsAfterTheFaultShowsOnlyTheRecoveryOfReads() {
+        assertThat(result(register("none").fault(CRASH).run(), "reads make progress").finding())
+                .startsWith("c1 began no write after the last fault");
     }
 
     @Test
@@ -288,9 +295,41 @@ class EntityChecksTest {
         assertThat(Files.readString(new HtmlReport().write(run.result(), folder)))
                 .containsSubsequence(
                         "fault 0 begins",
-                        "extra: 140ms",
+                        "message-delay: { extra: 140ms }",
                         "e2 to e1: vote",
                         "e3 to e1: vote",
                         "e4 to e1: vote");
+    }
+
+    static class ByteClient extends NodeEntity {
+        ByteClient(int read) {
+            invoke(Operation.WRITE, "x", new byte[] {1, 2}, () -> null);
+            after(
+                    ofSeconds(1),
+                    () -> invoke(Operation.READ, "x", () -> new byte[] {1, (byte) read}));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, VIOLATED", "2, HELD"})
+    void aHistoryComparesArraysByTheirItems(int read, Answer answer) {
+        var run =
+                scenario(ByteClient.class, 1)
+                        .with("entities.e.read", read)
+                        .always("linearizable")
+                        .run();
+        assertThat(result(run, "linearizable").answer()).isEqualTo(answer);
+    }
+
+    static class Stopwatch extends NodeEntity {
+        Stopwatch() {
+            IntStream.rangeClosed(1, 5).forEach(it -> measure("lap" + it, ofSeconds(it)));
+        }
+    }
+
+    @Test
+    void theSummaryCountsTheLatenciesThatItOmits() {
+        assertThat(scenario(Stopwatch.class, 1).run().summary())
+                .containsSubsequence("lap5", "lap3", "and 2 more in the report");
     }
 }
