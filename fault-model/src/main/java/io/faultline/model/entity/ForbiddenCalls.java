@@ -2,6 +2,7 @@ package io.faultline.model.entity;
 
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.RoutedEntity;
 
 import java.util.Collections;
 import java.util.List;
@@ -95,7 +96,8 @@ final class ForbiddenCalls {
         if ("io.faultline.kernel.process".equals(owner.getPackageName())) {
             return Optional.of(TIMERS);
         }
-        if (owner.isAnnotationPresent(Entity.class) && !NodeEntity.class.isAssignableFrom(owner)) {
+        if (owner.isAnnotationPresent(Entity.class)
+                && !RoutedEntity.class.isAssignableFrom(owner)) {
             return Optional.of("let that class extend NodeEntity, or remove its @Entity");
         }
         if (!UserFields.isOfJdk(owner) && owner != Kronos.class) {

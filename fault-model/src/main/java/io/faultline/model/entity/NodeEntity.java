@@ -191,6 +191,15 @@ public abstract class NodeEntity extends RoutedEntity implements Comparable<Node
         return Request.send(host.deployment().running(), host, method, arguments);
     }
 
+    @Override
+    protected final void requireFields() {
+        if (incarnation == null) {
+            throw new EntityRuleError(
+                    "the fields of %s cannot be read through a reference that another entity holds; in an invariant, take the equal entity from a List parameter"
+                            .formatted(this));
+        }
+    }
+
     /// Roles and measurements become parts of the names of metrics and files.
     private static String requireLabel(String name) {
         boolean isValid = !name.isEmpty() && Character.isLetter(name.charAt(0));

@@ -332,4 +332,41 @@ class EntityChecksTest {
         assertThat(scenario(Stopwatch.class, 1).run().summary())
                 .containsSubsequence("lap5", "lap3", "and 2 more in the report");
     }
+
+    static class Member extends NodeEntity {
+        private final List<Member> peers = others(Member.class);
+        private final String route;
+        private int term = 1;
+
+        Member(String route) {
+            this.route = route;
+        }
+
+        int currentTerm() {
+            return term;
+        }
+
+        @Invariant
+        static boolean peerHasNoTerm(Member member, List<Member> running) {
+            var peer = member.peers.getFirst();
+            return switch (member.route) {
+                case "field" -> peer.term == 0;
+                case "method" -> peer.currentTerm() == 0;
+                default -> running.stream().filter(peer::equals).allMatch(it -> it.term == 0);
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"field", "method"})
+    void anInvariantCannotMistakeAReferenceForItsEntity(String route) {
+        var scenario = scenario(Member.class, 2);
+
+        assertThatThrownBy(scenario.with("entities.e.route", route).run()::mustHold)
+                .hasMessageContaining("the fields of e2 cannot be read through a reference");
+        assertThat(
+                        result(scenario.with("entities.e.route", "list").run(), "peerHasNoTerm")
+                                .answer())
+                .isEqualTo(Answer.VIOLATED);
+    }
 }

@@ -19,6 +19,16 @@ public abstract class RoutedEntity {
         // The generated constructors end here.
     }
 
+    /// Woven code calls this before it reads a field, because those of a stub would read as zero.
+    protected static void beforeFieldRead(Object holder) {
+        if (holder instanceof RoutedEntity entity) {
+            entity.requireFields();
+        }
+    }
+
+    /// Throws if this is a stub.
+    protected abstract void requireFields();
+
     /// @return the result of a blocking method; otherwise ignored
     protected abstract Object routeCall(RoutedMethod method, Object[] arguments);
 }

@@ -13,8 +13,11 @@ import io.faultline.kernel.weave.Weaver.EventMethod;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
@@ -42,6 +45,22 @@ final class Routing {
                                         INIT_NAME,
                                         STUB_CONSTRUCTOR)
                                 .return_());
+    }
+
+    /// Guards each read of a field, except in the class that implements the routing.
+    static ClassTransform guardFieldReads(ClassModel type) {
+        var base = ClassDesc.of(BASE_CLASS);
+        if (type.superclass().orElseThrow().asSymbol().equals(base)) {
+            return ClassTransform.ACCEPT_ALL;
+        }
+        return ClassTransform.transformingMethodBodies((code, element) -> {
+            if (element instanceof FieldInstruction access && access.opcode() == Opcode.GETFIELD) {
+                code.dup()
+                        .invokestatic(
+                                base, "beforeFieldRead", MethodTypeDesc.of(CD_void, CD_Object));
+            }
+            code.with(element);
+        });
     }
 
     /// Writes the body that replaces that of an event method.

@@ -207,17 +207,23 @@ public final class Weaver {
                 type.findAttribute(Attributes.runtimeVisibleAnnotations())
                         .map(RuntimeVisibleAnnotationsAttribute::annotations)
                         .orElse(List.of());
-        return classFile.transformClass(
-                type,
-                ClassTransform.dropping(e -> e instanceof RuntimeVisibleAnnotationsAttribute)
-                        .andThen(ClassTransform.endHandler(b -> b.with(markedWoven(annotations))))
-                        .andThen((builder, element) -> weave(builder, element, events))
-                        .andThen(
-                                ClassTransform.endHandler(builder -> {
-                                    if (entities.isRouted(type)) {
-                                        Routing.addStubConstructor(builder, type);
-                                    }
-                                })));
+        var woven =
+                classFile.transformClass(
+                        type,
+                        ClassTransform.dropping(
+                                        e -> e instanceof RuntimeVisibleAnnotationsAttribute)
+                                .andThen(
+                                        ClassTransform.endHandler(
+                                                b -> b.with(markedWoven(annotations))))
+                                .andThen((builder, element) -> weave(builder, element, events)));
+        return entities.isRouted(type)
+                ? classFile.transformClass(
+                        classFile.parse(woven),
+                        Routing.guardFieldReads(type)
+                                .andThen(
+                                        ClassTransform.endHandler(builder ->
+                                                Routing.addStubConstructor(builder, type))))
+                : woven;
     }
 
     private void weave(
