@@ -1,13 +1,12 @@
 package io.faultline.model.runtime.wire;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/// Reads a protocol in which requests and responses alternate, such as HTTP/1.1 or that of MySQL.
-/// Whatever a server reads between two writes is one request.
+/// Reads a protocol in which requests and responses alternate, such as that of MySQL. Whatever a
+/// server reads between two writes is one request.
 final class AlternatingReader implements RequestReader {
 
     /// A MySQL packet has three bytes of length, a sequence number and a command.
@@ -57,10 +56,9 @@ final class AlternatingReader implements RequestReader {
         if (head.length() > MYSQL_HEADER_SIZE
                 && head.charAt(MYSQL_HEADER_SIZE - 2) == 0
                 && head.charAt(MYSQL_HEADER_SIZE - 1) == COM_QUERY) {
-            var text = new String(head.substring(MYSQL_HEADER_SIZE).getBytes(ISO_8859_1), UTF_8);
-            return isPrintable(head.substring(MYSQL_HEADER_SIZE, MYSQL_HEADER_SIZE + 1))
-                    ? ServedRequest.ofSql(text)
-                    : ServedRequest.UNKNOWN;
+            return MySqlQuery.statementOf(head.substring(MYSQL_HEADER_SIZE).getBytes(ISO_8859_1))
+                    .map(ServedRequest::ofSql)
+                    .orElse(ServedRequest.UNKNOWN);
         }
         int end = head.indexOf('\r');
         var line = end < 0 ? head : head.substring(0, end);

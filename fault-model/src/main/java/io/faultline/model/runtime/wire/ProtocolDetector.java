@@ -52,6 +52,8 @@ final class ProtocolDetector implements RequestReader {
             delegate = new RespReader(onRequest);
         } else if (firstBytes.getLong(0) == Http2Reader.PREFACE_START) {
             delegate = new Http2Reader(onRequest);
+        } else if (Http1Reader.beginsWithMethod(firstBytes)) {
+            delegate = new Http1Reader(onRequest);
         } else {
             delegate =
                     isPostgres() ? new PostgresReader(onRequest) : new AlternatingReader(onRequest);

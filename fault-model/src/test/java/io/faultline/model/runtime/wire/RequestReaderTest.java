@@ -32,8 +32,13 @@ class RequestReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 4096})
-    void anHttpRequestLastsUntilTheResponse(int chunk) {
-        feedInChunks("POST /v1/orders/17?x=1 HTTP/1.1\r\nHost: a\r\n\r\n", chunk);
+    void theBodyAfterAnInterimResponseIsNoRequest(int chunk) {
+        feedInChunks(
+                "POST /v1/orders/17?x=1 HTTP/1.1\r\n"
+                        + "Content-Length: 8\r\n"
+                        + "Expect: 100-continue\r\n\r\n",
+                chunk);
+        reader.onWrite((byte) 'H');
         feedInChunks("the body", chunk);
         reader.onWrite((byte) 'H');
         feedInChunks("GET /health?deep HTTP/1.1\r\n\r\n", chunk);
@@ -116,5 +121,33 @@ class RequestReaderTest {
                         Stream.of("/orders", "post /orders", "POST", "GET", "/order/")
                                 .map(request::matchLength))
                 .containsExactly(12, 12, 4, -1, -1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 4096})
+    void eachPipelinedHttpRequestCounts(int chunk) {
+        feedInChunks(
+                "PUT /a HTTP/1.1\r\n"
+                        + "Transfer-Encoding: chunked\r\n\r\n"
+                        + "b;x=y\r\n\r\n\r\n"
+                        + "GET /\r\n\r\n"
+                        + "0\r\n"
+                        + "A: b\r\n\r\n"
+                        + "GET /b HTTP/1.1\r\n"
+                        + "Upgrade: h2c\r\n\r\n"
+                        + "GET /c HTTP/1.1\r\n"
+                        + "Upgrade: websocket\r\n\r\n",
+                chunk);
+        feedInChunks("\201\200frame", chunk);
+        assertThat(requests)
+                .extracting(ServedRequest::text)
+                .containsExactly("PUT /a", "GET /b", "GET /c", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n  ", "\0\1", "\2\1\0\1\376\0\1a\3\0\1b\2hi\7\0\0\0"})
+    void aMySqlStatementMayFollowWhiteSpaceOrQueryAttributes(String before) {
+        feedInChunks((char) (before.length() + 9) + "\0\0\0\3" + before + "select 1", 4096);
+        assertThat(requests).extracting(ServedRequest::text).containsExactly("select 1");
     }
 }
