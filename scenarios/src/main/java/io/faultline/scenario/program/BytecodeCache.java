@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.supervisor.file.PythonBytecode;
+import io.faultline.toolchain.CacheLeases;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileHashes;
 import io.faultline.toolchain.FileStamp;
@@ -57,6 +58,11 @@ final class BytecodeCache implements PythonBytecode.Compiler {
             return Optional.of(known);
         }
         try {
+            if (verifiedFiles.isEmpty()) {
+                CacheLeases.evictUnlessLeased(
+                        Files.createDirectories(directory.get()), BytecodeCache::evictOldFiles);
+                CacheLeases.acquire(directory.get());
+            }
             var file = directory.get().resolve(FileHashes.sha256(key) + ".pyc");
             if (!hasValidChecksum(file)) {
                 var bytecode = compilerFor(build, interpreter).compile(wanted, source, isChecked);
@@ -75,7 +81,6 @@ final class BytecodeCache implements PythonBytecode.Compiler {
 
     private BytecodeCompiler compilerFor(String build, Path interpreter) throws IOException {
         if (!compilers.containsKey(build)) {
-            evictOldFiles();
             compilers.put(build, new BytecodeCompiler(interpreter));
         }
         return compilers.get(build);
@@ -114,8 +119,8 @@ final class BytecodeCache implements PythonBytecode.Compiler {
         return (int) checksum.getValue();
     }
 
-    private void evictOldFiles() throws IOException {
-        var files = Directories.listEntries(Files.createDirectories(directory.get()));
+    private static void evictOldFiles(Path cache) throws IOException {
+        var files = Directories.listEntries(cache);
         if (files.size() > MAX_FILES) {
             files.stream()
                     .map(it -> Map.entry(it.toFile(), it.toFile().lastModified()))

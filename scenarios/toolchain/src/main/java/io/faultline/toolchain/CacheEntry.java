@@ -48,6 +48,7 @@ public record CacheEntry(Path directory) {
     ///
     /// @param isCurrent is asked with the directory of an intact entry
     public Path get(Builder builder, Predicate<Path> isCurrent) throws IOException {
+        CacheLeases.acquire(directory);
         if (!isIntact() || !isCurrent.test(directory)) {
             synchronized (BUILD_LOCK) {
                 try (var lock =
@@ -67,11 +68,11 @@ public record CacheEntry(Path directory) {
         return directory;
     }
 
-    /// Deletes the entries of a kind, except for the newest ones. Only a [Builder] may call this,
-    /// because it holds the lock.
+    /// Deletes the entries of a kind, except for those in use and those that were used last. Only a
+    /// [Builder] may call this, because it holds the lock.
     public static void deleteAllButNewest(String kind, int count) throws IOException {
         for (var entry : directoriesNewestFirst(kind).stream().skip(count).toList()) {
-            deleteRecursively(entry);
+            CacheLeases.evictUnlessLeased(entry, CacheEntry::deleteRecursively);
         }
     }
 
@@ -91,7 +92,7 @@ public record CacheEntry(Path directory) {
         Files.deleteIfExists(directory.resolve(CHECKSUM_FILE));
     }
 
-    boolean isIntact() {
+    public boolean isIntact() {
         try {
             return Arrays.equals(
                     Files.readAllBytes(directory.resolve(CHECKSUM_FILE)), computeChecksums());

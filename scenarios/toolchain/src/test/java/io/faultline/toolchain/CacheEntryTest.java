@@ -59,4 +59,14 @@ class CacheEntryTest {
                 Files.createDirectory(cache.resolve("entry")).resolve("classes.jar"), "in");
         assertThat(getOrBuildJar()).hasContent("intact");
     }
+
+    @Test
+    void anEntryInUseIsNotEvicted() throws IOException {
+        var used = getOrBuildJar().getParent();
+        var unused = Files.createDirectory(cache.resolve("unused"));
+        CacheLeases.evictUnlessLeased(used, CacheEntry::deleteRecursively);
+        CacheLeases.evictUnlessLeased(unused, CacheEntry::deleteRecursively);
+        assertThat(used).exists();
+        assertThat(unused).doesNotExist();
+    }
 }

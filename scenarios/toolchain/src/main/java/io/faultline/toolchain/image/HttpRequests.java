@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Sends the requests of a pull, and follows redirects. It uses [HttpURLConnection], because the
 /// JDK's newer client has no timeout for a body that stalls.
@@ -100,7 +101,7 @@ record HttpRequests(Function<URI, Proxies.Route> proxyRoutes) {
     /// and only on loopback.
     static URI resolveLocation(URI server, String location) {
         try {
-            var target = server.resolve(new URI(location));
+            var target = server.resolve(new URI(escapeIllegalCharacters(location)));
             boolean isAllowed =
                     "https".equalsIgnoreCase(target.getScheme())
                             || "http".equalsIgnoreCase(target.getScheme())
@@ -116,6 +117,14 @@ record HttpRequests(Function<URI, Proxies.Route> proxyRoutes) {
                 "%s refers to an address that is not a valid HTTPS URL; pull the image with Docker"
                         + " or Podman",
                 server.getHost());
+    }
+
+    /// Some servers leave characters in a signed URL that RFC 3986 forbids.
+    private static String escapeIllegalCharacters(String url) {
+        return url.chars()
+                .mapToObj(it ->
+                        "|^{}`".indexOf(it) < 0 ? Character.toString(it) : "%%%02X".formatted(it))
+                .collect(Collectors.joining());
     }
 
     static boolean hasSameOrigin(URI one, URI other) {

@@ -1,6 +1,8 @@
 package io.faultline.toolchain.image;
 
 import io.faultline.toolchain.CacheEntry;
+import io.faultline.toolchain.CacheLeases;
+import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileHashes;
 import io.faultline.toolchain.UserCache;
 
@@ -21,7 +23,12 @@ import java.util.function.Consumer;
 
 /// The unpacked images. An image is built in a temporary directory under a per-image lock, and then
 /// renamed, so readers need no lock and never see a part of one.
-record ImageCache(Path directory) {
+///
+/// @param maxBytes above this size, the images that were used least recently are deleted, unless
+///   they are in use
+record ImageCache(Path directory, long maxBytes) {
+
+    private static final long DEFAULT_MAX_BYTES = 20L << 30;
 
     /// The number changes with the format of the index and the rules for applying layers.
     private static final String DIRECTORY_NAME = "images-2";
@@ -36,23 +43,29 @@ record ImageCache(Path directory) {
     /// A JVM may hold a given file lock only once.
     private static final Map<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
+    ImageCache(Path directory) {
+        this(directory, DEFAULT_MAX_BYTES);
+    }
+
     static ImageCache ofUser() {
         return new ImageCache(UserCache.cacheDirectory().resolve(DIRECTORY_NAME));
     }
 
     /// Does not check the content files.
     Image open(Digest id) {
+        CacheLeases.acquire(imageDirectory(id));
         return ImageIndex.read(imageDirectory(id).resolve(INDEX_FILE))
                 .map(index -> imageFromIndex(id, index))
                 .orElseThrow(() ->
                         ImageException.of(
-                                "the image %s is no longer in %s; repeat the command to fetch it"
-                                        + " again",
+                                "the image %s is no longer in %s; repeat the command to"
+                                        + " fetch it again",
                                 id, directory));
     }
 
     /// Empty unless the image's index is intact, and its content files have their sizes.
     Optional<Image> find(Digest id) {
+        CacheLeases.acquire(imageDirectory(id));
         return ImageIndex.read(imageDirectory(id).resolve(INDEX_FILE))
                 .filter(index ->
                         index.hasAllContentFiles(imageDirectory(id).resolve(CONTENT_DIRECTORY)))
@@ -102,6 +115,7 @@ record ImageCache(Path directory) {
             var present = find(id);
             if (present.isEmpty() || verifies) {
                 unpack(image, limits, present.isEmpty());
+                evictLeastRecentlyUsed();
             }
             return present.orElseGet(() -> open(id));
         } finally {
@@ -125,6 +139,26 @@ record ImageCache(Path directory) {
             }
         } finally {
             CacheEntry.deleteRecursively(partial);
+        }
+    }
+
+    private void evictLeastRecentlyUsed() throws IOException {
+        var newestFirst =
+                Directories.listEntries(directory).stream()
+                        .filter(it -> Digest.isValid("sha256:" + it.getFileName()))
+                        .map(it -> Map.entry(it, -it.toFile().lastModified()))
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        long total = 0;
+        for (var image : newestFirst) {
+            total +=
+                    ImageIndex.read(image.resolve(INDEX_FILE))
+                            .map(ImageIndex::contentBytes)
+                            .orElse(0L);
+            if (total > maxBytes) {
+                CacheLeases.evictUnlessLeased(image, CacheEntry::deleteRecursively);
+            }
         }
     }
 

@@ -51,7 +51,7 @@ public final class ImageException extends IllegalArgumentException {
         };
     }
 
-    private static String sanitise(Object value) {
+    static String sanitise(Object value) {
         var text = String.valueOf(value);
         var shown =
                 text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : text;

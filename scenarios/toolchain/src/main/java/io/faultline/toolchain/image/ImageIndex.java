@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /// The file that describes an unpacked image. It is binary, because every worker JVM reads it, and
@@ -92,6 +93,10 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] contentSi
             }
         }
         return true;
+    }
+
+    long contentBytes() {
+        return LongStream.of(contentSizes).filter(it -> it != DELETED_SIZE).sum();
     }
 
     private static void write(DataOutputStream out, ImageConfig config) throws IOException {

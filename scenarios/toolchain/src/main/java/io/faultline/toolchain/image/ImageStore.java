@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -80,8 +81,9 @@ public final class ImageStore {
     /// Finds an image that the user builds: at a path, or in the engine. It ignores the lock file,
     /// because a pin would hide a new build.
     ///
-    /// @return empty if no running engine has the name
-    /// @throws ImageException if a path does not exist, or the image is damaged or exceeds a limit
+    /// @return empty if no engine has the name
+    /// @throws ImageException if a path does not exist, an engine cannot be asked, or the image is
+    ///   damaged or exceeds a limit
     public Optional<Image> findLocal(String reference) {
         return withErrorContext(
                 reference,
@@ -90,7 +92,15 @@ public final class ImageStore {
                         return Optional.of(loadSaved(reference));
                     }
                     ImageReference.parse(reference);
-                    return engineImages.find(reference);
+                    var failures = new ArrayList<String>();
+                    var image = engineImages.find(reference, failures::add);
+                    if (image.isEmpty() && !failures.isEmpty()) {
+                        throw ImageException.of(
+                                "%s; start the engine and check that you may use it, or name an"
+                                        + " archive of the image",
+                                String.join("; ", failures));
+                    }
+                    return image;
                 });
     }
 
@@ -105,7 +115,7 @@ public final class ImageStore {
             return resolvePinned(name, pin.get());
         }
         // An engine does not tell a pulled image from one that is being developed, so it pins none.
-        var local = engineImages.find(reference);
+        var local = findInEngine(reference, name);
         if (local.isPresent()) {
             return local.get();
         }
@@ -115,13 +125,56 @@ public final class ImageStore {
         return agreed.equals(pulled) ? image : resolvePinned(name, agreed);
     }
 
+    /// With containerd's image store, `docker save` can omit layers (moby/moby#49473). The registry
+    /// has the same image under the engine's digest, which in that store is also its ID.
+    private Optional<Image> findInEngine(String reference, ImageReference name) throws IOException {
+        try {
+            return engineImages.find(
+                    reference,
+                    it ->
+                            progress.accept(
+                                    "note: %s, so a local build of %s would be missed"
+                                            .formatted(it, reference)));
+        } catch (ImageException unusable) {
+            var digest =
+                    engineImages
+                            .findRegistryDigest(reference)
+                            .or(() -> engineImages.findId(reference))
+                            .orElseThrow(() -> unusable);
+            progress.accept(
+                    "note: the engine's copy of %s is not used: %s"
+                            .formatted(name, unusable.getMessage()));
+            try {
+                return Optional.of(engineImages.remember(reference, pull(name.pinnedTo(digest))));
+            } catch (ImageException e) {
+                throw ImageException.of(
+                        "%s; a pull has failed too: %s", unusable.getMessage(), e.getMessage());
+            }
+        }
+    }
+
+    /// Whether a tag is pinned, although the user's engine has another image under it.
+    ///
+    /// @param resolved the result of [#resolve]
+    public boolean pinHidesEngineImage(String reference, Image resolved) {
+        return resolved.registryDigest().isPresent()
+                && ImageReference.parse(reference).digest().isEmpty()
+                && engineImages
+                        .findId(reference)
+                        .map(Digest::text)
+                        .filter(it ->
+                                !it.equals(resolved.id())
+                                        && !it.equals(resolved.registryDigest().get()))
+                        .isPresent();
+    }
+
     private Image resolvePinned(ImageReference name, Digest pin) throws IOException {
         var known = cache.findByKey(cacheKey(pin));
         if (known.isPresent()) {
             return known.get().withRegistryDigest(pin);
         }
         try {
-            var local = engineImages.find(name.pinnedTo(pin).toString());
+            var local = engineImages.find(name.pinnedTo(pin).toString(), _ -> {});
             if (local.isPresent()) {
                 return local.get().withRegistryDigest(pin);
             }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,6 +17,13 @@ import java.util.stream.Stream;
 final class RegistrySession {
 
     private static final Pattern VALID_TOKEN = Pattern.compile("\\p{Graph}+");
+
+    /// OAuth rejects an expired refresh token with 400.
+    private static final Set<Integer> LOGIN_REJECTIONS =
+            Set.of(
+                    HttpURLConnection.HTTP_BAD_REQUEST,
+                    HttpURLConnection.HTTP_UNAUTHORIZED,
+                    HttpURLConnection.HTTP_FORBIDDEN);
 
     private final ImageReference image;
     private final HttpRequests http;
@@ -53,6 +61,13 @@ final class RegistrySession {
             return response;
         }
         try (var failed = response) {
+            if (failed.status() == HttpURLConnection.HTTP_FORBIDDEN
+                    && !HttpRequests.hasSameOrigin(uri, failed.uri())) {
+                throw ImageException.of(
+                        "%s, to which %s redirects, has answered with HTTP status 403; allow that"
+                                + " host in your firewall or proxy",
+                        failed.uri().getHost(), image.registry());
+            }
             throw failed.status() == HttpURLConnection.HTTP_NOT_FOUND
                     ? ImageException.of("%s", missing)
                     : errorForResponse(failed);
@@ -96,7 +111,7 @@ final class RegistrySession {
         }
         var bearer = challenges.stream().filter(it -> it.scheme().equals("bearer")).findFirst();
         if (bearer.isPresent()) {
-            return "Bearer " + obtainToken(bearer.get());
+            return "Bearer " + obtainToken(bearer.get(), login);
         }
         if (challenges.stream().noneMatch(it -> it.scheme().equals("basic"))) {
             throw ImageException.of(
@@ -107,7 +122,7 @@ final class RegistrySession {
         return login.orElseThrow(this::accessDeniedError).basicAuthorization();
     }
 
-    private String obtainToken(Challenge challenge) throws IOException {
+    private String obtainToken(Challenge challenge, Optional<Login> account) throws IOException {
         var realm =
                 HttpRequests.resolveLocation(
                         apiUri, challenge.parameters().getOrDefault("realm", ""));
@@ -118,25 +133,29 @@ final class RegistrySession {
                                 .map(it -> "&service=" + urlEncode(it))
                                 .orElse("");
         try (var response =
-                login.filter(Login::isRefreshToken).isPresent()
+                account.filter(Login::isRefreshToken).isPresent()
                         ? http.post(
                                 realm,
                                 query
                                         + "&client_id=faultline&grant_type=refresh_token&refresh_token="
-                                        + urlEncode(login.get().secret()))
+                                        + urlEncode(account.get().secret()))
                         : http.get(
                                 URI.create(
                                         realm + (realm.getRawQuery() == null ? "?" : "&") + query),
                                 Map.of(),
-                                login.map(Login::basicAuthorization))) {
+                                account.map(Login::basicAuthorization))) {
+            if (account.isPresent() && LOGIN_REJECTIONS.contains(response.status())) {
+                // The login may have expired, and a public image needs none.
+                return obtainToken(challenge, Optional.empty());
+            }
             if (response.status() != HttpURLConnection.HTTP_OK) {
                 throw errorForResponse(response);
             }
             return obtainToken(response.body().readNBytes(ImageLimits.MAX_DOCUMENT_BYTES))
                     .orElseThrow(() ->
                             ImageException.of(
-                                    "%s has answered without a valid token; pull the image with"
-                                            + " Docker or Podman",
+                                    "%s has answered without a valid token; pull the image"
+                                            + " with Docker or Podman",
                                     realm.getHost()));
         }
     }

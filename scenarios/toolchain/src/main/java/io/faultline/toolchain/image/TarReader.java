@@ -61,11 +61,18 @@ final class TarReader {
     private Optional<TarArchiveEntry> readHeader() {
         meter.headerPositionLimit = meter.position + ImageLimits.MAX_HEADER_BYTES;
         meter.hasHeaderData = false;
+        long endOfContent = meter.position;
         try {
             return Optional.ofNullable(tar.getNextEntry());
         } catch (ImageException | UncheckedIOException e) {
             throw e;
         } catch (IOException | RuntimeException _) {
+            // Like Go's reader, this accepts an archive that ends without the padding of its last
+            // file.
+            if (!meter.hasHeaderData
+                    && meter.position < Math.ceilDiv(endOfContent, RECORD_SIZE) * RECORD_SIZE) {
+                return Optional.empty();
+            }
             throw damagedError();
         } finally {
             meter.headerPositionLimit = Long.MAX_VALUE;

@@ -81,9 +81,10 @@ class EngineImagesTest {
     }
 
     @Test
-    void aDockerCommandWithoutARunningDaemonIsSkipped() throws IOException {
+    void anUnreachableEngineIsAnErrorUnlessAnotherHasTheImage() throws IOException {
         fixture.installScript("docker", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
-        assertThat(fixture.newStore().findLocal(imageName)).isEmpty();
+        assertThatThrownBy(() -> fixture.newStore().findLocal(imageName))
+                .hasMessageContaining("Cannot connect to the Docker daemon");
         assertThat(registry.requests()).isEmpty();
 
         installFakeEngine("podman", imageName, new Digest(builtImage.id()).hex(), builtImage);
@@ -142,5 +143,27 @@ class EngineImagesTest {
 
         assertThatThrownBy(() -> fixture.resolve(imageName))
                 .hasMessageContaining("the size of the saved image exceeds the limit of 1 KiB");
+    }
+
+    @Test
+    void aPinHidesOnlyAnotherImageOfTheEngine() throws IOException {
+        var pinned = fixture.resolve(imageName);
+        installFakeEngine("docker", imageName, pushedImage.id(), pushedImage);
+        assertThat(fixture.newStore().pinHidesEngineImage(imageName, pinned)).isFalse();
+        installFakeEngine("docker", imageName, builtImage.id(), builtImage);
+        assertThat(fixture.newStore().pinHidesEngineImage(imageName, pinned)).isTrue();
+    }
+
+    @Test
+    void anImageThatTheEngineCannotSaveIsPulledOnceByItsDigest() throws IOException {
+        fixture.installScript(
+                "docker",
+                "[ $2 = inspect ] && echo %s || echo incomplete"
+                        .formatted(registry.manifestDigest("app", "1")));
+        registry.push("app", "1", builtImage);
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(pushedImage.id());
+        var requests = registry.requests();
+        assertThat(fixture.resolve(imageName).id()).isEqualTo(pushedImage.id());
+        assertThat(registry.requests()).isEqualTo(requests);
     }
 }

@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 
 /// How layers combine into one root file system.
@@ -209,5 +211,16 @@ class LayersTest {
                                 new TestLayer().file("a", "").file("kept", ""),
                                 new TestLayer().fifo("a").device("b").hardLink("c", "b")))
                 .containsExactly("/kept=");
+    }
+
+    @Test
+    void aLayerMayEndWithoutPadding() throws IOException {
+        var tar = new TestLayer().file("a", "content").toTar();
+        int end =
+                new String(tar, StandardCharsets.ISO_8859_1).indexOf("content")
+                        + "content".length();
+        var image = new TestImage().addLayer(Arrays.copyOf(tar, end));
+        assertThat(StoreFixture.describeEntries(fixture.load(TestImage.tar(image.dockerFiles()))))
+                .containsExactly("/a=content");
     }
 }

@@ -292,4 +292,24 @@ class RegistryLoginTest {
                                 "bearer",
                                 Map.of("realm", "/t?x=y", "scope", "pull,push", "service", "s")));
     }
+
+    @Test
+    void aPublicImageIsPulledAlthoughTheLoginHasExpired() throws IOException {
+        writeJson(DOCKER_CONFIG_PATH, "{'auths': {'HOST': {'auth': 'AUTH'}}}");
+        registry.requireToken("");
+        assertPullSucceeds();
+    }
+
+    @Test
+    void aRefusalAfterARedirectIsNotBlamedOnTheLogin() throws IOException {
+        try (var storage = new TestRegistry()) {
+            storage.addInterceptor(it -> TestRegistry.sendResponse(it, 403, new byte[0]));
+            registry.addInterceptor(it -> {
+                it.getResponseHeaders()
+                        .set("Location", "http://" + storage.address() + "/blob?signature=a|b");
+                return TestRegistry.sendResponse(it, 307, new byte[0]);
+            });
+            assertPullRefused("redirects, has answered with HTTP status 403");
+        }
+    }
 }
