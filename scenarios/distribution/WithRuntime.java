@@ -13,7 +13,7 @@ class WithRuntime {
 
     /// Programs under test may need all of Java SE and some JDK-specific modules.
     private static final String MODULES =
-            "java.se,jdk.compiler,jdk.httpserver,jdk.jdwp.agent,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
+            "java.se,jdk.compiler,jdk.httpserver,jdk.jdwp.agent,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
 
     public static void main(String[] arguments) throws Exception {
         var archive = Path.of(arguments[0]).toAbsolutePath();
