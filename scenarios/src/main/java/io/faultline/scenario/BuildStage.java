@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.model.RecordCopier;
+import io.faultline.model.cluster.Topology;
 import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DriverClassPath;
@@ -8,11 +9,12 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
+import io.faultline.scenario.program.Containers;
 import io.faultline.scenario.program.ImageDates;
+import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.StartDateSetting;
 import io.faultline.toolchain.BuildEnvironment;
 import io.faultline.toolchain.Libraries;
 import io.faultline.toolchain.Project;
@@ -62,7 +64,17 @@ final class BuildStage {
     ///
     /// @param progress receives a message before a project is built
     /// @throws ScenarioException if something cannot be built or started
-    Programs build(Programs given, Optional<Clients> clients, Consumer<String> progress) {
+    Programs build(
+            Programs given,
+            Topology topology,
+            Optional<Clients> clients,
+            Consumer<String> progress) {
+        given.code()
+                .forEach(code ->
+                        PrivateValues.describeMissing(code.settings())
+                                .ifPresent(it ->
+                                        problems.add(
+                                                locations.nearestPosition(settingPath(code)), it)));
         buildProjects(given, progress);
         var completed = given.withDefaultMainClasses();
         completed.programs().forEach(this::checkMainClass);
@@ -80,11 +92,12 @@ final class BuildStage {
                                 .startDate()
                                 .or(() -> ImageDates.defaultStartDate(completed.code().stream())));
         var shared = programs.libraries();
+        var containers = programs.containers(topology);
         if (resolveLibraries(
                 () -> Libraries.of(shared).stream(), locations.of("programs.libraries"))) {
             for (var code : programs.code()) {
                 code.allVersions().forEach(this::buildCode);
-                code.allVersions().forEach(it -> prepareImage(it, programs));
+                code.allVersions().forEach(it -> prepareImage(it, programs, containers));
                 checkJavaAgents(code, programs.launchSpec(code.name()));
             }
         }
@@ -141,10 +154,12 @@ final class BuildStage {
         }
     }
 
-    private void prepareImage(ProgramCode code, Programs programs) {
-        code.imageError(
-                        programs.expandName(code.name()),
-                        programs.startDate().map(StartDateSetting::instant))
+    private void prepareImage(ProgramCode code, Programs programs, Containers containers) {
+        code.settings()
+                .image()
+                .flatMap(_ ->
+                        containers.validationError(
+                                code.settings(), programs.expandName(code.name())))
                 .ifPresent(it -> problems.add(imageLocation(code), it));
     }
 

@@ -77,6 +77,8 @@ final class Draw {
                     Restart.class.getSimpleName() + ".await",
                     _ -> Restart.Await.UP,
                     Restart.class.getSimpleName() + ".version",
+                    _ -> Optional.empty(),
+                    Restart.class.getSimpleName() + ".graceful",
                     _ -> Optional.empty());
 
     /// Cuts and clogs that are drawn concern all messages; those of some kinds are drawn with

@@ -79,7 +79,8 @@ public record ParsedScenario(
                                 .check(scenario));
         var built =
                 scenario.withPrograms(it ->
-                        new BuildStage(it, places, folder).build(it, scenario.clients(), progress));
+                        new BuildStage(it, places, folder)
+                                .build(it, scenario.topology(), scenario.clients(), progress));
         return RecordCopier.in(this, "scenario", built);
     }
 

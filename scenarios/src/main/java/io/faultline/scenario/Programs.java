@@ -3,14 +3,18 @@ package io.faultline.scenario;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Topology;
 import io.faultline.model.runtime.HostPolicies;
 import io.faultline.model.runtime.RestartOn;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.net.Alias;
 import io.faultline.scenario.client.LoadProfile;
 import io.faultline.scenario.format.NodeGroups;
+import io.faultline.scenario.program.Containers;
 import io.faultline.scenario.program.HealthCheckSettings;
 import io.faultline.scenario.program.PreparedPrograms;
+import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ProgramSettings;
@@ -24,10 +28,12 @@ import io.faultline.toolchain.Project;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// The `programs` section of a scenario: the unmodified programs to run on simulated hosts, and
@@ -187,15 +193,17 @@ public record Programs(
     }
 
     /// The settings of a program, a host or the first host of an alias, including those inherited
-    /// through `like`.
+    /// through `like`, and with their [PrivateValues].
     public ProgramSettings resolvedSettings(String name) {
-        return resolvedSettings(
-                programOn(name)
-                        .orElseGet(() ->
-                                programs.containsKey(name)
-                                        ? name
-                                        : programOn(resolveHosts(name).getFirst()).orElse(name)),
-                programs);
+        return PrivateValues.reveal(
+                resolvedSettings(
+                        programOn(name)
+                                .orElseGet(() ->
+                                        programs.containsKey(name)
+                                                ? name
+                                                : programOn(resolveHosts(name).getFirst())
+                                                        .orElse(name)),
+                        programs));
     }
 
     @Override
@@ -269,7 +277,8 @@ public record Programs(
                                         due,
                                         phases.warmup().isZero()
                                                 ? ""
-                                                : " ('starts' counts from the end of the warm-up)",
+                                                : " ('starts' counts from the end of the"
+                                                        + " warm-up)",
                                         phases.end()));
     }
 
@@ -291,6 +300,30 @@ public record Programs(
     /// The class path and libraries that the programs share.
     public SharedClassPath sharedClassPath() {
         return new SharedClassPath(classPath, libraries);
+    }
+
+    /// The hosts that run images.
+    public Containers containers(Topology topology) {
+        var ordered = new LinkedHashMap<String, ProgramSettings>();
+        var visited = new HashSet<String>();
+        expandName().forEach(it -> addAfterDependencies(it, visited, ordered));
+        ordered.values().removeIf(it -> it.image().isEmpty());
+        return new Containers(
+                new Containers.Plan(
+                        ordered,
+                        topology.nodeIds().stream().map(NodeId::name).toList(),
+                        startDate.map(StartDateSetting::instant)));
+    }
+
+    private void addAfterDependencies(
+            String host, Set<String> visited, Map<String, ProgramSettings> ordered) {
+        if (visited.add(host)) {
+            var settings = resolvedSettings(host);
+            settings.dependencyNames().stream()
+                    .flatMap(it -> expandName(it).stream())
+                    .forEach(it -> addAfterDependencies(it, visited, ordered));
+            ordered.put(host, settings);
+        }
     }
 
     @Override

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 ///
 /// The order of the components is the order in which a scenario is written.
 ///
-/// @param compose empty in a parsed scenario, whose `programs` include the Compose services
+/// @param compose in a parsed scenario, `programs` include its services
 public record Scenario(
         @Setting("the version of this format: faultline/v2 for new files") String apiVersion,
         @Setting("the name of the scenario: letters, digits, dots, dashes and underscores")

@@ -4,6 +4,7 @@ import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.entity.SourceReference;
 import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.YamlReader;
@@ -31,12 +32,12 @@ public final class ScenarioPathRewriter {
 
     /// Makes the paths relative to a directory, for saving the scenario there.
     public static String toRelative(Path folder, String scenario) {
-        return rewritePaths(scenario, places -> ClassPath.relativeTo(folder, places));
+        return rewriteAllPaths(scenario, places -> ClassPath.relativeTo(folder, places));
     }
 
     /// Makes the paths absolute in a scenario that was read from a directory.
     public static String toAbsolute(Path folder, String scenario) {
-        return rewritePaths(scenario, places -> ClassPath.toAbsolute(places, folder));
+        return rewriteAllPaths(scenario, places -> ClassPath.toAbsolute(places, folder));
     }
 
     /// The paths and class paths that the programs of a scenario name.
@@ -68,6 +69,25 @@ public final class ScenarioPathRewriter {
                     }
                     return changed;
                 });
+    }
+
+    /// The Compose files of a resolved scenario are no inputs of its programs, but move with them.
+    private static String rewriteAllPaths(String scenario, UnaryOperator<String> places) {
+        return rewriteSection(
+                rewritePaths(scenario, places),
+                "compose",
+                compose ->
+                        compose.get("resolved").isPresent()
+                                        && compose.get("files").orElse(null)
+                                                instanceof Yaml.Sequence(var place, var files)
+                                ? compose.with(
+                                        "files",
+                                        new Yaml.Sequence(
+                                                place,
+                                                files.stream()
+                                                        .map(it -> rewritePath(it, places))
+                                                        .toList()))
+                                : compose);
     }
 
     private static String rewritePaths(String scenario, UnaryOperator<String> places) {
@@ -143,12 +163,17 @@ public final class ScenarioPathRewriter {
                 main -> main.endsWith(SourceFile.JAVA_SUFFIX) ? places.apply(main) : main);
     }
 
-    /// Rewrites one path. Scenarios escape a dollar sign by doubling it.
+    /// Rewrites the path under a key, if there is one.
     private static Mapping rewritePaths(Mapping mapping, String key, UnaryOperator<String> change) {
-        if (!(mapping.get(key).orElse(null) instanceof Scalar(var place, var text, var type))) {
-            return mapping;
-        }
-        var path = change.apply(text.replace("$$", "$"));
-        return mapping.with(key, Parameters.protect(new Scalar(place, path, type)));
+        return mapping.get(key)
+                .map(it -> mapping.with(key, rewritePath(it, change)))
+                .orElse(mapping);
+    }
+
+    /// Scenarios escape a dollar sign by doubling it.
+    private static Yaml rewritePath(Yaml path, UnaryOperator<String> change) {
+        return path instanceof Scalar(var place, var text, var type)
+                ? Parameters.protect(new Scalar(place, change.apply(text.replace("$$", "$")), type))
+                : path;
     }
 }

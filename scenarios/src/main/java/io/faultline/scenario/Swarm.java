@@ -7,6 +7,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.Probability;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.AddressChange;
 import io.faultline.model.fault.ConnectionBlackhole;
 import io.faultline.model.fault.ConnectionDelay;
 import io.faultline.model.fault.ConnectionReset;
@@ -67,10 +68,11 @@ public record Swarm(
                             + " disk-full, cover-up, lying-votes, address-change, idle-timeout and"
                             + " the outages of racks, zones and regions; for programs: crashes,"
                             + " kills, stops, pauses, slowness, clock skew and the faults of the"
-                            + " network, connections and DNS; for entities: crashes, pauses,"
-                            + " slowness, clock skew and drift, and network faults. Kinds that"
-                            + " cannot affect a scenario's programs or entities are skipped, and"
-                            + " models get no faults of connections or DNS")
+                            + " network, connections and DNS, and with compose also address-change;"
+                            + " for entities: crashes, pauses, slowness, clock skew and drift, and"
+                            + " network faults. Kinds that cannot affect a scenario's programs or"
+                            + " entities are skipped, and models get no faults of connections or"
+                            + " DNS")
                 List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
         @Setting(
@@ -123,6 +125,7 @@ public record Swarm(
     private static final int KINDS = 8;
 
     private static final String RACK_SPLIT = Kind.name(RackSplit.class);
+    private static final String ADDRESS_CHANGE = Kind.name(AddressChange.class);
 
     /// Most systems are not made for liars, few write to disks what may find no room or gets lost
     /// without power, and few places lose theirs, so these are drawn only if they are asked for.
@@ -324,6 +327,25 @@ public record Swarm(
                 add.accept(faults + i, enabled);
             }
         }
+        if (recreatesContainers(scenario)
+                && drawn.size() < faults
+                && scenario.system() instanceof Programs programs) {
+            var random = streams.stream("swarm/recreation");
+            Recreation.draw(programs, targets.orElseThrow().targetHosts(), random)
+                    .ifPresent(it ->
+                            drawn.add(
+                                    new PlannedFault(
+                                            new During(
+                                                    programSpan(
+                                                            it,
+                                                            chaos,
+                                                            List.of(),
+                                                            new Draw(
+                                                                    scenario, targets,
+                                                                    strongest, random),
+                                                            random)),
+                                            it)));
+        }
         return drawn;
     }
 
@@ -342,10 +364,19 @@ public record Swarm(
     /// Whether the scenario leaves the kinds of faults to the default.
     public boolean hasDefaultKinds(Scenario scenario) {
         return kinds.isEmpty()
+                || hasComposeKinds(scenario)
                 || kinds.equals(
                         scenario.clients().isPresent()
                                 ? ProgramFault.DEFAULT_SWARM_KINDS
                                 : formerKinds(scenario));
+    }
+
+    private boolean hasComposeKinds(Scenario scenario) {
+        return scenario.compose().isPresent() && kinds.equals(ProgramFault.COMPOSE_SWARM_KINDS);
+    }
+
+    private boolean recreatesContainers(Scenario scenario) {
+        return hasComposeKinds(scenario) && !without.contains(ADDRESS_CHANGE);
     }
 
     /// The default kinds of releases up to 5b83a76 for programs without declared clients. As
@@ -361,8 +392,26 @@ public record Swarm(
     public List<String> generated(Scenario scenario) {
         return faults == 0
                 ? List.of()
-                : Stream.concat(permitted(scenario).stream(), connectionKinds(scenario).stream())
+                : Stream.of(
+                                permitted(scenario),
+                                connectionKinds(scenario),
+                                recreatesContainers(scenario)
+                                        ? List.of(ADDRESS_CHANGE)
+                                        : List.<String>of())
+                        .flatMap(List::stream)
                         .toList();
+    }
+
+    /// The kinds that the default leaves out, although the programs could be affected.
+    public List<String> omittedByDefault(Scenario scenario) {
+        return scenario.system() instanceof Programs programs
+                        && programs.expandName().size() > 1
+                        && faults > 0
+                        && hasDefaultKinds(scenario)
+                ? Stream.of(ADDRESS_CHANGE)
+                        .filter(it -> !kinds.contains(it) && !without.contains(it))
+                        .toList()
+                : List.of();
     }
 
     /// Those that may be drawn for a system. Where every zone is one rack, racks fall apart as
@@ -374,7 +423,8 @@ public record Swarm(
     private List<String> permitted(Scenario scenario, Optional<SwarmTargets> targets) {
         var chosen =
                 switch (scenario.system()) {
-                    case Programs _ when kinds.isEmpty() -> ProgramFault.DEFAULT_SWARM_KINDS;
+                    case Programs _ when kinds.isEmpty() || hasComposeKinds(scenario) ->
+                            ProgramFault.DEFAULT_SWARM_KINDS;
                     case Entities _ when kinds.isEmpty() -> ENTITY_KINDS;
                     default -> kinds;
                 };

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
-import io.faultline.scenario.execution.CrashLoop;
 
 import org.junit.jupiter.api.Test;
 
@@ -86,7 +85,7 @@ class InitStepsTest {
 
         assertThat(run.summary()).contains("exit code 3: no such table");
         assertThat(printedLinesWithHostAndTime(run))
-                .hasSize(CrashLoop.EXITS_PER_LOOP)
+                .hasSize(3)
                 .noneMatch(line -> line.contains("serving"));
     }
 

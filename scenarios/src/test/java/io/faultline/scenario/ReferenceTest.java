@@ -31,7 +31,7 @@ class ReferenceTest {
 
     /// Written by hand.
     private static final List<String> UNGENERATED_PAGES =
-            List.of("actors.md", "launch.md", "samples.md", "luciferase.md");
+            List.of("actors.md", "docker.md", "launch.md", "samples.md", "luciferase.md");
 
     /// Each is made once for all tests.
     private static final List<ReferencePage> PAGES =
@@ -75,6 +75,8 @@ class ReferenceTest {
                         + " those of their substitutes |\n"
                         + "| [linux](linux.md) | system calls, options and files of native"
                         + " programs, and how far each is simulated |\n"
+                        + "| [docker](docker.md) | what a container observes, in Docker and in"
+                        + " Faultline |\n"
                         + "| [launch](launch.md) | JVM options, Java agents and subprocesses of"
                         + " programs |\n"
                         + "| [actors](actors.md) | custom actors beside the built-in model |\n"

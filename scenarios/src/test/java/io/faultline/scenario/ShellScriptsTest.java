@@ -40,7 +40,13 @@ class ShellScriptsTest {
         try (var build = Files.list(ROOT.resolve(".ci"));
                 var examples = Files.walk(ROOT.resolve("docs/examples"))) {
             return Stream.concat(
-                            build.filter(it -> Golden.read(it).startsWith("#!")),
+                            Stream.concat(
+                                            build,
+                                            Stream.of(
+                                                    Path.of("distribution/faultline-docker"),
+                                                    Path.of(
+                                                            "src/test/resources/docker-probe/probe.sh")))
+                                    .filter(it -> Golden.read(it).startsWith("#!")),
                             examples.filter(it ->
                                     it.toString().endsWith(".sh")
                                             && !it.toString().contains("/target/")))

@@ -78,6 +78,7 @@ public class Node implements Host {
     private boolean hasYetToStart;
     private boolean hasStopped;
     private boolean hasPower = true;
+    private final List<Runnable> downListeners = new ArrayList<>(0);
     private int disk = 1;
     private double phase;
     private OptionalLong nanoTimeOrigin = OptionalLong.empty();
@@ -249,6 +250,8 @@ public class Node implements Host {
         Kronos.observe(how);
         watcher.accept(this);
         residents.forEach(Resident::nodeCrashed);
+        downListeners.forEach(Runnable::run);
+        downListeners.clear();
         flushes = 0;
         flush.ifPresent(Hold::release);
         flush = Optional.empty();
@@ -624,6 +627,16 @@ public class Node implements Host {
     @NonEvent
     public void onceRestarted(Runnable call) {
         deferred.add(call);
+    }
+
+    /// Runs an action when the node next goes down, or now if it is down.
+    @NonEvent
+    public void onceDown(Runnable action) {
+        if (up) {
+            downListeners.add(action);
+        } else {
+            action.run();
+        }
     }
 
     /// The processor is slower from now on: everything takes `factor` times as long, also what it

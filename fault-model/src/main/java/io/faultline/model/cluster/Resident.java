@@ -45,6 +45,11 @@ public interface Resident extends Hosted {
         return !isRestoring();
     }
 
+    /// Whether it passes its health check; without one, whether it is ready.
+    default boolean isHealthy() {
+        return isReady();
+    }
+
     /// Told, in the event of the stop, that the node has done what it had to do and stops.
     default void nodeLeaves() {}
 

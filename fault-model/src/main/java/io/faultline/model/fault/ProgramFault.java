@@ -1,6 +1,7 @@
 package io.faultline.model.fault;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Marks a kind of [Fault] that acts on the sockets or name lookups of programs. A scenario without
 /// programs must not use it.
@@ -22,4 +23,8 @@ public interface ProgramFault {
                     "clogged-link",
                     "message-loss",
                     "message-delay");
+
+    /// The same for a Compose project.
+    List<String> COMPOSE_SWARM_KINDS =
+            Stream.concat(DEFAULT_SWARM_KINDS.stream(), Stream.of("address-change")).toList();
 }

@@ -2,6 +2,7 @@ package io.faultline.model.fault;
 
 import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Definition;
+import io.faultline.model.Kind;
 import io.faultline.model.Setting;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
@@ -24,10 +25,10 @@ import java.util.Queue;
 /// probation as a voter is over. At the end of the fault, if it has one, those that are down start
 /// and no other is stopped.
 @Definition(
-        "nodes crash and restart after a delay, all at once or one at a time. In a rolling restart,"
-            + " the next node stops when the previous one is `up` or `ready` (considered healthy,"
-            + " accepting operations, with its state restored and its `probation` over). All nodes"
-            + " are up when the fault ends")
+        "nodes crash, or stop gracefully, and restart after a delay, all at once or one at a time."
+            + " In a rolling restart, the next node stops when the previous one is `up` or `ready`"
+            + " (considered healthy, accepting operations, with its state restored and its"
+            + " `probation` over). All nodes are up when the fault ends")
 @Impacts({})
 public record Restart(
         @Setting("the nodes that restart") Selector nodes,
@@ -48,7 +49,11 @@ public record Restart(
                         "the name of the version, from a program's `versions`, that the nodes run"
                             + " afterwards; their files stay; default: the version that they ran"
                             + " before")
-                Optional<String> version)
+                Optional<String> version,
+        @Setting(
+                        "whether nodes stop as in `graceful-stop` instead of crashing; `takes`"
+                                + " counts from the end of the stop; default: false")
+                Optional<Boolean> graceful)
         implements Fault {
 
     private static final long PROBE = Duration.ofMillis(100).toNanos();
@@ -60,14 +65,27 @@ public record Restart(
         @Definition(
                 "the node is serving again, according to a readiness probe that runs ten times per"
                         + " second")
-        READY
+        READY,
+        @Definition("the node is ready, and its program passes its health check if it has one")
+        HEALTHY
     }
 
     public Restart {
         nodes.neededBy("restart");
-        if (await == Await.READY && !rolling) {
-            throw new IllegalArgumentException("await: ready requires rolling: true");
+        if (await != Await.UP && !rolling) {
+            throw new IllegalArgumentException(
+                    "await: %s requires rolling: true".formatted(Kind.name(await)));
         }
+    }
+
+    /// A restart by a crash.
+    public Restart(
+            Selector nodes,
+            Distribution takes,
+            boolean rolling,
+            Await await,
+            Optional<String> version) {
+        this(nodes, takes, rolling, await, version, Optional.empty());
     }
 
     /// A restart that keeps the version.
@@ -87,6 +105,11 @@ public record Restart(
         }
         return () -> {
             timers.end();
+            if (graceful.orElse(false)) {
+                chosen.stream()
+                        .filter(Node::isLeaving)
+                        .forEach(node -> node.leaveOver(takesEffect));
+            }
             chosen.forEach(node -> node.repaired(takesEffect));
         };
     }
@@ -120,11 +143,12 @@ public record Restart(
         }
     }
 
-    private static boolean isReady(Node node, World world) {
+    private boolean isReady(Node node, World world) {
         return node.isUp()
                 && !node.isPaused()
                 && node.refusal() == Refusal.NOTHING
-                && node.residents(Resident.class).allMatch(Resident::isReady)
+                && node.residents(Resident.class)
+                        .allMatch(it -> await == Await.HEALTHY ? it.isHealthy() : it.isReady())
                 && node.partitions().stream()
                         .map(world.coordinator()::status)
                         .allMatch(status -> status == PartitionStatus.HEALTHY);
@@ -132,7 +156,18 @@ public record Restart(
 
     private void restart(
             Node node, FaultTimers timers, Runnable takesEffect, Effect effect, Runnable next) {
-        node.breakDown(takesEffect);
+        if (!graceful.orElse(false)) {
+            node.breakDown(takesEffect);
+            startAgain(node, timers, takesEffect, effect, next);
+            return;
+        }
+        node.onceDown(
+                () -> timers.after(0, () -> startAgain(node, timers, takesEffect, effect, next)));
+        node.leave(takesEffect);
+    }
+
+    private void startAgain(
+            Node node, FaultTimers timers, Runnable takesEffect, Effect effect, Runnable next) {
         version.ifPresent(name -> node.residents(Upgradable.class).forEach(it -> it.install(name)));
         timers.undoAfter(
                 takes.sampleNanos(effect.random("takes/" + node)),
@@ -157,12 +192,13 @@ public record Restart(
     /// As long as nothing is awaited, that is not mentioned.
     @Override
     public String toString() {
-        return "Restart[nodes=%s, takes=%s, rolling=%s%s%s]"
+        return "Restart[nodes=%s, takes=%s, rolling=%s%s%s%s]"
                 .formatted(
                         nodes,
                         takes,
                         rolling,
                         await == Await.UP ? "" : ", await=" + await,
-                        version.map(", version=%s"::formatted).orElse(""));
+                        version.map(", version=%s"::formatted).orElse(""),
+                        graceful.map(", graceful=%s"::formatted).orElse(""));
     }
 }

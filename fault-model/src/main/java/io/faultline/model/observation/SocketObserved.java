@@ -24,10 +24,10 @@ public sealed interface SocketObserved extends OfPart {
     record MessagesArrived(MessageKind message, NodeId from, NodeId to, int count, Duration delay)
             implements SocketObserved, Traffic {}
 
-    /// @param port the server's port
+    /// @param port the server's port; 0 if its name did not resolve
     @Definition(
             "a program's TCP connection to another node is refused, is reset, times out or finds no"
-                    + " route")
+                    + " route, or a container looks up one that is stopped")
     @Sentence(
             about = STATUS,
             value = "the connection from {node} to {peer} (port {port}) fails: {why}")
@@ -70,6 +70,8 @@ public sealed interface SocketObserved extends OfPart {
         /// The other node did not respond.
         TIMED_OUT,
         /// The other node no longer has the address.
-        UNREACHABLE
+        UNREACHABLE,
+        /// The other node is a stopped container, whose name does not resolve.
+        UNRESOLVED
     }
 }

@@ -9,6 +9,7 @@ import io.faultline.model.runtime.cpu.CpuUsage;
 import io.faultline.model.runtime.cpu.Processors;
 import io.faultline.model.runtime.health.HealthCheck;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,14 +32,22 @@ public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
     public record Awaited(NodeId host, Condition condition) {}
 
     /// The settings of one host.
+    ///
+    /// @param maxRestartDelay if present, the restart delay doubles up to it
     public record Policy(
             CpuSettings cpu,
             Optional<HealthCheck> healthCheck,
             List<Awaited> dependencies,
-            RestartOn restartOn) {
+            RestartOn restartOn,
+            Optional<Duration> maxRestartDelay) {
 
         private static final Policy NONE =
-                new Policy(CpuSettings.ZERO_COST, Optional.empty(), List.of(), RestartOn.EXIT);
+                new Policy(
+                        CpuSettings.ZERO_COST,
+                        Optional.empty(),
+                        List.of(),
+                        RestartOn.EXIT,
+                        Optional.empty());
     }
 
     @Override

@@ -45,6 +45,9 @@ abstract class HostedProcess extends Guest {
 
     private static final int KILLED_EXIT_CODE = 137;
 
+    /// A program that has run for this long restarts with the first delay again, as in Docker.
+    private static final long BACKOFF_RESET_NANOS = 10_000_000_000L;
+
     private final NetworkStack network;
     private final OutputObserver output = new OutputObserver();
     private final HostDisks disks;
@@ -52,6 +55,9 @@ abstract class HostedProcess extends Guest {
     private final Lifetime lifetime;
     private ProgramDisk disk;
     private int startCount;
+
+    /// The delay before the latest restart; 0 if that followed no exit.
+    private long restartDelayNanos;
 
     /// The trace entry of the latest start.
     private Trace.Entry lastStartEntry;
@@ -190,6 +196,11 @@ abstract class HostedProcess extends Guest {
     /// Null before the first start, and for a program without files.
     ProgramDisk disk() {
         return disk;
+    }
+
+    /// As [HostMounts#idleVolumes].
+    List<ProgramDisk> idleVolumes() {
+        return List.of();
     }
 
     StartDate startDate() {
@@ -382,8 +393,20 @@ abstract class HostedProcess extends Guest {
             annotateTraceEntry(exit, new HealthRestart(unhealthy.get().reason));
             startIn(unhealthy.get().delay.toNanos());
         } else if (HostPolicies.of(world, lifetime.node).restartOn().restartsAfterExit(code)) {
-            lifetime.restartAfter.ifPresent(time -> startIn(time.toNanos()));
+            lifetime.restartAfter.ifPresent(time -> startIn(nextRestartDelay(time)));
         }
+    }
+
+    @NonEvent
+    private long nextRestartDelay(Duration first) {
+        boolean hasRunLong =
+                Kronos.currentTime() - lastStartEntry.time().nanos() >= BACKOFF_RESET_NANOS;
+        var longest = HostPolicies.of(world, lifetime.node).maxRestartDelay().orElse(first);
+        restartDelayNanos =
+                Math.max(
+                        first.toNanos(),
+                        hasRunLong ? 0 : Math.min(2 * restartDelayNanos, longest.toNanos()));
+        return restartDelayNanos;
     }
 
     @Override
@@ -394,6 +417,7 @@ abstract class HostedProcess extends Guest {
     public void nodeIsToStop() {
         if (!isAtRest()) {
             wasAskedToTerminate = true;
+            hasListenedOnPort |= !network.listening().isEmpty();
             terminate();
         }
     }
@@ -421,8 +445,9 @@ abstract class HostedProcess extends Guest {
         output.flushUnfinishedLines();
         if (disk != null && host().hasStopped()) {
             disk.shutDownCleanly();
+            idleVolumes().forEach(ProgramDisk::shutDownCleanly);
         } else if (disk != null && !host().hasPower()) {
-            disk.powerOff();
+            disk.powerOff(idleVolumes());
         }
     }
 
@@ -431,7 +456,7 @@ abstract class HostedProcess extends Guest {
     public void nodeLosesPower() {
         network.powerOff();
         if (disk != null) {
-            disk.powerOff();
+            disk.powerOff(idleVolumes());
         }
     }
 
@@ -453,7 +478,16 @@ abstract class HostedProcess extends Guest {
 
     @Override
     @NonEvent
+    public boolean isHealthy() {
+        return hasCompleted
+                || !isAtRest()
+                        && healthProber.map(HealthProber::isHealthy).orElseGet(() -> isReady());
+    }
+
+    @Override
+    @NonEvent
     public void nodeRestarted() {
+        restartDelayNanos = 0;
         startIn(nanosUntilFirstStart());
     }
 }

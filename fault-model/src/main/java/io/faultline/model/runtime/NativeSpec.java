@@ -80,6 +80,11 @@ public record NativeSpec(
         return all;
     }
 
+    /// Whether a container may have changed a shared volume.
+    public static boolean isAnySharedVolumeModified(World world) {
+        return processes(world).anyMatch(it -> it.mounts().isAnyVolumeModified());
+    }
+
     private static Stream<SupervisedProcess> processes(World world) {
         return world.nodes().stream().flatMap(node -> node.residents(SupervisedProcess.class));
     }

@@ -10,6 +10,8 @@ import io.faultline.model.runtime.crash.CrashObserver;
 import io.faultline.model.runtime.crash.Executables;
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.model.runtime.disk.HostDisks;
+import io.faultline.model.runtime.disk.ProgramDisk;
+import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.runtime.net.ResolverFiles;
 import io.faultline.supervisor.Container;
 import io.faultline.supervisor.ProcessObserver;
@@ -33,6 +35,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private final NativeSpec spec;
     private final HostDisks disks;
     private final Path root;
+    private final HostMounts mounts;
 
     /// The real directory of `/dev/shm`, which is empty at each start.
     private final Path sharedMemoryDirectory;
@@ -68,6 +71,10 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         disks = HostDisks.of(world);
         root = Path.of(FileTree.canonicalPath(spec.folder().toString()));
         sharedMemoryDirectory = root.resolveSibling("." + root.getFileName()).resolve("shm");
+        mounts = new HostMounts(world, root, spec.fileSystem());
+        if (launch.first().container().isPresent()) {
+            NameService.of(world).registerContainer(host(), () -> !isAtRest());
+        }
         spec.startDate().ifPresent(startDate()::set);
         spec.setup().ifPresent(_ -> skipInitSteps());
     }
@@ -82,7 +89,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                             launch.template(),
                             launch.first().container().map(Container::root),
                             launch.compiler());
-            disks.setBeforeCopyCallback(spec.node().name(), files::copyRestOfTemplate);
+            disks.setBeforeCopyCallback(spec.node().name(), mounts::completeForCopy);
             spec.setup().ifPresent(this::restore);
         }
         isInFirstContainerStart = start == 1 && launch.first().container().isPresent();
@@ -96,7 +103,11 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                                         start == 1,
                                         action -> platform.after(0, action),
                                         requestLog()));
-        var defaults = new HashMap<>(ResolverFiles.generateContents(network(), root));
+        var container = launch.first().container();
+        var defaults =
+                new HashMap<>(
+                        ResolverFiles.generateContents(
+                                network(), root, container.map(Container::hostname)));
         defaults.putAll(launch.defaults());
         supervisor =
                 new Supervisor(
@@ -104,7 +115,8 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                         step.isPresent()
                                 ? spec.launch().before().get(step.getAsInt())
                                 : start == 1 ? launch.first() : launch.again(),
-                        files,
+                        mounts.mount(
+                                container.map(Container::mounts).orElse(List.of()), files, disk()),
                         defaults);
     }
 
@@ -118,6 +130,15 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     /// Empty before the first start.
     Optional<HostFiles> files() {
         return Optional.ofNullable(files);
+    }
+
+    HostMounts mounts() {
+        return mounts;
+    }
+
+    @Override
+    List<ProgramDisk> idleVolumes() {
+        return mounts.idleVolumes();
     }
 
     Sockets sockets() {
@@ -156,6 +177,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         if (isInFirstContainerStart && network().listening().size() > listeningPortCount) {
             listeningPortCount = network().listening().size();
             disk().syncfs(_ -> {});
+            mounts.syncVolumes();
         }
     }
 
@@ -177,6 +199,9 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     @Override
     void onExit(int code) {
         kill();
+        if (isInFirstContainerStart && code == 0 && !isStopping()) {
+            mounts.syncVolumes(); // A job has set them up for other containers.
+        }
         super.onExit(code);
     }
 
@@ -226,6 +251,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     @NonEvent
     public void nodeWiped() {
         super.nodeWiped();
+        mounts.wipeIdleVolumes();
         if (files != null) {
             files.applyTemplate();
         }

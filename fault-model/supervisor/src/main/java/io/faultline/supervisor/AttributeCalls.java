@@ -24,8 +24,8 @@ record AttributeCalls(Kernel kernel, PathCalls pathCalls) {
     long chmod(InterceptedCall call, PathArgument path, int flags, int mode) {
         pathCalls
                 .handle(call, path, flags)
-                .ifPresent(file ->
-                        kernel.fileSystem().attributeOperations().setPermissions(file, mode));
+                .ifPresent(
+                        file -> file.fileSystem().attributeOperations().setPermissions(file, mode));
         return 0;
     }
 
@@ -34,7 +34,7 @@ record AttributeCalls(Kernel kernel, PathCalls pathCalls) {
         pathCalls
                 .handle(call, path, flags)
                 .ifPresent(file ->
-                        kernel.fileSystem()
+                        file.fileSystem()
                                 .attributeOperations()
                                 .setOwner(file, call.intArg(index), call.intArg(index + 1)));
         return 0;
@@ -106,7 +106,7 @@ record AttributeCalls(Kernel kernel, PathCalls pathCalls) {
             pathCalls
                     .handle(call, path, flags)
                     .ifPresent(file ->
-                            kernel.fileSystem()
+                            file.fileSystem()
                                     .attributeOperations()
                                     .applyAttributeChange(
                                             file, () -> file.node().setTimes(accessed, modified)));
@@ -163,7 +163,7 @@ record AttributeCalls(Kernel kernel, PathCalls pathCalls) {
         ErrnoException.failIf(
                 call.hasFlag(4, XATTR_REPLACE) && !attributes.containsKey(name), Errno.ENODATA);
         var value = call.memory.read(call.arg(2), call.intArg(3));
-        kernel.fileSystem()
+        file.fileSystem()
                 .attributeOperations()
                 .applyAttributeChange(file, () -> attributes.put(name, value));
         return 0;
@@ -173,7 +173,7 @@ record AttributeCalls(Kernel kernel, PathCalls pathCalls) {
         var file = xattrHandle(call, path, flags);
         var name = xattrName(call);
         ErrnoException.failIf(!file.node().extendedAttributes().containsKey(name), Errno.ENODATA);
-        kernel.fileSystem()
+        file.fileSystem()
                 .attributeOperations()
                 .applyAttributeChange(file, () -> file.node().extendedAttributes().remove(name));
         return 0;

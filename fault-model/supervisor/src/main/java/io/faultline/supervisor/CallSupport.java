@@ -94,7 +94,7 @@ final class CallSupport {
         register(partial("holes count as data"), SystemCall.LSEEK);
         register(partial("without resource usage"), SystemCall.WAIT4, SystemCall.WAITID);
         register(partial("does not check sessions"), SystemCall.SETPGID);
-        register(partial("fails; see `CHANGING_THE_ROOT`"), SystemCall.CHROOT);
+        register(partial("only to `/`; see `CHANGING_THE_ROOT`"), SystemCall.CHROOT);
         register(partial("only `IPC_RMID` and `IPC_STAT`"), SystemCall.SHMCTL);
         register(
                 partial(

@@ -111,7 +111,13 @@ record CredentialCalls(Kernel kernel) {
 
     long chroot(InterceptedCall call) {
         requireCapability(call, Capabilities.SYS_CHROOT);
-        throw kernel.refuseFeature(Facility.CHANGING_THE_ROOT);
+        if (!kernel.mounts()
+                .resolve(call.process.workingDirectory, call.pathArg(0), true)
+                .guestPath()
+                .equals("/")) {
+            throw kernel.refuseFeature(Facility.CHANGING_THE_ROOT);
+        }
+        return 0;
     }
 
     long capget(InterceptedCall call) {

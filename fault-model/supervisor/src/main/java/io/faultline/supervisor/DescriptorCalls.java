@@ -163,6 +163,6 @@ record DescriptorCalls(Kernel kernel, LockCalls lockCalls) {
 
     long inotifyInit(InterceptedCall call, int flags) {
         return call.process.descriptors.add(
-                kernel.fileSystem().newInotify(validateCreationFlags(flags)), flags);
+                kernel.fileSystems().newInotify(validateCreationFlags(flags)), flags);
     }
 }

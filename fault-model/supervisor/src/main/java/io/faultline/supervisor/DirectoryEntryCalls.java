@@ -33,7 +33,7 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
                 call,
                 path,
                 it ->
-                        kernel.fileSystem()
+                        kernel.fileSystem(it)
                                 .entryOperations()
                                 .makeDirectory(
                                         it,
@@ -42,7 +42,7 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
 
     long remove(InterceptedCall call, PathArgument path, boolean isDirectory) {
         return applyChange(
-                call, path, it -> kernel.fileSystem().entryOperations().remove(it, isDirectory));
+                call, path, it -> kernel.fileSystem(it).entryOperations().remove(it, isDirectory));
     }
 
     /// An ordinary user cannot create a device.
@@ -60,7 +60,7 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
                 call,
                 path,
                 it ->
-                        kernel.fileSystem()
+                        kernel.fileSystem(it)
                                 .makeNode(
                                         it,
                                         type,
@@ -73,13 +73,13 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
                 Flag.RENAME_EXCHANGE.isIn(kernel.requireSupportedFlags(Flag.Group.RENAME, flags));
         ErrnoException.failIf(exchanges && Flag.RENAME_NOREPLACE.isIn(flags), Errno.EINVAL);
         ErrnoException.failIf(
-                Flag.RENAME_NOREPLACE.isIn(flags) && kernel.fileSystem().exists(target),
+                Flag.RENAME_NOREPLACE.isIn(flags) && kernel.fileSystem(target).exists(target),
                 Errno.EEXIST);
         return applyChange(
                 call,
                 from,
                 it -> {
-                    kernel.fileSystem().entryOperations().rename(it, target, exchanges);
+                    kernel.fileSystem(it).entryOperations().rename(it, target, exchanges);
                     kernel.processes().onRename(it.guestPath(), target.guestPath(), exchanges);
                 });
     }
@@ -100,9 +100,9 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
                 to,
                 it -> {
                     if (open instanceof OpenFile file) {
-                        kernel.fileSystem().entryOperations().link(file, it);
+                        kernel.fileSystem(it).entryOperations().link(file, it);
                     } else {
-                        kernel.fileSystem()
+                        kernel.fileSystem(it)
                                 .entryOperations()
                                 .link(pathCalls.resolve(call, from, follows), it);
                     }
@@ -113,13 +113,15 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls pathCalls) {
         return applyChange(
                 call,
                 path,
-                it -> kernel.fileSystem().entryOperations().makeSymbolicLink(call.pathArg(0), it));
+                it ->
+                        kernel.fileSystem(it)
+                                .entryOperations()
+                                .makeSymbolicLink(call.pathArg(0), it));
     }
 
     long truncate(InterceptedCall call, PathArgument path) {
-        var file =
-                kernel.fileSystem()
-                        .open(pathCalls.resolve(call, path, true), OpenFlags.O_WRONLY, 0);
+        var location = pathCalls.resolve(call, path, true);
+        var file = kernel.fileSystem(location).open(location, OpenFlags.O_WRONLY, 0);
         file.retain();
         try {
             OpenFileCalls.requireWithinSizeLimit(kernel, call, call.arg(1));

@@ -1,6 +1,5 @@
 package io.faultline.supervisor;
 
-import io.faultline.linux.Disk;
 import io.faultline.supervisor.file.OpenFile;
 
 /// Registers native guests' writable `MAP_SHARED` file mappings with the simulated disk. The disk
@@ -9,12 +8,7 @@ import io.faultline.supervisor.file.OpenFile;
 final class DiskMappings {
     private static final long UNREGISTERED_KEY = -1;
 
-    private final Disk disk;
     private long nextKey;
-
-    DiskMappings(Disk disk) {
-        this.disk = disk;
-    }
 
     /// A shared mapping of a file that is open for writing. It keeps the file open until no process
     /// maps any part of it.
@@ -55,7 +49,7 @@ final class DiskMappings {
 
         void release() {
             if (--referenceCount == 0 && tracksStores()) {
-                disk.unregisterMapping(diskKey);
+                file.fileSystem().disk().unregisterMapping(diskKey);
             }
             file.release();
         }

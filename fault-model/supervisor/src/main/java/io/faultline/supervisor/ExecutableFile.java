@@ -99,9 +99,11 @@ record ExecutableFile(
                                             linker,
                                             _ ->
                                                     new GuestLauncher.Relink(
-                                                            kernel.fileSystem().contentPath(linker),
+                                                            kernel.fileSystem(linker)
+                                                                    .contentPath(linker),
                                                             interpreter::replacePathIn,
-                                                            kernel.fileSystem()
+                                                            kernel.fileSystems()
+                                                                    .root()
                                                                     .relinkedCopyPath(
                                                                             binary, linker))))
                             .filter(_ -> !isReal);
@@ -111,14 +113,15 @@ record ExecutableFile(
     /// Opens an executable file for as long as a function reads it.
     private static <T> T openAndRead(
             Kernel kernel, Location location, Function<OpenFile, T> reader) {
-        var stat = kernel.fileSystem().stat(location);
+        var stat = kernel.fileSystem(location).stat(location);
         ErrnoException.failIf(
                 !FileType.REGULAR.matches(stat)
+                        || !kernel.fileSystem(location).point().allowsExecution()
                         || !kernel.mounts()
                                 .callerCredentials()
                                 .mayAccess(stat, Credentials.EXECUTE),
                 Errno.EACCES);
-        var file = kernel.fileSystem().open(location, OpenFlags.O_RDONLY, 0);
+        var file = kernel.fileSystem(location).open(location, OpenFlags.O_RDONLY, 0);
         file.retain();
         try {
             return reader.apply(file);
@@ -131,7 +134,7 @@ record ExecutableFile(
         var user = process.credentials.user();
         var group = process.credentials.group();
         return new GuestLauncher.Binary(
-                kernel.fileSystem().contentPath(location),
+                kernel.fileSystem(location).contentPath(location),
                 !location.guestPath().equals(location.realPath()),
                 linkerReplacement,
                 List.of(user.real(), user.effective(), group.real(), group.effective()));

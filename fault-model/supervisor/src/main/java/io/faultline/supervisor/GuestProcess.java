@@ -48,6 +48,10 @@ final class GuestProcess {
     int parentDeathSignal;
     int exitedChildCount;
     boolean isSubreaper;
+
+    /// From `clone`. Any other signal than `SIGCHLD` makes it a "clone child" for `wait(2)`.
+    int exitSignal = SignalDelivery.SIGCHLD;
+
     ResourceLimits limits = new ResourceLimits();
     SchedulingCalls.Settings schedulingSettings = SchedulingCalls.Settings.DEFAULT;
     final ProcessorTime cpuTime = new ProcessorTime();

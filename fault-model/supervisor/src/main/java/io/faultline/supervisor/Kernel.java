@@ -7,7 +7,8 @@ import io.faultline.linux.abi.FeatureTable;
 import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.GuestFileSystem;
-import io.faultline.supervisor.file.HostFiles;
+import io.faultline.supervisor.file.GuestFileSystems;
+import io.faultline.supervisor.file.MountPoint;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
@@ -15,6 +16,7 @@ import io.faultline.supervisor.ptrace.SharedPages;
 
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -32,9 +34,10 @@ final class Kernel {
     private final SignalDelivery signalDelivery;
     private final Futexes futexes;
     private final MountTable mounts;
-    private final GuestFileSystem fileSystem;
+    private final GuestFileSystems fileSystems;
+    private final String hostname;
     private final SystemFiles systemFiles;
-    private final DiskMappings diskMappings;
+    private final DiskMappings diskMappings = new DiskMappings();
     private final UnixSocketNamespace unixSocketNamespace = new UnixSocketNamespace(this);
     private final SegfaultHandlers segfaultHandlers = new SegfaultHandlers(this);
     private final CallTable callTable;
@@ -44,7 +47,7 @@ final class Kernel {
             SimulatedHost host,
             GuestScheduler.Tracing tracing,
             NativeCommand command,
-            HostFiles hostFiles,
+            List<MountPoint> mountPoints,
             Map<String, String> defaults) {
         this.host = host;
         clock = new GuestClock(host, sharedPages);
@@ -54,18 +57,18 @@ final class Kernel {
                         this, new GuestLauncher(realSystem, sharedPages, host::guestRandomLong));
         signalDelivery = new SignalDelivery(this);
         futexes = new Futexes(scheduler);
-        mounts = new MountTable(realSystem, hostFiles, command.installations());
-        fileSystem =
-                new GuestFileSystem(
+        hostname = command.container().map(Container::hostname).orElse(host.name());
+        mounts = new MountTable(realSystem, mountPoints, command.installations());
+        command.container().ifPresent(_ -> mounts.createWorkingDirectory(command.directory()));
+        fileSystems =
+                new GuestFileSystems(
                         realSystem,
-                        hostFiles,
                         mounts,
-                        host.disk(),
                         clock::realtimeNanos,
                         scheduler::recheckBlockedCalls,
                         directory -> systemFiles().namesIn(directory));
         systemFiles = new SystemFiles(this, defaults);
-        diskMappings = new DiskMappings(host.disk());
+
         callTable = new CallTable(this);
     }
 
@@ -111,7 +114,7 @@ final class Kernel {
         scheduler.stop();
         processes.killAll(isSimulated);
 
-        fileSystem.closeAll();
+        fileSystems.close();
         sharedPages.close();
         realSystem.close();
     }
@@ -156,8 +159,16 @@ final class Kernel {
         return mounts;
     }
 
-    GuestFileSystem fileSystem() {
-        return fileSystem;
+    GuestFileSystems fileSystems() {
+        return fileSystems;
+    }
+
+    GuestFileSystem fileSystem(MountTable.Location location) {
+        return fileSystems.of(location);
+    }
+
+    String hostname() {
+        return hostname;
     }
 
     SystemFiles systemFiles() {

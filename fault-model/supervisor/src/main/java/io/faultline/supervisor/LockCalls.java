@@ -73,7 +73,7 @@ record LockCalls(Kernel kernel) {
                     call.arg(2),
                     file.node()
                             .conflictingLock(lock)
-                            .map(LockCalls::encodeFlockStruct)
+                            .map(this::encodeFlockStruct)
                             .orElse(request.putShort(0, F_UNLCK)));
             return 0;
         }
@@ -110,24 +110,28 @@ record LockCalls(Kernel kernel) {
                         : Math.max(start, start + length));
     }
 
-    private static ByteBuffer encodeFlockStruct(FileNode.Lock lock) {
+    private ByteBuffer encodeFlockStruct(FileNode.Lock lock) {
         return Abi.structBuffer(FLOCK_SIZE)
                 .putShort(lock.isExclusive() ? F_WRLCK : F_RDLCK)
                 .putLong(8, lock.from())
                 .putLong(16, lock.to() == Long.MAX_VALUE ? 0 : lock.to() - lock.from())
-                .putInt(24, lock.owner() instanceof GuestProcess holder ? holder.id : -1);
+                .putInt(
+                        24,
+                        lock.owner() instanceof GuestProcess holder
+                                ? kernel.processes().visibleId(holder)
+                                : -1);
     }
 
     private void unlock(FileNode file, FileNode.Lock range) {
         file.unlock(range);
-        kernel.scheduler().recheckBlockedCalls();
+        kernel.fileSystems().wakeSharingHosts();
     }
 
     private long lock(InterceptedCall call, Request request, boolean waits) {
         call.awaitedLock = null;
         if (request.file.conflictingLock(request.lock).isEmpty()) {
             request.file.lock(request.lock);
-            kernel.scheduler().recheckBlockedCalls();
+            kernel.fileSystems().wakeSharingHosts();
             return 0;
         }
         ErrnoException.failIf(!waits, Errno.EAGAIN);

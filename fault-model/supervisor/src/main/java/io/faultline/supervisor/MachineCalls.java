@@ -35,7 +35,7 @@ record MachineCalls(Kernel kernel) {
         var fields =
                 List.of(
                         "Linux",
-                        kernel.host().name(),
+                        kernel.hostname(),
                         KERNEL_RELEASE,
                         "#1 SMP",
                         Abi.ARCHITECTURE.names().unameMachine(),

@@ -23,6 +23,7 @@ import java.util.function.IntConsumer;
 record MemoryCalls(Kernel kernel, LibraryPatches libraryPatches) {
     static final int PROT_READ_WRITE = 3;
     private static final int PROT_WRITE = 2;
+    private static final int PROT_EXEC = 4;
     private static final int MS_ASYNC = 1;
     private static final int MS_SYNC = 4;
     private static final int MREMAP_DONTUNMAP = 4;
@@ -55,6 +56,10 @@ record MemoryCalls(Kernel kernel, LibraryPatches libraryPatches) {
 
     /// @return the address
     long mapFile(InterceptedCall call, OpenFile file, Mapping mapping) {
+        ErrnoException.failIf(
+                (mapping.protection & PROT_EXEC) != 0
+                        && !file.fileSystem().point().allowsExecution(),
+                Errno.EPERM);
         long address =
                 ErrnoException.throwIfErrno(
                         call.thread.tracee.execute(
@@ -235,6 +240,6 @@ record MemoryCalls(Kernel kernel, LibraryPatches libraryPatches) {
     long memfdCreate(InterceptedCall call) {
         int flags = kernel.requireSupportedFlags(Flag.Group.MEMORY_FILE, call.intArg(1));
         return call.process.descriptors.add(
-                kernel.fileSystem().openAnonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
+                kernel.fileSystems().root().openAnonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
     }
 }

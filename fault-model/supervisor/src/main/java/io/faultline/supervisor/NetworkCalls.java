@@ -54,8 +54,7 @@ record NetworkCalls(Kernel kernel) {
                                 () -> kernel.refuseFeature(Facility.OTHER_NETLINK_REQUESTS).errno(),
                                 kernel.scheduler()::recheckBlockedCalls);
                     }
-                    case AF_UNIX ->
-                            new UnixSocket(type, flags, kernel.scheduler()::recheckBlockedCalls);
+                    case AF_UNIX -> new UnixSocket(type, flags, kernel.unixSocketNamespace());
                     case AF_PACKET -> throw kernel.refuseFeature(family);
                 };
         return call.process.descriptors.add(socket, call.arg(1));
@@ -90,8 +89,8 @@ record NetworkCalls(Kernel kernel) {
                 UnixSocket.connectedPair(
                         SocketType.of(flags),
                         flags & OpenFlags.O_NONBLOCK,
-                        call.process.id,
-                        kernel.scheduler()::recheckBlockedCalls),
+                        socketOwner(call),
+                        kernel.unixSocketNamespace()),
                 flags);
     }
 
@@ -117,7 +116,7 @@ record NetworkCalls(Kernel kernel) {
     long listen(InterceptedCall call) {
         switch (socketArgument(call)) {
             case InetSocket socket -> socket.listen(call.intArg(1));
-            case UnixSocket socket -> socket.listen(call.intArg(1), call.process.id);
+            case UnixSocket socket -> socket.listen(call.intArg(1), socketOwner(call));
             case NetlinkSocket _ -> throw new ErrnoException(Errno.EOPNOTSUPP);
         }
         return 0;
@@ -199,7 +198,7 @@ record NetworkCalls(Kernel kernel) {
                     () -> !server.isBacklogFull(),
                     -Errno.EAGAIN);
         }
-        socket.connect(server, call.process.id);
+        socket.connect(server, socketOwner(call));
         return 0;
     }
 
@@ -245,5 +244,9 @@ record NetworkCalls(Kernel kernel) {
                     case NetlinkSocket _ -> SocketAddresses.encodeNetlink(0);
                 });
         return 0;
+    }
+
+    private static UnixSocket.Owner socketOwner(InterceptedCall call) {
+        return new UnixSocket.Owner(call.process.id, call.process.credentials);
     }
 }

@@ -23,16 +23,17 @@ record OpenFileCalls(Kernel kernel) {
     /// Blocks a call that changes a file if the disk model has chosen it as a crash point.
     static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, OpenFile file) {
         return file.mount() == MountTable.Mount.DISK
-                && stallIfCrashPoint(kernel, call, file.realPath());
+                && stallIfCrashPoint(kernel, call, file.fileSystem().disk(), file.realPath());
     }
 
     static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, Location location) {
         return location.mount() == MountTable.Mount.DISK
-                && stallIfCrashPoint(kernel, call, location.realPath());
+                && stallIfCrashPoint(
+                        kernel, call, kernel.fileSystem(location).disk(), location.realPath());
     }
 
-    private static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, String path) {
-        var disk = kernel.host().disk();
+    private static boolean stallIfCrashPoint(
+            Kernel kernel, InterceptedCall call, Disk disk, String path) {
         if (call.hasStalledAtCrashPoint || !disk.isStallDue()) {
             return false;
         }
@@ -130,7 +131,7 @@ record OpenFileCalls(Kernel kernel) {
     }
 
     long syncAll(InterceptedCall call) {
-        return awaitSync(call, kernel.host().disk()::syncfs);
+        return awaitSync(call, kernel.fileSystems()::sync);
     }
 
     private long awaitSync(InterceptedCall call, Consumer<IntConsumer> start) {

@@ -47,8 +47,8 @@ record PathCalls(Kernel kernel) {
         var location = kernel.mounts().resolve(directory, path, follows);
         ErrnoException.failIf(
                 (path.endsWith("/") || path.endsWith("/."))
-                        && kernel.fileSystem().exists(location)
-                        && !FileType.DIRECTORY.matches(kernel.fileSystem().stat(location)),
+                        && kernel.fileSystem(location).exists(location)
+                        && !FileType.DIRECTORY.matches(kernel.fileSystem(location).stat(location)),
                 Errno.ENOTDIR);
         return location;
     }
@@ -58,7 +58,7 @@ record PathCalls(Kernel kernel) {
             InterceptedCall call, Location location, int flags) {
         return kernel.systemFiles()
                 .open(call.process, location.guestPath(), flags)
-                .filter(_ -> !kernel.fileSystem().exists(location));
+                .filter(_ -> !kernel.fileSystem(location).exists(location));
     }
 
     long open(InterceptedCall call, PathArgument path, int flags, int mode) {
@@ -79,24 +79,25 @@ record PathCalls(Kernel kernel) {
         kernel.systemFiles().refuseIfUnlisted(call.process, location);
         if (!creates && (flags & OpenFlags.O_ACCMODE) == OpenFlags.O_RDONLY) {
             location =
-                    kernel.fileSystem().redirectToBytecode(location, call.process.executablePath);
+                    kernel.fileSystem(location)
+                            .redirectToBytecode(location, call.process.executablePath);
         }
         ErrnoException.failIf(creates && path.path().endsWith("/"), Errno.EISDIR);
         var fifo =
                 !(creates && OpenFlags.has(flags, OpenFlags.O_EXCL))
                                 && !OpenFlags.has(flags, OpenFlags.O_PATH | Abi.O_DIRECTORY)
-                        ? kernel.fileSystem().fifo(location)
+                        ? kernel.fileSystem(location).fifo(location)
                         : Optional.<Pipe>empty();
         if (fifo.isPresent()) {
             return openFifo(call, fifo.get(), flags);
         }
         if (creates
-                && !kernel.fileSystem().exists(location)
+                && !kernel.fileSystem(location).exists(location)
                 && OpenFileCalls.stallIfCrashPoint(kernel, call, location)) {
             return InterceptedCall.BLOCKED;
         }
         return call.process.descriptors.add(
-                kernel.fileSystem()
+                kernel.fileSystem(location)
                         .open(location, flags, mode & PERMISSION_MASK & ~call.process.umask),
                 flags);
     }
@@ -132,7 +133,7 @@ record PathCalls(Kernel kernel) {
         var location = resolve(call, path, flags);
         return openSpecialFile(call, location, OpenFlags.O_RDONLY).isPresent()
                 ? Optional.empty()
-                : Optional.of(kernel.fileSystem().handle(location));
+                : Optional.of(kernel.fileSystem(location).handle(location));
     }
 
     private static boolean refersToDescriptor(PathArgument path, int flags) {
@@ -149,7 +150,7 @@ record PathCalls(Kernel kernel) {
                 !Flag.AT_SYMLINK_NOFOLLOW.isIn(flags));
     }
 
-    /// For `statfs`: whether a file is in `/dev/shm`.
+    /// For `statfs`: whether a file is in memory.
     boolean isOnTmpfs(InterceptedCall call, PathArgument path, int flags) {
         if (refersToDescriptor(path, flags)) {
             return call.descriptionArg(0) instanceof OpenFile file && file.mount() == Mount.MEMORY;
@@ -167,10 +168,11 @@ record PathCalls(Kernel kernel) {
                         new PathArgument(RealSystem.AT_FDCWD, call.pathArg(1)),
                         !call.hasFlag(2, Inotify.IN_DONT_FOLLOW));
         ErrnoException.failIf(
-                !FileType.DIRECTORY.matches(kernel.fileSystem().stat(location))
+                !FileType.DIRECTORY.matches(kernel.fileSystem(location).stat(location))
                         && call.hasFlag(2, Inotify.IN_ONLYDIR),
                 Errno.ENOTDIR);
-        return inotify.addWatch(kernel.fileSystem().handle(location).node(), call.intArg(2));
+        return inotify.addWatch(
+                kernel.fileSystem(location).handle(location).node(), call.intArg(2));
     }
 
     long inotifyRemoveWatch(InterceptedCall call) {
@@ -181,7 +183,7 @@ record PathCalls(Kernel kernel) {
     private Abi.Stat stat(InterceptedCall call, Location location) {
         return openSpecialFile(call, location, OpenFlags.O_RDONLY)
                 .map(OpenFileDescription::stat)
-                .orElseGet(() -> kernel.fileSystem().stat(location));
+                .orElseGet(() -> kernel.fileSystem(location).stat(location));
     }
 
     long stat(InterceptedCall call, PathArgument path, long result, int flags) {
@@ -213,7 +215,7 @@ record PathCalls(Kernel kernel) {
                     : -Errno.EACCES;
         }
         var caller = call.process.credentials;
-        kernel.fileSystem()
+        kernel.fileSystem(location)
                 .requireAccess(
                         location,
                         OpenFlags.has(flags, AT_EACCESS) ? caller : caller.asRealUser(),

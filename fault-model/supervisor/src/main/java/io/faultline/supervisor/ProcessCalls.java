@@ -30,6 +30,10 @@ record ProcessCalls(Kernel kernel) {
             Flag.CLONE_FS.bit() | Flag.CLONE_FILES.bit() | Flag.CLONE_SIGHAND.bit();
 
     private static final int ERESTARTNOINTR = 513;
+
+    /// The bits of the flags of `clone` that hold the exit signal.
+    private static final int CSIGNAL = 0xFF;
+
     private static final int P_ALL = 0;
     private static final int P_PID = 1;
     private static final int P_PGID = 2;
@@ -169,6 +173,9 @@ record ProcessCalls(Kernel kernel) {
                                         call.process,
                                         tracee.lastClone(),
                                         Flag.CLONE_VM.isIn(flags));
+        if (!isThread) {
+            child.process.exitSignal = (int) flags & CSIGNAL;
+        }
         storeThreadId(call, flags, child);
         if (Flag.CLONE_VFORK.isIn(flags)) {
             child.process.vforkCall = call;
@@ -270,6 +277,10 @@ record ProcessCalls(Kernel kernel) {
                 kernel.processes().children(call.process).stream()
                         .filter(it ->
                                 selector == -1 || it.id == selector || it.processGroup == group)
+                        .filter(it ->
+                                Flag.WALL.isIn(options)
+                                        || Flag.WCLONE.isIn(options)
+                                                == (it.exitSignal != SignalDelivery.SIGCHLD))
                         .toList();
         ErrnoException.failIf(children.isEmpty(), Errno.ECHILD);
         for (var child : children) {

@@ -221,8 +221,8 @@ record ProcessFiles(Kernel kernel) {
                                                     + "cancelled_write_bytes: 0\n");
                             case LIMITS -> new GeneratedFile(limitsText(process));
                             case MAPS -> new GeneratedFile(mapsText(process));
-                            case MOUNTINFO -> new GeneratedFile(SystemTexts.MOUNT_INFO);
-                            case MOUNTS -> new GeneratedFile(SystemTexts.MOUNTS);
+                            case MOUNTINFO -> new GeneratedFile(SystemTexts.mountInfo(kernel));
+                            case MOUNTS -> new GeneratedFile(SystemTexts.mounts(kernel));
                             case COREDUMP_FILTER -> new GeneratedFile("00000033\n");
                             case OOM_SCORE_ADJ -> new GeneratedFile("0\n");
                             case SMAPS -> new GeneratedFile("");

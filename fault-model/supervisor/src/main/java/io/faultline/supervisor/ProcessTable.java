@@ -3,7 +3,6 @@ package io.faultline.supervisor;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
-import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.Tracee;
@@ -84,12 +83,15 @@ final class ProcessTable {
             var file =
                     ExecutableFile.findFirstExecutable(
                             kernel, process, command.executableCandidates());
+            var leading =
+                    JvmDefaults.appliesTo(kernel, file)
+                            ? JvmDefaults.leadingArguments(
+                                    command.arguments(), command.environmentEntries())
+                            : file.interpreterArguments();
             var arguments =
-                    file.interpreterArguments().isEmpty()
+                    leading.isEmpty()
                             ? command.arguments()
-                            : Stream.concat(
-                                            file.interpreterArguments().stream(),
-                                            command.arguments().stream().skip(1))
+                            : Stream.concat(leading.stream(), command.arguments().stream().skip(1))
                                     .toList();
             launcher.loadProgram(
                     tracee,
@@ -134,13 +136,20 @@ final class ProcessTable {
     /// As `execve(2)`.
     void execute(GuestThread caller, String path, long arguments, long environment) {
         var file = ExecutableFile.find(kernel, caller.process, path);
+        var memory = caller.tracee.memory();
+        var leading =
+                JvmDefaults.appliesTo(kernel, file)
+                        ? JvmDefaults.leadingArguments(
+                                memory.readStringTable(arguments),
+                                memory.readStringTable(environment))
+                        : file.interpreterArguments();
         releaseRobustFutexes(caller.process);
         var thread = endOtherThreads(caller);
         try {
             launcher.loadProgram(
                     thread.tracee,
                     file.toLauncherBinary(kernel, caller.process),
-                    file.interpreterArguments(),
+                    leading,
                     arguments,
                     environment);
         } catch (ErrnoException e) {
@@ -152,6 +161,7 @@ final class ProcessTable {
                     SignalDelivery.SIGSEGV); // As Linux does past the point of no return.
             return;
         }
+        caller.process.exitSignal = SignalDelivery.SIGCHLD;
         onExecutableLoaded(thread, file);
     }
 
@@ -178,7 +188,9 @@ final class ProcessTable {
                         ? kernel.host()
                                 .onExecute(
                                         process.programName(),
-                                        Path.of(kernel.fileSystem().contentPath(file.location())))
+                                        Path.of(
+                                                kernel.fileSystem(file.location())
+                                                        .contentPath(file.location())))
                         : process.sideCommand;
         process.credentials = process.credentials.afterExecve();
         process.deleteTimers();
@@ -263,6 +275,7 @@ final class ProcessTable {
         }
         for (var child : children(process)) {
             child.parent = reaper;
+            child.exitSignal = SignalDelivery.SIGCHLD;
             if (child.hasExited()) {
                 notifyParent(child);
             }
@@ -340,9 +353,9 @@ final class ProcessTable {
         }
     }
 
-    /// Those of a process; of the first one if it no longer exists.
-    Credentials credentialsOf(int id) {
-        return processes.getOrDefault(id, first).credentials;
+    /// The ID of a process as this host sees it: 0 for one of another container.
+    int visibleId(GuestProcess process) {
+        return processes.get(process.id) == process ? process.id : 0;
     }
 
     GuestProcess first() {

@@ -48,7 +48,7 @@ final class SharedMemoryCalls {
             }
         }
         ErrnoException.failIf(key != IPC_PRIVATE && !call.hasFlag(2, IPC_CREAT), Errno.ENOENT);
-        var file = kernel.fileSystem().openAnonymous();
+        var file = kernel.fileSystems().root().openAnonymous();
         file.retain();
         file.truncate(call.arg(1));
         segments.put(++lastId, new Segment(lastId, key, file));

@@ -188,8 +188,8 @@ record SocketOptionCalls(Kernel kernel) {
             case SO_SNDLOWAT -> encodeInts(1);
             case SO_INCOMING_NAPI_ID -> encodeInts(0);
             case SO_PEERCRED ->
-                    socket instanceof UnixSocket unix && unix.peerPid() != 0
-                            ? peerCredentials(unix.peerPid())
+                    socket instanceof UnixSocket unix && unix.peerOwner().isPresent()
+                            ? peerCredentials(unix.peerOwner().get())
                             : encodeInts(0, -1, -1);
             case SO_RCVTIMEO, SO_SNDTIMEO -> {
                 long timeout = socket.timeoutNanos(timeoutEvent(option));
@@ -238,9 +238,11 @@ record SocketOptionCalls(Kernel kernel) {
         return bytes.array();
     }
 
-    /// Those that the peer has now.
-    private byte[] peerCredentials(int process) {
-        var peer = kernel.processes().credentialsOf(process);
-        return encodeInts(process, peer.user().effective(), peer.group().effective());
+    /// As `struct ucred`.
+    private static byte[] peerCredentials(UnixSocket.Owner peer) {
+        return encodeInts(
+                peer.processId(),
+                peer.credentials().user().effective(),
+                peer.credentials().group().effective());
     }
 }

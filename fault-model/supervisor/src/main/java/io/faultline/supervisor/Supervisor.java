@@ -3,7 +3,7 @@ package io.faultline.supervisor;
 import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.arch.Architecture;
-import io.faultline.supervisor.file.HostFiles;
+import io.faultline.supervisor.file.MountPoint;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
@@ -32,11 +32,13 @@ public final class Supervisor {
 
     /// Starts the first process. It runs in later events.
     ///
+    /// @param mounts the root, and then each mount after those of its ancestors
+    ///
     /// @param defaults the text of read-only files by absolute name, for those that the root lacks
     public Supervisor(
             SimulatedHost host,
             NativeCommand command,
-            HostFiles files,
+            List<MountPoint> mounts,
             Map<String, String> defaults) {
         this.command = command;
         var spins = new SpinDetector(command.spinLimit());
@@ -50,7 +52,7 @@ public final class Supervisor {
                                 host,
                                 new GuestScheduler.Tracing(this::asKernelTask, spins, affinity),
                                 command,
-                                files,
+                                mounts,
                                 defaults);
                 kernel.processes().startFirstProcess(command);
             });

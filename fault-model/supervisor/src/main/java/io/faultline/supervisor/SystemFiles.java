@@ -225,9 +225,9 @@ final class SystemFiles {
         var parent = name.substring(0, name.lastIndexOf('/'));
         ErrnoException.failIf(
                 (isSystemFile(parent) || DEVICE_PATHS.contains(parent))
-                        && !kernel.fileSystem().exists(location),
+                        && !kernel.fileSystem(location).exists(location),
                 Errno.ENOTDIR);
-        if (!isInProcOrSys(name) || kernel.fileSystem().exists(location)) {
+        if (!isInProcOrSys(name) || kernel.fileSystem(location).exists(location)) {
             return;
         }
         ErrnoException.failIf(openGenerated(process, name).isPresent(), Errno.EACCES);

@@ -3,6 +3,7 @@ package io.faultline.supervisor;
 import io.faultline.linux.Address;
 import io.faultline.linux.TcpInfo;
 import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.GuestText;
 
@@ -14,14 +15,14 @@ import java.util.stream.Stream;
 
 /// The longer texts of the [SystemFile]s, in the formats of `proc(5)` and `services(5)`.
 final class SystemTexts {
-    static final String MOUNTS =
+    private static final String MOUNTS =
 """
 /dev/vda1 / xfs rw 0 0
 proc /proc proc rw 0 0
 shm /dev/shm tmpfs rw 0 0
 """;
 
-    static final String MOUNT_INFO =
+    private static final String MOUNT_INFO =
 """
 1 1 0:1 / / rw - xfs /dev/vda1 rw
 2 1 0:4 / /proc rw - proc proc rw
@@ -83,6 +84,40 @@ Inter-|   Receive                                                |  Transmit
                     + "core id\t\t: %1$s\n\n";
 
     private SystemTexts() {}
+
+    static String mounts(Kernel kernel) {
+        return MOUNTS + mountLines(kernel, "%6$s %3$s %5$s %4$s 0 0\n");
+    }
+
+    static String mountInfo(Kernel kernel) {
+        return MOUNT_INFO + mountLines(kernel, "%1$s 1 0:%1$s %2$s %3$s %4$s - %5$s %6$s rw\n");
+    }
+
+    /// @param format takes the device, the root, the target, the options, the type and the source
+    private static String mountLines(Kernel kernel, String format) {
+        var points = kernel.mounts().points();
+        var text = new StringBuilder();
+        for (int id = 1; id < points.size(); id++) {
+            var point = points.get(id);
+            boolean isTmpfs = point.kind() == MountTable.Mount.MEMORY;
+            var target =
+                    point.target()
+                            .replace("\\", "\\134")
+                            .replace(" ", "\\040")
+                            .replace("\t", "\\011")
+                            .replace("\n", "\\012");
+            text.append(
+                    format.formatted(
+                            MountTable.deviceOf(id),
+                            "/",
+                            target,
+                            (point.isReadOnly() ? "ro" : "rw")
+                                    + (point.allowsExecution() ? "" : ",noexec"),
+                            isTmpfs ? "tmpfs" : "xfs",
+                            isTmpfs ? "tmpfs" : "/dev/vda1"));
+        }
+        return text.toString();
+    }
 
     static String cpuInfo() {
         return IntStream.range(0, MachineCalls.PROCESSOR_COUNT)

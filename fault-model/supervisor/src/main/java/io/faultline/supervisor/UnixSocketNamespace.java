@@ -2,22 +2,22 @@ package io.faultline.supervisor;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
-import io.faultline.supervisor.file.FileType;
+import io.faultline.linux.abi.Facility;
 import io.faultline.supervisor.file.UnixSocket;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// Maps the addresses of a simulated host's Unix domain sockets (paths and abstract names) to the
 /// sockets bound to them, for `bind` and `connect`.
-final class UnixSocketNamespace {
+final class UnixSocketNamespace implements UnixSocket.Host {
 
     private static final int SOCKET_FILE_PERMISSIONS = 0x1FF;
 
     private final Kernel kernel;
 
-    /// By abstract name, or by the inode number of the socket's file.
-    private final Map<Object, UnixSocket> boundSockets = new HashMap<>(); // never iterated
+    private final Map<String, UnixSocket> abstractSockets = new HashMap<>(); // never iterated
 
     UnixSocketNamespace(Kernel kernel) {
         this.kernel = kernel;
@@ -29,27 +29,38 @@ final class UnixSocketNamespace {
         var name = wanted.isEmpty() ? "\0%05x".formatted(socket.inode()) : wanted;
         if (isPath(name)) {
             var location = kernel.mounts().resolve(process.workingDirectory, name, false);
-            ErrnoException.failIf(kernel.fileSystem().exists(location), Errno.EADDRINUSE);
-            kernel.fileSystem()
-                    .makeNode(location, FileType.SOCKET, SOCKET_FILE_PERMISSIONS & ~process.umask);
+            socket.bind(
+                    name,
+                    kernel.fileSystem(location)
+                            .bindSocket(
+                                    location, socket, SOCKET_FILE_PERMISSIONS & ~process.umask));
+        } else {
+            ErrnoException.failIf(
+                    abstractSockets.putIfAbsent(name, socket) != null, Errno.EADDRINUSE);
+            socket.bind(name, () -> abstractSockets.remove(name));
         }
-        var key = inodeOrAbstractName(process, name);
-        ErrnoException.failIf(boundSockets.putIfAbsent(key, socket) != null, Errno.EADDRINUSE);
-        socket.bind(name, () -> boundSockets.remove(key));
     }
 
     UnixSocket find(GuestProcess process, String name) {
-        var socket = boundSockets.get(inodeOrAbstractName(process, name));
-        ErrnoException.failIf(socket == null, Errno.ECONNREFUSED);
-        return socket;
+        return (isPath(name)
+                        ? findByPath(process, name)
+                        : Optional.ofNullable(abstractSockets.get(name)))
+                .orElseThrow(() -> new ErrnoException(Errno.ECONNREFUSED));
     }
 
-    private Object inodeOrAbstractName(GuestProcess process, String name) {
-        return isPath(name)
-                ? kernel.fileSystem()
-                        .stat(kernel.mounts().resolve(process.workingDirectory, name, true))
-                        .inode()
-                : name;
+    private Optional<UnixSocket> findByPath(GuestProcess process, String name) {
+        var location = kernel.mounts().resolve(process.workingDirectory, name, true);
+        return kernel.fileSystem(location).boundSocket(location);
+    }
+
+    @Override
+    public void onReadinessChanged() {
+        kernel.fileSystems().wakeSharingHosts();
+    }
+
+    @Override
+    public ErrnoException refuseForeignDescriptors() {
+        return kernel.refuseFeature(Facility.DESCRIPTORS_BETWEEN_CONTAINERS);
     }
 
     private static boolean isPath(String name) {

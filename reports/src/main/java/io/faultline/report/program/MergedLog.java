@@ -276,15 +276,18 @@ public final class MergedLog {
 
     static String describe(ConnectionFailed failed) {
         return CONNECTION_FAILURE_PREFIX
-                + "%s (port %s) %s"
+                + "%s%s %s"
                         .formatted(
                                 failed.peer(),
-                                failed.port(),
+                                failed.port() == 0 ? "" : " (port %s)".formatted(failed.port()),
                                 switch (failed.why()) {
                                     case REFUSED -> "refused";
                                     case RESET -> "reset";
                                     case TIMED_OUT -> "timed out";
                                     case UNREACHABLE -> "found no route to host";
+                                    case UNRESOLVED ->
+                                            "found no address, because that container is not"
+                                                    + " running";
                                 });
     }
 

@@ -101,6 +101,7 @@ class DocumentedCommandsTest {
             strings = {
                 "application-tutorial",
                 "clients",
+                "deployments",
                 "histories",
                 "languages",
                 "overload",

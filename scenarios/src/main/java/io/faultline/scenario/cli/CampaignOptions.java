@@ -87,6 +87,10 @@ final class CampaignOptions {
         return new CampaignDirectory(path, kind);
     }
 
+    Optional<Path> resumedDirectory() {
+        return Optional.ofNullable(resume);
+    }
+
     /// Starts or resumes the campaign's log.
     ///
     /// @param plan everything that the runs depend on, except their seeds

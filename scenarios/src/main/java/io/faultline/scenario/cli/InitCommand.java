@@ -105,6 +105,14 @@ final class InitCommand implements Callable<Integer> {
                             + " random faults.")
     private boolean entities;
 
+    @Option(
+            names = "--redraft",
+            description =
+                    "Drafts the clients and expectations of the existing Compose scenario FILE"
+                            + " again, with its overrides of the services. Keeps the old file as"
+                            + " FILE.old.")
+    private boolean redraft;
+
     @Spec private CommandSpec spec;
 
     /// For shell completion.
@@ -130,23 +138,22 @@ final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         boolean isModel = like != null || shards != null || machines != null || zones != null;
+        var scenario = file == null ? Path.of("faultline.yaml") : file;
+        if (redraft) {
+            if (isModel || program || entities) {
+                throw new UsageException("--redraft takes only a FILE; remove the other options");
+            }
+            return finish(ProjectInitializer.redraft(scenario, spec.commandLine()), scenario);
+        }
         if (program || entities) {
             return writeStarterDirectory(isModel);
         }
         if (!isModel) {
-            var scenario = file == null ? Path.of("faultline.yaml") : file;
             var project = ProjectInitializer.findEnclosingProject(scenario);
             if (project.isPresent()) {
-                return switch (project.get()
-                        .generateScenario(requireAbsent(scenario), spec.commandLine())) {
-                    case NOT_WRITTEN -> Exit.INVALID_SCENARIO;
-                    case TRIAL_FAILED -> printNextSteps(scenario, scenario, OptionalInt.empty());
-                    case TRIAL_PASSED ->
-                            printNextSteps(
-                                    scenario,
-                                    scenario,
-                                    OptionalInt.of(SUGGESTED_PROJECT_SEED_COUNT));
-                };
+                return finish(
+                        project.get().generateScenario(requireAbsent(scenario), spec.commandLine()),
+                        scenario);
             }
         }
         file = requireAbsent(file == null ? Path.of("my-system.yaml") : file);
@@ -160,6 +167,16 @@ final class InitCommand implements Callable<Integer> {
                 starterScenario().toYaml(nonInteractiveCommand()),
                 StandardOpenOption.CREATE_NEW);
         return printNextSteps(file, file, OptionalInt.of(SUGGESTED_SEED_COUNT));
+    }
+
+    private int finish(ProjectInitializer.Outcome outcome, Path scenario) throws IOException {
+        return switch (outcome) {
+            case NOT_WRITTEN -> Exit.INVALID_SCENARIO;
+            case TRIAL_FAILED -> printNextSteps(scenario, scenario, OptionalInt.empty());
+            case TRIAL_PASSED ->
+                    printNextSteps(
+                            scenario, scenario, OptionalInt.of(SUGGESTED_PROJECT_SEED_COUNT));
+        };
     }
 
     private int writeStarterDirectory(boolean isModel) throws IOException {

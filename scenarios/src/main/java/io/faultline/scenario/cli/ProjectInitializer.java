@@ -7,6 +7,7 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.init.CommandStack;
 import io.faultline.scenario.init.ComposeStack;
 import io.faultline.scenario.init.DraftSelection;
+import io.faultline.scenario.init.ExistingScenario;
 import io.faultline.scenario.init.ProjectScenario;
 import io.faultline.scenario.init.Stack;
 import io.faultline.scenario.init.SurveyedScenario;
@@ -19,8 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HashSet;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -77,12 +78,7 @@ record ProjectInitializer(Path directory) {
     /// Builds the project, tries and writes its scenario, and prints what was found and what is
     /// left to do.
     Outcome generateScenario(Path file, CommandLine command) throws IOException {
-        var err = command.getErr();
-        Consumer<String> progress =
-                line -> {
-                    err.println("faultline: " + Printable.sanitize(line));
-                    err.flush();
-                };
+        var progress = progressPrinter(command);
         var folder =
                 Files.createDirectories(file.toAbsolutePath().normalize().getParent()).toRealPath();
         return Project.hasBuildFile(directory)
@@ -90,22 +86,63 @@ record ProjectInitializer(Path directory) {
                 : generateForCompose(file, folder, command, progress);
     }
 
+    private static Consumer<String> progressPrinter(CommandLine command) {
+        var err = command.getErr();
+        return line -> {
+            err.println("faultline: " + Printable.sanitize(line));
+            err.flush();
+        };
+    }
+
+    /// Drafts the client of a scenario again, and keeps the old file beside it.
+    static Outcome redraft(Path file, CommandLine command) throws IOException {
+        var existing = new ExistingScenario(file);
+        var stack =
+                existing.stack(file.toAbsolutePath().getParent().toRealPath(), System.getenv())
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        "--redraft needs a scenario with compose, but %s has none; run init with another file name"
+                                                .formatted(file)));
+        var draft =
+                UsageException.wrapInvalidArgument(() -> draftFor(stack, progressPrinter(command)));
+        var text = existing.withClientOf(draft.scenarioText());
+        var backup =
+                Stream.iterate(Path.of(file + ".old"), it -> Path.of(it + ".old"))
+                        .filter(Files::notExists)
+                        .findFirst()
+                        .orElseThrow();
+        Files.move(file, backup);
+        var outcome = writeAndSummarise(draft, text, file, Optional.of(backup), command);
+        return withCost(outcome, draft, command);
+    }
+
+    /// Every trial reads the Compose file again, and would repeat its notes.
+    private static DraftSelection draftFor(Stack stack, Consumer<String> progress) {
+        var printed = ConcurrentHashMap.<String>newKeySet();
+        Consumer<String> once = line -> Optional.of(line).filter(printed::add).ifPresent(progress);
+        return new DraftSelection(new SurveyedScenario(stack, once), once);
+    }
+
+    private static Outcome withCost(Outcome outcome, DraftSelection draft, CommandLine command) {
+        if (outcome == Outcome.TRIAL_PASSED) {
+            command.getOut().println("cost:    " + draft.describeCost());
+        }
+        return outcome;
+    }
+
     private Outcome generateForCompose(
             Path file, Path folder, CommandLine command, Consumer<String> progress)
             throws IOException {
         DraftSelection draft;
+        Optional<Stack> stack;
         try {
-            var stack = findComposeStack(folder, progress);
+            stack = findComposeStack(folder, progress);
             if (stack.isEmpty()) {
                 command.getErr().print(ForeignProject.in(directory).orElseThrow().adviceMessage());
                 command.getErr().flush();
                 return Outcome.NOT_WRITTEN;
             }
-            // Every trial reads the Compose file again, and would repeat its notes.
-            var printed = new HashSet<String>();
-            Consumer<String> once =
-                    line -> Optional.of(line).filter(printed::add).ifPresent(progress);
-            draft = new DraftSelection(new SurveyedScenario(stack.get(), once), once);
+            draft = draftFor(stack.get(), progress);
         } catch (IllegalArgumentException | ScenarioException e) {
             e.getMessage().lines().forEach(progress);
             progress.accept(
@@ -114,7 +151,9 @@ record ProjectInitializer(Path directory) {
                             + MODEL_HINT);
             return Outcome.NOT_WRITTEN;
         }
-        return writeAndSummarise(draft, file, Optional.empty(), command);
+        var outcome =
+                writeAndSummarise(draft, draft.scenarioText(), file, Optional.empty(), command);
+        return stack.get() instanceof ComposeStack ? withCost(outcome, draft, command) : outcome;
     }
 
     /// A Compose file with only databases serves a program that runs outside it.
@@ -159,16 +198,16 @@ record ProjectInitializer(Path directory) {
                             + MODEL_HINT);
             return Outcome.NOT_WRITTEN;
         }
-        return writeAndSummarise(draft, file, files, command);
+        return writeAndSummarise(draft, draft.scenarioText(), file, files, command);
     }
 
     /// Writes the scenario, and prints what it is based on.
     ///
-    /// @param files the directory of links that was made for it, if any
+    /// @param files the directory of links or the backup that was made for it, if any
     private static Outcome writeAndSummarise(
-            DraftSelection draft, Path file, Optional<Path> files, CommandLine command)
+            DraftSelection draft, String text, Path file, Optional<Path> files, CommandLine command)
             throws IOException {
-        Files.writeString(file, draft.scenarioText(), StandardOpenOption.CREATE_NEW);
+        Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         var out = command.getOut();
         BiConsumer<String, String> print =
                 (label, line) ->
@@ -177,7 +216,7 @@ record ProjectInitializer(Path directory) {
         draft.warnings().forEach(line -> print.accept("note", line));
         draft.unreachedAddresses().forEach(line -> print.accept("note", line));
         draft.todoItems().forEach(line -> print.accept("to do", line));
-        var failure = draft.describeFailure(file.toString());
+        var failure = draft.describeFailure(file.toString(), text);
         if (failure.isPresent()) {
             print.accept("failed", failure.get());
             print.accept(

@@ -4,14 +4,19 @@ import io.faultline.model.Probability;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Engine;
 import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
@@ -41,6 +46,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -161,7 +167,7 @@ final class SearchCommand implements Callable<Integer> {
         if (shrinkBudget != null && !shrink) {
             throw new UsageException("--shrink-budget requires --shrink");
         }
-        var written = source.written();
+        var written = scenarioToSearch();
         var scenario = written.scenario();
         if (guided && !GuidedPlanner.appliesTo(scenario)) {
             throw new UsageException(
@@ -197,6 +203,36 @@ final class SearchCommand implements Callable<Integer> {
             var files = new GuidedScenarios(written, folder.path());
             return search(new Search(plan, baseline), engine, here, folder, log, files);
         }
+    }
+
+    /// An earlier release has turned a Compose file into other programs and faults, so its search
+    /// continues with the scenario that it has stored.
+    private ParsedScenario scenarioToSearch() throws IOException {
+        var written = source.written();
+        var stored =
+                campaigns
+                        .resumedDirectory()
+                        .map(it -> it.resolve("scenario.resolved.yaml"))
+                        .filter(it ->
+                                written.scenario().compose().isPresent()
+                                        && Files.isRegularFile(it));
+        if (stored.isEmpty()) {
+            return written;
+        }
+        var settings = PlanNormalizer.flattenSettings(Files.readString(stored.get()));
+        if (settings.containsKey("compose.files[0]")
+                || !written.scenario().name().equals(settings.get("name"))) {
+            return written;
+        }
+        spec.commandLine()
+                .getErr()
+                .println(
+                        "faultline: this search was begun by an earlier version, so it continues"
+                                + " with "
+                                + stored.get());
+        return new ScenarioParser(Judge.VOCABULARY)
+                .read(Source.of(stored.get()), Map.of())
+                .buildPrograms();
     }
 
     /// Runs programs without faults, and writes that scenario if it fails.

@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
+import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.worker.SimulationHandle;
@@ -79,6 +80,7 @@ final class Watch implements Run.Watcher, AutoCloseable {
         var now = simulation.progress();
         double speed = now.speedSince(before, Duration.ofSeconds(1));
         before = now;
+        var starting = simulation.startingHosts();
         // A run whose clients became ready late lasts longer than planned.
         var total = now.now().isAfter(end) ? now.now() : end;
         long percent = PERCENT * now.now().nanos() / Math.max(1, total.nanos());
@@ -91,13 +93,14 @@ final class Watch implements Run.Watcher, AutoCloseable {
                 now.now().nanos(),
                 total.nanos(),
                 String.format(
-                        Locale.ROOT,
-                        "running %d %% | %s of %s | %s | %.0f× real time",
-                        percent,
-                        now.now(),
-                        total,
-                        Quantity.count(now.executed(), "event"),
-                        speed),
+                                Locale.ROOT,
+                                "running %d %% | %s of %s | %s | %.0f× real time",
+                                percent,
+                                now.now(),
+                                total,
+                                Quantity.count(now.executed(), "event"),
+                                speed)
+                        + (starting.isEmpty() ? "" : " | " + Printable.sanitize(starting)),
                 String.format(
                         Locale.ROOT,
                         "{\"phase\":\"running\",\"percent\":%d,\"virtualTime\":%d,\"events\":%d,\"pending\":%d}",

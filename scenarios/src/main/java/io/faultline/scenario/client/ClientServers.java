@@ -3,6 +3,7 @@ package io.faultline.scenario.client;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.Volume;
 import io.faultline.scenario.service.ContainerServer;
 import io.faultline.scenario.service.ContainerServer.Account;
 import io.faultline.scenario.service.ServiceKind;
@@ -10,6 +11,7 @@ import io.faultline.scenario.service.ServiceKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -44,17 +46,22 @@ public record ClientServers(Function<String, ProgramSettings> programs) {
 
     private Optional<ContainerServer> containerServer(NodeId host) {
         var settings = programs.apply(host.name());
+        var binds = new TreeMap<String, String>();
+        settings.volumes().orElse(List.of()).stream()
+                .map(Volume::parse)
+                .forEach(it -> it.source().ifPresent(source -> binds.put(it.target(), source)));
         return settings.image()
                 .map(image ->
                         new ContainerServer(
-                                image.impliedServiceKind(),
-                                settings.environment().entrySet().stream()
-                                        .collect(
-                                                Collectors.toMap(
-                                                        Map.Entry::getKey,
-                                                        it -> it.getValue().text())),
-                                settings.command().orElse(List.of()).stream()
-                                        .map(Literal::text)
-                                        .toList()));
+                                        image.impliedServiceKind(),
+                                        settings.environment().entrySet().stream()
+                                                .collect(
+                                                        Collectors.toMap(
+                                                                Map.Entry::getKey,
+                                                                it -> it.getValue().text())),
+                                        settings.command().orElse(List.of()).stream()
+                                                .map(Literal::text)
+                                                .toList())
+                                .withSecretFiles(binds));
     }
 }

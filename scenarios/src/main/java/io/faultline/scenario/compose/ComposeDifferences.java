@@ -1,23 +1,42 @@
 package io.faultline.scenario.compose;
 
+import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.scenario.compose.ComposeService.Mount;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.program.Volume;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Tells the user where a run differs from `docker compose up`, and what reaches it from outside
 /// the project. A difference that would break a service is an error, and any other is a note.
-record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, DataFiles dataFiles) {
+final class ComposeDifferences {
 
-    void report() {
+    private final ComposeProject project;
+    private final List<ProgramTree> programs;
+    private final DataFiles dataFiles;
+    private final List<String> notes = new ArrayList<>();
+
+    ComposeDifferences(ComposeProject project, List<ProgramTree> programs, DataFiles dataFiles) {
+        this.project = project;
+        this.programs = programs;
+        this.dataFiles = dataFiles;
+    }
+
+    /// @return the notes without their positions, for the results
+    List<String> report() {
         var notApplied = new LinkedHashMap<List<String>, List<Occurrence>>();
         programs.forEach(it -> reportUnsupportedKeys(it, notApplied));
         notApplied
@@ -35,7 +54,18 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
                                             key.reason()));
                 });
         programs.forEach(this::reportBindMounts);
+        project.envFiles()
+                .forEach(file ->
+                        realPathIfOutside(file)
+                                .ifPresent(it ->
+                                        reportNote(
+                                                Place.whole(project.files().getFirst().toString()),
+                                                "the env file %s is outside the project"
+                                                        .formatted(it))));
         reportSharedMounts();
+        programs.forEach(this::reportSeparateNetworks);
+        reportConflicts();
+        return List.copyOf(notes);
     }
 
     private record Occurrence(String service, UnsupportedKey key) {}
@@ -82,49 +112,138 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
                 reportNote(
                         mount.place(),
                         "%s is not mounted, because programs.%s replaces the image"
-                                .formatted(source, program.programName()));
+                                .formatted(shown(source), program.programName()));
             } else if (Files.notExists(source)) {
                 reportNote(
                         mount.place(),
                         "%s does not exist, so %s mounts an empty directory"
-                                .formatted(source, name));
-            } else if (!source.startsWith(project.directory())) {
-                reportNote(
-                        mount.place(),
-                        "%s mounts %s from outside the project".formatted(name, source));
+                                .formatted(shown(source), name));
+            } else {
+                realPathIfOutside(source)
+                        .ifPresent(it ->
+                                reportNote(
+                                        mount.place(),
+                                        "%s mounts %s from outside the project"
+                                                .formatted(name, it)));
             }
         }
     }
 
-    private record Use(ProgramTree program, Mount mount) {}
+    private Optional<Path> realPathIfOutside(Path path) {
+        return Optional.of(Path.of(FileTree.canonicalPath(path.toString())))
+                .filter(it ->
+                        !it.startsWith(FileTree.canonicalPath(project.directory().toString())));
+    }
+
+    /// Results must not depend on where the project is.
+    private String shown(Path path) {
+        return path.startsWith(project.directory())
+                ? "./" + project.directory().relativize(path)
+                : path.toString();
+    }
+
+    private record Use(ProgramTree program, Mount mount) {
+
+        Volume volume() {
+            return new Volume(
+                    mount.source().filter(_ -> mount.kind() == Mount.Kind.BIND),
+                    mount.target(),
+                    mount.isReadOnly(),
+                    mount.source());
+        }
+    }
 
     private void reportSharedMounts() {
-        var uses = new LinkedHashMap<String, List<Use>>();
-        for (var program : programs) {
-            for (var mount : program.runsImage() ? program.retainedMounts() : List.<Mount>of()) {
-                mount.source()
-                        .ifPresent(it ->
-                                uses.computeIfAbsent(it, _ -> new ArrayList<>())
-                                        .add(new Use(program, mount)));
-            }
-        }
-        uses.forEach((source, all) -> {
+        var uses =
+                programs.stream()
+                        .filter(ProgramTree::runsImage)
+                        .flatMap(program ->
+                                program.retainedMounts().stream().map(it -> new Use(program, it)))
+                        .toList();
+        var reported = new HashSet<Optional<String>>();
+        for (var use : uses) {
             var users =
-                    all.stream()
+                    uses.stream()
+                            .filter(it ->
+                                    !use.mount.isReadOnly()
+                                            && use.volume().sharesWritesWith(it.volume()))
                             .map(Use::program)
-                            .map(it ->
-                                    (it.isReplicated() ? "the replicas of " : "")
-                                            + it.service().name())
                             .distinct()
                             .toList();
-            boolean isShared = users.size() > 1 || all.getFirst().program.isReplicated();
-            if (isShared && all.stream().anyMatch(it -> !it.mount.isReadOnly())) {
+            if ((users.size() > 1 || users.stream().anyMatch(ProgramTree::isReplicated))
+                    && reported.add(use.mount.source())) {
                 reportNote(
-                        all.getLast().mount.place(),
-                        "%s is not shared by %s: each host has its own copy, and does not see what another writes"
-                                .formatted(source, String.join(", ", users)));
+                        use.mount.place(),
+                        "%s is shared by %s: a crash loses its unsynced changes only if none of them is left running"
+                                .formatted(
+                                        shown(Path.of(use.mount.source().orElseThrow())),
+                                        users.stream()
+                                                .map(it ->
+                                                        (it.isReplicated()
+                                                                        ? "the replicas of "
+                                                                        : "")
+                                                                + it.service().name())
+                                                .collect(Collectors.joining(", "))));
             }
-        });
+        }
+    }
+
+    private void reportSeparateNetworks(ProgramTree program) {
+        var apart =
+                programs.stream()
+                        .takeWhile(it -> it != program)
+                        .filter(it -> Collections.disjoint(networksOf(it), networksOf(program)))
+                        .map(it -> it.service().name())
+                        .toList();
+        if (!apart.isEmpty()) {
+            reportNote(
+                    program.service().place("networks"),
+                    "%s shares no network with %s, so they could not resolve or reach each other in Docker; here they can"
+                            .formatted(program.service().name(), String.join(", ", apart)));
+        }
+    }
+
+    private static List<String> networksOf(ProgramTree program) {
+        var named =
+                Trees.entries(program.service().mergedYaml(), "networks").stream()
+                        .map(Yaml.Entry::name)
+                        .toList();
+        return named.isEmpty() ? List.of(program.text("network_mode").orElse("default")) : named;
+    }
+
+    /// Only one container can have a name, or publish a port.
+    private void reportConflicts() {
+        var owners = new HashMap<String, String>();
+        for (var program : programs) {
+            var service = program.service();
+            var ports =
+                    service.ports().stream()
+                            .flatMap(port ->
+                                    port
+                                            .published()
+                                            .filter(it -> !it.contains("-") && !it.equals("0"))
+                                            .map(it ->
+                                                    "publish port %s/%s, unless their addresses differ"
+                                                            .formatted(it, port.protocol()))
+                                            .stream());
+            Stream.concat(
+                            program.text("container_name").map("have the name "::concat).stream(),
+                            ports)
+                    .distinct()
+                    .forEach(claim -> {
+                        var owner = owners.putIfAbsent(claim, service.name());
+                        if (owner != null || service.replicas() > 1) {
+                            reportNote(
+                                    service.place(),
+                                    "docker compose up would fail: %s cannot both %s"
+                                            .formatted(
+                                                    owner == null
+                                                            ? "two replicas of " + service.name()
+                                                            : owner + " and " + service.name(),
+                                                    claim));
+                        }
+                    });
+        }
     }
 
     /// Reported for an invalid project too, because an unset variable often causes its errors.
@@ -148,6 +267,7 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
     }
 
     private void reportNote(Place place, String text) {
+        notes.add(text);
         dataFiles.noteListener().accept(place.problem(text).toString());
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ final class ComposeLoader {
     private static final int MAX_REFERENCE_DEPTH = 30;
 
     private final Problems problems;
+    private final Set<Path> envFiles = new LinkedHashSet<>();
     private final Values values;
     private final Map<Path, Optional<ComposeDocument>> documentCache = new HashMap<>();
     private final Set<Path> includesInProgress = new HashSet<>();
@@ -78,10 +80,16 @@ final class ComposeLoader {
             Variables variables,
             Map<String, String> earlier,
             boolean isRaw) {
+        envFiles.add(file.toAbsolutePath().normalize());
         return readText(file, named)
                 .map(it ->
                         new EnvFile(file.toString(), it, variables, problems).read(earlier, isRaw))
                 .orElse(Trees.emptyMapping(named));
+    }
+
+    /// Those that have been read.
+    List<Path> envFiles() {
+        return List.copyOf(envFiles);
     }
 
     /// Adds the variables of a directory's `.env`, if it has one.

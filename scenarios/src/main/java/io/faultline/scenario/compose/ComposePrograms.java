@@ -1,15 +1,20 @@
 package io.faultline.scenario.compose;
 
+import io.faultline.model.RecordCopier;
+import io.faultline.model.fault.ProgramFault;
 import io.faultline.report.goal.ProgramsUp;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.PrivateValues;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,8 +25,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Replaces the `compose` key in a scenario's YAML tree with one program for each Compose service.
-/// The result refers to no Compose file or variable, so a stored scenario replays without them.
+/// Adds one program for each Compose service to a scenario's YAML tree, and marks its `compose` key
+/// as resolved. A stored scenario needs the Compose files only for [PrivateValues] that the cache
+/// lacks.
 ///
 /// @param dataFiles locates the scenario file, and collects problems and notes
 /// @param environment the variables of the process
@@ -31,6 +37,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
     public static final String COMPOSE_KEY = "compose";
 
     private static final String PROGRAMS_KEY = "programs";
+    private static final String RESOLVED_KEY = "resolved";
 
     /// The name of the program that a service becomes: `My_App` becomes `my-app`.
     public static String programName(String service) {
@@ -44,6 +51,9 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
         if (given.isEmpty()) {
             return Optional.of(scenario);
         }
+        if (Trees.find(given.get(), RESOLVED_KEY).isPresent()) {
+            return bindSettings(given.get()).map(it -> restore(scenario, it, given.get().place()));
+        }
         var problems = dataFiles.problems();
         int before = problems.count();
         var written =
@@ -51,15 +61,11 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                         .readMapping(
                                 scenario.get(PROGRAMS_KEY)
                                         .orElse(Trees.emptyMapping(given.get().place())));
-        return parseSelection(given.get())
-                .map(this::readProject)
+        return readProject(given.get())
                 .filter(_ -> problems.count() == before)
-                .map(project -> toProgramsSection(project, given.get(), written))
+                .map(project -> withServices(scenario, project, given.get(), written))
                 .filter(_ -> problems.count() == before)
-                .map(it ->
-                        scenario.with(COMPOSE_KEY, null)
-                                .completed(PROGRAMS_KEY, it)
-                                .with(PROGRAMS_KEY, it))
+                .map(ComposePrograms::withDefaultFaults)
                 .map(it -> expectingProgramsUp(it, given.get().place()));
     }
 
@@ -81,10 +87,76 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                         expect.completed("eventually", new Yaml.Sequence(place, List.of(goal))));
     }
 
-    private ComposeProject readProject(ComposeSelection selection) {
-        var project = ComposeReader.read(selection, environment, dataFiles.problems());
-        new ComposeDifferences(project, List.of(), dataFiles).reportVariables();
+    /// A recreated container can get a new address. The kinds are written out, so a stored search
+    /// keeps its own.
+    private static Mapping withDefaultFaults(Mapping scenario) {
+        return Trees.updateValue(
+                scenario,
+                "swarm",
+                it ->
+                        it instanceof Mapping swarm
+                                ? swarm.completed(
+                                        "kinds", Unbinder.any(ProgramFault.COMPOSE_SWARM_KINDS))
+                                : it);
+    }
+
+    /// Makes the paths of a stored scenario absolute, and gets its private values from the project
+    /// if the cache lacks them.
+    private Mapping restore(Mapping scenario, ComposeSettings stored, Place place) {
+        var directory = dataFiles.baseDirectory(place).orElse(Path.of(""));
+        var settings =
+                RecordCopier.in(
+                        stored,
+                        "files",
+                        stored.files().stream()
+                                .map(it -> ClassPath.toAbsolute(it, directory))
+                                .toList());
+        var current = new HashMap<String, String>();
+        var restored =
+                Trees.updateValue(
+                        scenario,
+                        PROGRAMS_KEY,
+                        programs ->
+                                Trees.mapScalars(
+                                        programs,
+                                        it -> {
+                                            if (!PrivateValues.isMissing(it.text())) {
+                                                return it;
+                                            }
+                                            if (current.isEmpty()) {
+                                                current.putAll(
+                                                        PrivateSettings.reread(
+                                                                        settings, environment)
+                                                                .store());
+                                            }
+                                            return new Scalar(
+                                                    it.place(),
+                                                    current.getOrDefault(
+                                                            PrivateValues.nameOf(it.text()),
+                                                            it.text()),
+                                                    it.type());
+                                        }));
+        if (!restored.equals(scenario)) {
+            dataFiles
+                    .noteListener()
+                    .accept(
+                            "the project's env files have other values than those of the stored"
+                                    + " run; the current ones are used");
+        }
+        return restored.with(COMPOSE_KEY, Unbinder.tree(settings));
+    }
+
+    /// The project that a `compose` key selects; empty if the key is invalid.
+    public Optional<ComposeProject> readProject(Yaml given) {
+        var project =
+                parseSelection(given)
+                        .map(it -> ComposeReader.read(it, environment, dataFiles.problems()));
+        project.ifPresent(it -> new ComposeDifferences(it, List.of(), dataFiles).reportVariables());
         return project;
+    }
+
+    private Optional<ComposeSettings> bindSettings(Yaml given) {
+        return new Binder(dataFiles.problems()).bind(ComposeSettings.class, given, COMPOSE_KEY);
     }
 
     private static Yaml filesSetting(Yaml given) {
@@ -94,7 +166,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
     private Optional<ComposeSelection> parseSelection(Yaml given) {
         var problems = dataFiles.problems();
         int before = problems.count();
-        var settings = new Binder(problems).bind(ComposeSettings.class, given, COMPOSE_KEY);
+        var settings = bindSettings(given);
         if (settings.isEmpty()) {
             return Optional.empty();
         }
@@ -123,10 +195,11 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                 .filter(_ -> problems.count() == before);
     }
 
-    private Mapping toProgramsSection(ComposeProject project, Yaml given, Mapping written) {
+    private Mapping withServices(
+            Mapping scenario, ComposeProject project, Yaml given, Mapping written) {
         var all = new LinkedHashMap<String, ProgramTree>();
         var others = written;
-        for (var service : project.services()) {
+        for (var service : new PrivateSettings(project).concealedServices()) {
             var entry =
                     others.entry(service.name())
                             .or(() -> written.entry(programName(service.name())));
@@ -141,7 +214,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
             }
         }
         checkPrograms(all, given, others);
-        new ComposeDifferences(project, List.copyOf(all.values()), dataFiles).report();
+        var notes = new ComposeDifferences(project, List.copyOf(all.values()), dataFiles).report();
         var entries =
                 all.values().stream()
                         .map(it ->
@@ -149,8 +222,24 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                                         Trees.textScalar(it.service().place(), it.programName()),
                                         it.buildSettings(
                                                 buildCommand(project, it.service(), given), all)));
-        return new Mapping(
-                written.place(), Stream.concat(entries, others.entries().stream()).toList());
+        var programs =
+                new Mapping(
+                        written.place(),
+                        Stream.concat(entries, others.entries().stream()).toList());
+        var containers = new LinkedHashMap<String, String>();
+        all.values().forEach(it -> containers.putAll(it.hostsByGeneratedName(project.name())));
+        var resolved =
+                RecordCopier.in(
+                        bindSettings(given).orElseThrow(),
+                        "files",
+                        project.files().stream()
+                                .map(it -> it.toAbsolutePath().normalize().toString())
+                                .toList(),
+                        RESOLVED_KEY,
+                        Optional.of(new ComposeSettings.Resolved(containers, notes)));
+        return scenario.with(COMPOSE_KEY, Unbinder.tree(resolved))
+                .completed(PROGRAMS_KEY, programs)
+                .with(PROGRAMS_KEY, programs);
     }
 
     private void checkPrograms(Map<String, ProgramTree> all, Yaml given, Mapping others) {

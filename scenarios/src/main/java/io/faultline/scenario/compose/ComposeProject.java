@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// A Compose project as `docker compose config` resolves it. [ComposeReader] reads one.
 ///
@@ -17,6 +18,8 @@ import java.util.Optional;
 ///   run
 /// @param variablesFromProcess the variables whose values came from the process's environment
 /// @param unsetVariables the variables that the services use without a value; they read as empty
+/// @param envFiles the absolute paths of `.env` and of each `env_file`
+/// @param privatePlaces the values that come from those files, wholly or in part; never iterated
 public record ComposeProject(
         String name,
         Path directory,
@@ -24,7 +27,9 @@ public record ComposeProject(
         List<ComposeService> services,
         Map<String, String> builderByImage,
         List<String> variablesFromProcess,
-        List<UnsetVariable> unsetVariables) {
+        List<UnsetVariable> unsetVariables,
+        List<Path> envFiles,
+        Set<Place> privatePlaces) {
 
     /// @param place the value that uses the variable
     public record UnsetVariable(String name, Place place) {}

@@ -30,7 +30,7 @@ public final class ComposeReader {
 
     private static final String SERVICES_KEY = "services";
     private static final String ENVIRONMENT_KEY = "environment";
-    private static final String PROJECT_NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
+    static final String PROJECT_NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
     private static final List<String> TOP_LEVEL_KEYS =
             List.of(
                     "version",
@@ -117,7 +117,9 @@ public final class ComposeReader {
                 variables.usedFromProcess(),
                 variables.unsetVariables().stream()
                         .filter(it -> used.contains(it.place()))
-                        .toList());
+                        .toList(),
+                loader.envFiles(),
+                variables.privatePlaces());
     }
 
     private Map<String, String> builderByImage(Mapping services, String project) {
@@ -217,7 +219,9 @@ public final class ComposeReader {
         var own = new LinkedHashMap<String, Entry>();
         var known = new HashMap<String, String>();
         for (var entry : Trees.entries(service, ENVIRONMENT_KEY)) {
-            var value = values.readText(entry.value()).or(() -> variables.get(entry.name()));
+            var value =
+                    values.readText(entry.value())
+                            .or(() -> variables.get(entry.name(), entry.value().place()));
             value.ifPresent(it -> known.put(entry.name(), it));
             own.put(
                     entry.name(),
@@ -232,6 +236,7 @@ public final class ComposeReader {
         for (var file : readsEnvFiles ? Trees.entries(service, "env_file") : List.<Entry>of()) {
             for (var entry : readEnvFile(file, scope, known)) {
                 all.put(entry.name(), entry);
+                variables.markPrivate(entry.value().place());
                 values.readText(entry.value()).ifPresent(it -> known.put(entry.name(), it));
             }
         }

@@ -55,8 +55,13 @@ public record ComposeService(
 
     /// @param source the absolute path of a bind mount, or the name of a volume; empty for an
     ///   anonymous volume and for a tmpfs
+    /// @param options `ro`, and those of a tmpfs that Faultline applies
     public record Mount(
-            Kind kind, Optional<String> source, String target, boolean isReadOnly, Place place) {
+            Kind kind, Optional<String> source, String target, List<String> options, Place place) {
+
+        public boolean isReadOnly() {
+            return options.contains("ro");
+        }
 
         public enum Kind {
             BIND,

@@ -5,8 +5,10 @@ import io.faultline.model.Shorthand;
 import io.faultline.scenario.format.OneOrMore;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/// The `compose` key of a scenario. [ComposePrograms] replaces it with programs.
+/// The `compose` key of a scenario. [ComposePrograms] adds its services to the programs.
 @Shorthand("files")
 public record ComposeSettings(
         @OneOrMore
@@ -20,7 +22,17 @@ public record ComposeSettings(
                 @Setting(
                         "the services, and the keys of services, to leave out, as in [adminer,"
                                 + " web.cap_add]")
-                List<String> exclude) {
+                List<String> exclude,
+        @Setting(
+                        "written by Faultline in results, whose programs already include the"
+                                + " services; default: the files are read")
+                Optional<Resolved> resolved) {
+
+    /// What a run needs to know about a project besides its programs.
+    public record Resolved(
+            @Setting("the hosts, by the names that Compose generates for their containers")
+                    Map<String, String> containers,
+            @Setting("how a run differs from docker compose up") List<String> notes) {}
 
     public ComposeSettings {
         files = List.copyOf(files);

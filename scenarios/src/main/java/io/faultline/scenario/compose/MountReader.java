@@ -5,6 +5,7 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.program.Tmpfs;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,13 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
         Trees.entries(service, VOLUMES_KEY).forEach(it -> readVolume(it).ifPresent(mounts::add));
         for (var item : Trees.find(service, "tmpfs").map(Trees::items).orElse(List.of())) {
             values.readText(item)
-                    .map(it -> it.split(":", 2)[0])
+                    .map(it -> it.split(":", 2))
                     .map(it ->
-                            new Mount(Mount.Kind.TMPFS, Optional.empty(), it, false, item.place()))
+                            tmpfs(
+                                    "tmpfs",
+                                    it[0],
+                                    it.length == 1 ? List.of() : List.of(it[1].split(",")),
+                                    item.place()))
                     .ifPresent(mounts::add);
         }
         for (var kind : List.of("secrets", "configs")) {
@@ -41,6 +46,10 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
         var settings = entry.value();
         var source = values.readText(settings, SOURCE_KEY).filter(it -> !it.isEmpty());
         var type = values.readText(settings, "type").orElse("");
+        var options = new ArrayList<String>();
+        if (values.readBoolean(settings, "read_only").orElse(false)) {
+            options.add("ro");
+        }
         Mount.Kind kind;
         switch (type) {
             case "bind" -> {
@@ -73,9 +82,17 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
                 }
             }
             case "tmpfs" -> {
-                kind = Mount.Kind.TMPFS;
-                reportUnsupported(
-                        VOLUMES_KEY, entry, "the files of a tmpfs survive a restart", false);
+                values.readText(settings, "tmpfs", "size")
+                        .ifPresent(it -> options.add("size=" + it));
+                Trees.find(settings, "tmpfs", "mode")
+                        .flatMap(it -> values.parseWith(it, MountReader::toOctal))
+                        .ifPresent(it -> options.add("mode=" + it));
+                return Optional.of(
+                        tmpfs(
+                                VOLUMES_KEY + "." + entry.name(),
+                                entry.name(),
+                                options,
+                                entry.key().place()));
             }
             default -> {
                 reportUnsupported(
@@ -83,8 +100,37 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
                 return Optional.empty();
             }
         }
-        boolean isReadOnly = values.readBoolean(settings, "read_only").orElse(false);
-        return Optional.of(new Mount(kind, source, entry.name(), isReadOnly, entry.key().place()));
+
+        return Optional.of(
+                new Mount(kind, source, entry.name(), List.copyOf(options), entry.key().place()));
+    }
+
+    private Mount tmpfs(String key, String target, List<String> options, Place place) {
+        options.stream()
+                .filter(it -> !it.isEmpty() && !Tmpfs.supportsOption(it))
+                .forEach(it ->
+                        onUnsupportedKey.accept(
+                                new UnsupportedKey(
+                                        key,
+                                        place,
+                                        "it is mounted without the option " + it,
+                                        false)));
+        return new Mount(
+                Mount.Kind.TMPFS,
+                Optional.empty(),
+                target,
+                options.stream().filter(Tmpfs::supportsOption).toList(),
+                place);
+    }
+
+    /// For Compose, a number is octal only if it begins with `0` or `0o`.
+    private static String toOctal(String mode) {
+        try {
+            return Integer.toOctalString(Integer.decode(mode.replace("0o", "0")));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "mode must be a number such as 0770; got '%s'".formatted(mode), e);
+        }
     }
 
     private void checkVolume(Entry mount, Yaml declaration) {
@@ -110,7 +156,7 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUn
             reportUnsupported(
                     kind, entry, "only %s that have a 'file' are mounted".formatted(kind), true);
         }
-        return file.map(_ -> new Mount(Mount.Kind.BIND, file, entry.name(), true, place));
+        return file.map(_ -> new Mount(Mount.Kind.BIND, file, entry.name(), List.of("ro"), place));
     }
 
     private Optional<Yaml> findDeclaration(String kind, String name, Place place) {

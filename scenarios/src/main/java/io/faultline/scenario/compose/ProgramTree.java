@@ -7,11 +7,14 @@ import io.faultline.scenario.compose.ComposeService.Mount;
 import io.faultline.scenario.compose.ComposeService.Restart;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.scenario.program.ProgramPaths;
+import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.Volume;
 
 import java.time.Duration;
@@ -29,7 +32,10 @@ import java.util.stream.Stream;
 /// @param scenarioOverrides the service's entry under `programs`; empty if it has none
 record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
 
-    private static final String DEFAULT_RESTART_DELAY = "1s";
+    /// `defaultTimeout` and `maxRestartTimeout` of Docker's restart manager.
+    private static final String FIRST_RESTART_DELAY = "100ms";
+
+    private static final String MAX_RESTART_DELAY = "1m";
     private static final int MAX_NAME_LENGTH = 60;
     private static final String HEALTHCHECK_KEY = "healthcheck";
     private static final String ALIASES_KEY = "aliases";
@@ -64,6 +70,35 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
 
     boolean isReplicated() {
         return service.replicas() > 1 || scenarioOverrides.get("replicas").isPresent();
+    }
+
+    /// A setting of the service that is a text, unless it is empty.
+    Optional<String> text(String key) {
+        return new Values(new Problems())
+                .readText(service.mergedYaml(), key)
+                .filter(it -> !it.isEmpty());
+    }
+
+    /// Without a `container_name`, Compose names the containers `PROJECT-SERVICE-NUMBER`.
+    Map<String, String> hostsByGeneratedName(String project) {
+        var settings =
+                service.replicas() > 1
+                        ? scenarioOverrides.completed(
+                                "replicas", toScalar(service.place(), service.replicas()))
+                        : scenarioOverrides;
+        var names = new LinkedHashMap<String, String>();
+        if (text("container_name").isEmpty()) {
+            for (var host :
+                    ProgramPaths.hostNames(
+                            Trees.textScalar(service.place(), programName()),
+                            settings,
+                            ProgramSettings.MAX_REPLICAS)) {
+                names.put(
+                        "%s-%s-%s".formatted(project, service.name(), names.size() + 1),
+                        host.text());
+            }
+        }
+        return names;
     }
 
     /// The mounts of the Compose file that `programs` does not replace.
@@ -116,7 +151,17 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
             var value = merged.get(entry.name()).map(it -> merge(it, entry)).orElse(entry.value());
             merged = Trees.put(merged, new Entry(entry.key(), value));
         }
-        return merged;
+        return Trees.updateValue(
+                merged,
+                "volumes",
+                volumes ->
+                        Trees.mapScalars(
+                                volumes,
+                                it ->
+                                        new Scalar(
+                                                it.place(),
+                                                Volume.asShared(it.text()),
+                                                it.type())));
     }
 
     private static Yaml merge(Yaml own, Entry override) {
@@ -170,19 +215,31 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
         putListUnlessEmpty(
                 settings,
                 "volumes",
-                retainedMounts().stream().map(ProgramTree::volumeSetting).toList());
+                retainedMounts().stream()
+                        .filter(it -> it.kind() != Mount.Kind.TMPFS)
+                        .map(ProgramTree::mountSetting)
+                        .toList());
+        putListUnlessEmpty(
+                settings,
+                "tmpfs",
+                retainedMounts().stream()
+                        .filter(it -> it.kind() == Mount.Kind.TMPFS)
+                        .map(ProgramTree::mountSetting)
+                        .toList());
+        add.accept("hostname", text("hostname"));
         service.healthcheck()
                 .map(this::healthcheckSettings)
                 .filter(it -> !it.entries().isEmpty())
                 .ifPresent(it -> settings.put(HEALTHCHECK_KEY, it));
     }
 
-    private static Yaml volumeSetting(Mount mount) {
+    private static Yaml mountSetting(Mount mount) {
+        var options = String.join(",", mount.options());
         return Trees.textScalar(
                 mount.place(),
                 mount.source().map(it -> it + ":").orElse("")
                         + mount.target()
-                        + (mount.isReadOnly() ? ":ro" : ""));
+                        + (options.isEmpty() ? "" : ":" + options));
     }
 
     /// Zero means the image's value, as it does for Docker.
@@ -215,7 +272,10 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
     private void addRestartSettings(Map<String, Yaml> settings) {
         var place = service.place("restart");
         if (service.restartPolicy() != Restart.NEVER) {
-            settings.put("restartAfter", Trees.textScalar(place, DEFAULT_RESTART_DELAY));
+            settings.put("restartAfter", Trees.textScalar(place, FIRST_RESTART_DELAY));
+            if (scenarioOverrides.get("restartAfter").isEmpty()) {
+                settings.put("maxRestartDelay", Trees.textScalar(place, MAX_RESTART_DELAY));
+            }
         }
         if (service.restartPolicy() == Restart.ON_FAILURE) {
             settings.put("restartOn", Trees.textScalar(place, "failure"));

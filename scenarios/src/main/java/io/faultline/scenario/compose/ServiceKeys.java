@@ -23,9 +23,9 @@ final class ServiceKeys {
     private static final List<String> APPLIED_KEYS =
             splitWords(
                     "image build init command entrypoint environment env_file volumes secrets"
-                        + " configs depends_on links healthcheck restart user working_dir"
-                        + " stop_signal container_name hostname domainname scale deploy profiles"
-                        + " extends");
+                            + " configs depends_on links healthcheck restart user working_dir"
+                            + " stop_signal container_name hostname tmpfs scale deploy profiles"
+                            + " extends");
 
     static final List<String> IGNORED_KEYS =
             splitWords(
@@ -61,7 +61,7 @@ final class ServiceKeys {
                             false,
                             List.of("missing", "if_not_present", "build")),
                     noteRule("read_only", "the root file system is writable"),
-                    noteRule("tmpfs", "its files survive a restart"),
+                    noteRule("domainname", "the full name resolves, but is not in /etc/hosts"),
                     noteRule("stdin_open tty", "a program has no terminal and no input"),
                     noteRule("stop_grace_period", "the grace period is always 10 s"),
                     noteRule(
@@ -73,7 +73,7 @@ final class ServiceKeys {
                     noteRule(
                             "deploy.restart_policy.delay deploy.restart_policy.max_attempts"
                                     + " deploy.restart_policy.window",
-                            "restarts follow restartAfter, and have no limit"),
+                            "restarts back off as with restart, and have no limit"),
                     refusalRule(
                             "network_mode",
                             "each host has its own network stack",
@@ -84,7 +84,7 @@ final class ServiceKeys {
                             "hosts share no namespaces",
                             false,
                             List.of("private", "shareable")),
-                    refusalRule("volumes_from", "hosts share no files"),
+                    refusalRule("volumes_from", "a service has only the volumes that it lists"),
                     refusalRule(
                             "deploy.resources.reservations.devices device_cgroup_rules devices"
                                     + " gpus",

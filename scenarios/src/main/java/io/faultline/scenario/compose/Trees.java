@@ -96,4 +96,14 @@ final class Trees {
                         : entries(node).stream().map(Entry::value);
         return Stream.concat(Stream.of(node.place()), parts.flatMap(Trees::sourcePositions));
     }
+
+    /// Changes each scalar of a tree, but not its keys.
+    static Yaml mapScalars(Yaml node, UnaryOperator<Scalar> change) {
+        return switch (node) {
+            case Scalar scalar -> change.apply(scalar);
+            case Sequence(var place, var items) ->
+                    new Sequence(place, items.stream().map(it -> mapScalars(it, change)).toList());
+            case Mapping _ -> mapValues(node, it -> mapScalars(it.value(), change));
+        };
+    }
 }

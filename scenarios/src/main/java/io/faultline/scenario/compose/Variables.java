@@ -4,10 +4,9 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
-import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ final class Variables {
     private final Map<String, String> fromFiles;
     private final SortedSet<String> usedFromProcess;
     private final Set<ComposeProject.UnsetVariable> unsetVariables;
+    private final Set<Place> privatePlaces;
     private final Problems problems;
 
     Variables(Map<String, String> processEnvironment, Problems problems) {
@@ -32,6 +32,7 @@ final class Variables {
         this.fromFiles = Map.of();
         this.usedFromProcess = new TreeSet<>();
         this.unsetVariables = new LinkedHashSet<>();
+        this.privatePlaces = new HashSet<>();
         this.problems = problems;
     }
 
@@ -40,6 +41,7 @@ final class Variables {
         this.fromFiles = fromFiles;
         this.usedFromProcess = outer.usedFromProcess;
         this.unsetVariables = outer.unsetVariables;
+        this.privatePlaces = outer.privatePlaces;
         this.problems = outer.problems;
     }
 
@@ -62,17 +64,32 @@ final class Variables {
         return Optional.ofNullable(fromFiles.get(name));
     }
 
+    /// As [#get(String)], for the value at a place, which becomes private if the variable is from a
+    /// file.
+    Optional<String> get(String name, Place place) {
+        if (fromFiles.containsKey(name) && !name.equals(ComposeReader.PROJECT_NAME_VARIABLE)) {
+            markPrivate(place);
+        }
+        return get(name);
+    }
+
+    void markPrivate(Place place) {
+        privatePlaces.add(place);
+    }
+
+    Set<Place> privatePlaces() {
+        return Set.copyOf(privatePlaces);
+    }
+
     /// Interpolates all values of a tree, but not its keys.
     Yaml interpolate(Yaml node) {
-        return switch (node) {
-            case Scalar(var place, var text, _) ->
-                    text.contains("$")
-                            ? Trees.textScalar(place, interpolate(place, text, Map.of()))
-                            : node;
-            case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(this::interpolate).toList());
-            case Mapping _ -> Trees.mapValues(node, it -> interpolate(it.value()));
-        };
+        return Trees.mapScalars(
+                node,
+                it ->
+                        it.text().contains("$")
+                                ? Trees.textScalar(
+                                        it.place(), interpolate(it.place(), it.text(), Map.of()))
+                                : it);
     }
 
     /// @param fallback the values of variables that the project does not set
@@ -81,7 +98,9 @@ final class Variables {
                 name -> unsetVariables.add(new ComposeProject.UnsetVariable(name, place));
         try {
             return new Interpolation(
-                            name -> get(name).or(() -> Optional.ofNullable(fallback.get(name))),
+                            name ->
+                                    get(name, place)
+                                            .or(() -> Optional.ofNullable(fallback.get(name))),
                             missing)
                     .apply(text);
         } catch (IllegalArgumentException e) {

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Detects a simulated program that cannot start: before the first fault, it has exited in the same
-/// way three times in a row. The run then stops, since further restarts would only cost time.
+/// way several times in a row. The run then stops, since further restarts would only cost time.
 ///
 /// A program that has once listened, been healthy or run for a while can start. A start does not
 /// count if it may be waiting for another program: one of its connections has failed, or some
@@ -30,7 +30,13 @@ import java.util.Set;
 /// programs may be periodic jobs.
 public final class CrashLoop {
     /// How many equal exits make a loop.
-    public static final int EXITS_PER_LOOP = 3;
+    private static final int EXITS_PER_LOOP = 3;
+
+    /// A container often restarts until another has finished its set-up. With Docker's backoff,
+    /// this allows it 51 s.
+    private static final int CONTAINER_EXITS_PER_LOOP = 10;
+
+    private final Programs programs;
 
     private final Set<String> watchedHosts = new HashSet<>();
     private final Set<String> servers = new HashSet<>();
@@ -56,6 +62,7 @@ public final class CrashLoop {
     private record Exit(int code, String cause) {}
 
     private CrashLoop(Scenario scenario, Programs programs) {
+        this.programs = programs;
         var hosts = programs.expandName();
         hosts.stream()
                 .filter(host -> !waitsForInitSteps(programs, host))
@@ -161,6 +168,14 @@ public final class CrashLoop {
         if (counts) {
             row.add(exit);
         }
-        return row.size() == EXITS_PER_LOOP;
+        return counts && row.size() == exitsPerLoop(programs, host);
+    }
+
+    /// How many equal exits of a host make a loop.
+    public static int exitsPerLoop(Programs programs, String host) {
+        return programs.resolvedSettings(host).image().isPresent()
+                        && programs.expandName().size() > 1
+                ? CONTAINER_EXITS_PER_LOOP
+                : EXITS_PER_LOOP;
     }
 }

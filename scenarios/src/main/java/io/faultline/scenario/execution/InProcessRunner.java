@@ -31,6 +31,7 @@ import io.faultline.scenario.ReplicaGroups;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.compose.ComposeSettings;
 import io.faultline.scenario.execution.AbortWatch.Ended;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.worker.SimulationHandle;
@@ -113,7 +114,14 @@ public final class InProcessRunner implements SimulationRunner {
         var refusal = Optional.<String>empty();
         Ended ended;
         try {
-            options.watcher().runs(SimulationHandle.of(simulation));
+            options.watcher()
+                    .runs(
+                            scenario.system() instanceof Programs programs
+                                    ? SimulationHandle.of(
+                                            simulation,
+                                            new StartupProgress(programs.expandName(), simulation)
+                                                    ::describe)
+                                    : SimulationHandle.of(simulation));
             alteration.reroll().ifPresent(reroll -> runAndReseed(ready, reroll));
             var advance =
                     hangs.withDeadlineStop(end -> stops.runUntil(end, simulation, ready.world));
@@ -305,7 +313,12 @@ public final class InProcessRunner implements SimulationRunner {
             var roots = ProgramDirectories.forNewRun();
             parts.addAll(
                     new ProgramProcesses(
-                                    programs, scenario.phases(), scenario.seed(), roots, setups)
+                                    programs,
+                                    programs.containers(scenario.topology()),
+                                    scenario.phases(),
+                                    scenario.seed(),
+                                    roots,
+                                    setups)
                             .createProcesses());
             parts.addAll(clients.clientProcesses(roots));
         }
@@ -320,7 +333,13 @@ public final class InProcessRunner implements SimulationRunner {
                                 scenario.observe().messages()),
                         parts);
         if (scenario.system() instanceof Programs programs) {
-            ProgramNames.install(programs, world);
+            ProgramNames.install(
+                    programs,
+                    scenario.compose()
+                            .flatMap(ComposeSettings::resolved)
+                            .map(ComposeSettings.Resolved::containers)
+                            .orElse(Map.of()),
+                    world);
         }
         scenario.entities()
                 .ifPresent(it ->

@@ -14,8 +14,9 @@ final class ProgramNames {
     private ProgramNames() {}
 
     /// @param world has its roles, and has not started
-    static void install(Programs programs, World world) {
+    static void install(Programs programs, Map<String, String> hostsByContainerName, World world) {
         var names = NameService.of(world);
+        hostsByContainerName.forEach(names::addName);
         programs.hostsByAlias()
                 .forEach((alias, hosts) ->
                         names.addAlias(

@@ -18,6 +18,7 @@ import io.faultline.scenario.Phases;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.program.CommandProgram;
+import io.faultline.scenario.program.Containers;
 import io.faultline.scenario.program.ImageProgram;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
 /// @param setupResultsByHost the results of cached steps, by host
 record ProgramProcesses(
         Programs programs,
+        Containers containers,
         Phases phases,
         long seed,
         ProgramDirectories directories,
@@ -83,18 +85,13 @@ record ProgramProcesses(
                                                 new HostPolicies.Awaited(
                                                         new NodeId(other), it.awaitedCondition())))
                         .toList(),
-                settings.restartOn().orElse(RestartOn.EXIT));
+                settings.restartOn().orElse(RestartOn.EXIT),
+                settings.maxRestartDelay());
     }
 
-    /// Empty for a host that runs a Java program.
-    static Optional<NativeLaunch> nativeLaunch(Programs programs, String host) {
+    /// The launch of a command or native server; empty for a Java program.
+    static Optional<NativeLaunch> installedLaunch(Programs programs, String host) {
         var settings = programs.resolvedSettings(host);
-        if (settings.image().isPresent()) {
-            return Optional.of(
-                    new ImageProgram(settings)
-                            .launchAfterFirstStart(
-                                    host, programs.startDate().map(StartDateSetting::instant)));
-        }
         return settings.command().isPresent()
                 ? Optional.of(new CommandProgram(settings).buildLaunch())
                 : ServiceProgram.nativeLaunch(
@@ -115,13 +112,11 @@ record ProgramProcesses(
                         versions.put(
                                 it,
                                 isImage
-                                        ? new ImageProgram(settings.in(it))
-                                                .launchAfterFirstStart(
-                                                        host,
-                                                        programs.startDate()
-                                                                .map(StartDateSetting::instant))
+                                        ? containers.launch(host, settings.in(it))
                                         : new CommandProgram(settings.in(it)).buildLaunch()));
-        return nativeLaunch(programs, host)
+        return (isImage
+                        ? Optional.of(containers.launch(host, settings))
+                        : installedLaunch(programs, host))
                 .map(launch ->
                         new NativeSpec(
                                 new NodeId(host),

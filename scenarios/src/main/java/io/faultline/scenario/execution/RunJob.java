@@ -115,6 +115,10 @@ record RunJob(
     /// Saves the instrumented classes at an interrupt, because a worker that does not stop in time
     /// is killed.
     private record Saving(SimulationHandle simulation) implements SimulationHandle {
+        @Override
+        public String startingHosts() {
+            return simulation.startingHosts();
+        }
 
         @Override
         public Progress progress() {

@@ -1,15 +1,10 @@
 package io.faultline.scenario.execution;
 
-import io.faultline.kernel.Simulation;
-import io.faultline.model.runtime.NativeSpec;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.program.ProgramFiles;
 import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.service.ServiceKind;
-import io.faultline.supervisor.Supervisor;
-import io.faultline.supervisor.ptrace.RealMachine;
-import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileStamp;
 
@@ -92,7 +87,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
     }
 
     /// Everything that the result depends on, except the contents of the files that the steps read.
-    String cacheKey() {
+    List<Object> cacheKey() {
         var parts =
                 new ArrayList<Object>(
                         List.of(
@@ -100,14 +95,10 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
                                 programs.startDate(),
                                 programs.stepTime(),
                                 programs.fileSystem(),
-                                programs.allowUnsupported(),
-                                RealMachine.current()));
-        Stream.of(Supervisor.class, NativeSpec.class, StepPlan.class, Simulation.class)
-                .forEach(it ->
-                        parts.add(BundledClasses.jarOrDirectoryOf(it).flatMap(FileStamp::of)));
+                                programs.allowUnsupported()));
         for (var name : hosts()) {
             var settings = programs.resolvedSettings(name);
-            var launch = ProgramProcesses.nativeLaunch(programs, name).orElseThrow();
+            var launch = ProgramProcesses.installedLaunch(programs, name).orElseThrow();
             parts.addAll(
                     List.of(
                             name,
@@ -128,6 +119,6 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
                     .flatMap(it -> Directories.listFilesRecursively(it).stream().sorted())
                     .forEach(it -> parts.addAll(List.of(it, FileStamp.of(it))));
         }
-        return parts.toString();
+        return parts;
     }
 }

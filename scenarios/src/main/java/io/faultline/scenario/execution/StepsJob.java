@@ -11,19 +11,18 @@ import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramDirectories;
+import io.faultline.scenario.program.SetupCache;
 import io.faultline.scenario.program.SetupSimulation;
 import io.faultline.scenario.worker.JvmCommand;
 import io.faultline.scenario.worker.SimulationHandle;
 import io.faultline.scenario.worker.WorkerJob;
 import io.faultline.scenario.worker.WorkerJvmPool;
 import io.faultline.supervisor.file.HostFiles;
-import io.faultline.toolchain.CacheEntry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +39,6 @@ import java.util.stream.Stream;
 record StepsJob(String scenario, List<String> places, String entry) implements WorkerJob<Boolean> {
 
     private static final String CACHE_KIND = "steps";
-    private static final int MAX_CACHE_ENTRIES = 20;
 
     /// The cache entry for the steps of a scenario, which is built unless it is current.
     ///
@@ -53,15 +51,9 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
         }
         try {
             var entry =
-                    CacheEntry.of(CACHE_KIND, plan.get().cacheKey())
+                    new SetupCache(CACHE_KIND, plan.get().cacheKey())
                             .get(
                                     directory -> {
-                                        CacheEntry.deleteAllButNewest(
-                                                CACHE_KIND, MAX_CACHE_ENTRIES);
-                                        // It can hold the secrets of a project.
-                                        Files.setPosixFilePermissions(
-                                                directory,
-                                                PosixFilePermissions.fromString("rwx------"));
                                         System.err.println(
                                                 "faultline: running the steps before "
                                                         + plan.get().host()
@@ -88,6 +80,7 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
         var processes =
                 new ProgramProcesses(
                         plan.programs(),
+                        plan.programs().containers(read.topology()),
                         read.phases(),
                         0,
                         ProgramDirectories.forNewRun(),

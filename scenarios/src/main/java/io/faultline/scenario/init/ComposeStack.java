@@ -56,8 +56,11 @@ public final class ComposeStack implements Stack {
                     22, 25, 1025, 1080, 1433, 2181, 2379, 3306, 4222, 5432, 5555, 5672, 5678, 6379,
                     7700, 8025, 8222, 9092, 9200, 9229, 11_211, 15_672, 16_686, 27_017);
 
-    /// The setting that names the files: one path, or a list.
+    /// The `compose` key: one path or a list, unless it is that of an existing scenario.
     private final Object filesSetting;
+
+    /// Present if the system is that of an existing scenario, and must stay as it is.
+    private final Optional<ExistingScenario> existing;
 
     private final Path scenarioDirectory;
     private final ComposeProject project;
@@ -70,18 +73,16 @@ public final class ComposeStack implements Stack {
     /// The command that creates the tables, by the host that runs it.
     private final Map<String, List<String>> migrationCommandByHost = new TreeMap<>();
 
-    private ComposeStack(
-            ComposeSelection selection, Path scenarioDirectory, ComposeProject project) {
-        var paths =
-                selection.files().stream()
-                        .map(it ->
-                                ProgramDraft.escapeDollarSigns(
-                                        "" + scenarioDirectory.relativize(it)))
-                        .toList();
-        this.filesSetting = selection.searchesForOverrideFile() ? paths.getFirst() : paths;
+    ComposeStack(
+            Object filesSetting,
+            Path scenarioDirectory,
+            ComposeProject project,
+            Optional<ExistingScenario> existing) {
+        this.filesSetting = filesSetting;
+        this.existing = existing;
         this.scenarioDirectory = scenarioDirectory;
         this.project = project;
-        project.services().forEach(this::includeOrExclude);
+        project.services().forEach(existing.isPresent() ? services::add : this::includeOrExclude);
         applicationServices()
                 .sorted(
                         Comparator.comparing((ComposeService it) -> !hasPublishedPort(it))
@@ -139,7 +140,15 @@ public final class ComposeStack implements Stack {
             if (!problems.isEmpty()) {
                 throw ScenarioException.invalid(problems);
             }
-            return new ComposeStack(files, folder, project);
+            var paths =
+                    files.files().stream()
+                            .map(it -> ProgramDraft.escapeDollarSigns("" + folder.relativize(it)))
+                            .toList();
+            return new ComposeStack(
+                    files.searchesForOverrideFile() ? paths.getFirst() : paths,
+                    folder,
+                    project,
+                    Optional.empty());
         });
     }
 
@@ -197,7 +206,11 @@ public final class ComposeStack implements Stack {
     }
 
     private static boolean isProxy(ComposeService service) {
-        var image = service.image().substring(service.image().lastIndexOf('/') + 1);
+        // The name of a built image begins with that of the project.
+        var image =
+                service.build().isPresent()
+                        ? ""
+                        : service.image().substring(service.image().lastIndexOf('/') + 1);
         return PROXY_IMAGES.stream()
                 .anyMatch(it -> image.contains(it) || service.name().contains(it));
     }
@@ -218,16 +231,22 @@ public final class ComposeStack implements Stack {
     @Override
     public String firstHost(String program) {
         return services.stream().anyMatch(it -> hostName(it).equals(program) && it.replicas() > 1)
+                        || existing.filter(it -> it.hasReplicas(program)).isPresent()
                 ? program + "1"
                 : program;
     }
 
     private static ContainerServer toContainerServer(ComposeService service) {
+        var binds = new TreeMap<String, String>();
+        service.mounts().stream()
+                .filter(it -> it.kind() == ComposeService.Mount.Kind.BIND)
+                .forEach(it -> binds.put(it.target(), it.source().orElseThrow()));
         return new ContainerServer(
-                new ImageSettings(service.image(), Optional.empty(), Optional.empty())
-                        .impliedServiceKind(),
-                service.environment(),
-                service.command().orElse(List.of()));
+                        new ImageSettings(service.image(), Optional.empty(), Optional.empty())
+                                .impliedServiceKind(),
+                        service.environment(),
+                        service.command().orElse(List.of()))
+                .withSecretFiles(binds);
     }
 
     @Override
@@ -266,6 +285,8 @@ public final class ComposeStack implements Stack {
                                                                         ProgramDraft
                                                                                 ::escapeDollarSigns)
                                                                 .toList()))))));
+        existing.flatMap(it -> it.section("programs"))
+                .ifPresent(it -> settings.put("programs", it));
         return settings;
     }
 
@@ -345,7 +366,7 @@ public final class ComposeStack implements Stack {
     ///
     /// @return whether it has added the step
     boolean tryAddDjangoMigration() {
-        if (!migrationCommandByHost.isEmpty() || databases().isEmpty()) {
+        if (existing.isPresent() || !migrationCommandByHost.isEmpty() || databases().isEmpty()) {
             return false;
         }
         for (var service : services) {

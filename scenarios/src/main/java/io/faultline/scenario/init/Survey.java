@@ -58,13 +58,12 @@ public final class Survey {
                                 Map.of("get", "/"))));
         settings.put("phases", ScenarioDraft.mapOf("chaos", "1ms", "quiet", "1ms", "verify", "1s"));
         run =
-                Run.of(
+                DraftRun.runWithProgress(
                         DraftRun.parseAndPrepare(
                                 ScenarioDraft.toYaml(settings),
                                 stack.scenarioDirectory(),
                                 progress),
-                        "",
-                        "");
+                        progress);
         for (var entry : run.result().trace().only(Printed.class)) {
             if (entry.actor().equals(PROBE_HOST) && entry.what() instanceof Printed(var line, _)) {
                 ProbeFinding.parse(line).ifPresent(findings::add);

@@ -262,9 +262,12 @@ public final class SurveyedScenario extends ScenarioDraft {
         }
         if (targets.isEmpty() && choice.client().isPresent()) {
             lines.add(
-                    "no request was answered, so the client is a guess that checks no data; if the"
-                        + " cause is in the project, correct it there, delete this scenario and run"
-                        + " init again");
+                    "no request was answered, so the client is a guess that checks no data; "
+                            + (stack instanceof ComposeStack
+                                    ? "correct the project, or override its service under programs,"
+                                            + " and run init --redraft"
+                                    : "if the cause is in the project, correct it there, delete"
+                                            + " this scenario and run init again"));
         } else if (choice.client().orElse(null) instanceof ReadingClient client) {
             lines.add(
                     "a search checks that the programs recover and that GET %s answers again, but not that any data survives"

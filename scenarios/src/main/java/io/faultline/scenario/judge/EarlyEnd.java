@@ -6,6 +6,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.execution.CrashLoop;
 import io.faultline.scenario.execution.MemoryWatch;
 
@@ -45,7 +46,11 @@ record EarlyEnd(FinishedRun run) {
         var loop = CrashLoop.in(run.scenario(), run.trace());
         if (loop.isPresent()) {
             return "stopped at %s, because %s exited in the same way %s times before the first fault"
-                    .formatted(run.endTime(), loop.get().actor(), CrashLoop.EXITS_PER_LOOP);
+                    .formatted(
+                            run.endTime(),
+                            loop.get().actor(),
+                            CrashLoop.exitsPerLoop(
+                                    (Programs) run.scenario().system(), loop.get().actor()));
         }
         return run.output().outcome().ending() == Outcome.Ending.BUDGET
                 ? "the limit of %s was reached at %s"

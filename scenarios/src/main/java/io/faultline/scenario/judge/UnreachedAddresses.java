@@ -23,6 +23,25 @@ public final class UnreachedAddresses {
     /// How soon after an attempt a program reports its failure, if it does so at all.
     private static final Duration MAX_REPORT_DELAY = Duration.ofMillis(10);
 
+    /// The domains from which package managers download.
+    private static final List<String> PACKAGE_REGISTRIES =
+            List.of(
+                    ".npmjs.org",
+                    ".yarnpkg.com",
+                    ".pypi.org",
+                    ".pythonhosted.org",
+                    ".maven.org",
+                    ".maven.apache.org",
+                    ".gradle.org",
+                    ".golang.org",
+                    ".rubygems.org",
+                    ".packagist.org",
+                    ".crates.io",
+                    ".nuget.org",
+                    ".debian.org",
+                    ".archive.ubuntu.com",
+                    ".alpinelinux.org");
+
     private UnreachedAddresses() {}
 
     /// Clients report their own failures, and the settings of services are Faultline's.
@@ -70,7 +89,15 @@ public final class UnreachedAddresses {
     private static String describe(UnreachedAddress address, SystemUnderTest system) {
         var why =
                 switch (address.reason()) {
-                    case NO_SUCH_HOST -> "the scenario has no such host";
+                    case NO_SUCH_HOST ->
+                            PACKAGE_REGISTRIES.stream()
+                                                    .anyMatch(("." + address.address())::endsWith)
+                                            && system instanceof Programs programs
+                                    ? "a run has no network, so install the packages beforehand, and leave that step out with 'programs: { %s: { command: [...] } }'"
+                                            .formatted(
+                                                    programs.programOn(address.host())
+                                                            .orElseThrow())
+                                    : "the scenario has no such host";
                     case NO_LISTENER -> "nothing listened there";
                     case OTHER_INTERFACE ->
                             "its server listens on another interface only; bind it to 0.0.0.0";

@@ -1,7 +1,9 @@
 package io.faultline.scenario.program;
 
 import io.faultline.linux.HostFileSystem;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.supervisor.file.ContainerMount;
 import io.faultline.supervisor.file.ContainerRoot;
 import io.faultline.supervisor.file.ContainerRoot.Entry;
 import io.faultline.supervisor.file.ContainerRoot.Origin;
@@ -9,15 +11,12 @@ import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.Ownership;
 import io.faultline.toolchain.image.Image;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -35,15 +34,25 @@ final class ContainerLayout {
                     "/etc/resolv.conf",
                     "/etc/mtab");
 
+    private static final int OWNER_EXECUTE = 0x40;
+
     /// By the IDs of the images; never iterated.
     private static final Map<String, ContainerRoot> ROOTS_BY_IMAGE_ID = new ConcurrentHashMap<>();
 
     private final ContainerRoot imageRoot;
     private final ContainerRoot root;
 
-    ContainerLayout(Image source) {
-        imageRoot = ROOTS_BY_IMAGE_ID.computeIfAbsent(source.id(), _ -> buildImageRoot(source));
+    /// By target, so each follows those of its ancestors.
+    private final SortedMap<String, ContainerMount> mounts = new TreeMap<>();
+
+    ContainerLayout(ContainerRoot imageRoot) {
+        this.imageRoot = imageRoot;
         root = imageRoot.copy();
+    }
+
+    /// The files of an image with those of the engine. They must not be changed.
+    static ContainerRoot rootOf(Image image) {
+        return ROOTS_BY_IMAGE_ID.computeIfAbsent(image.id(), _ -> buildImageRoot(image));
     }
 
     private static ContainerRoot buildImageRoot(Image source) {
@@ -76,6 +85,7 @@ final class ContainerLayout {
                         HostFileSystem.INITIAL_MTIME_NANOS,
                         Origin.IMAGE,
                         "/proc/mounts"));
+        index.put("/.dockerenv", Entry.EMPTY_FILE);
         return index;
     }
 
@@ -83,45 +93,56 @@ final class ContainerLayout {
         return root;
     }
 
-    /// Mounts each volume over those of its ancestors. Of two with one target, the later one is
-    /// visible.
+    /// Each after those of its ancestors.
+    List<ContainerMount> mounts() {
+        return List.copyOf(mounts.values());
+    }
+
+    /// Mounts a volume over the earlier mounts.
     ///
-    /// @param user owns the files of bind mounts, whose real owner must not reach a run
-    void mount(List<Volume> volumes, ContainerUser user) {
-        for (var volume :
-                volumes.stream()
-                        .sorted(Comparator.comparing(it -> Path.of(it.target()).getNameCount()))
-                        .toList()) {
-            var target = root.resolve(volume.target());
-            if (volume.source().isEmpty()) {
-                root.mountVolume(target, imageRoot);
-            } else {
-                root.remove(target);
-                copyIntoContainer(
-                        Path.of(volume.source().get()),
-                        target,
-                        user,
-                        volume.isReadOnly() ? Origin.READ_ONLY : Origin.COPY);
-                if (root.isDirectory(target)) {
-                    root.markAsVolume(target);
-                }
-            }
+    /// @param bind empty for a named or anonymous volume
+    void mountPrivate(Volume volume, Optional<BindMount> bind) {
+        var target = root.resolve(volume.target());
+        mount(new ContainerMount(target, new ContainerMount.Private(), volume.isReadOnly()));
+        bind.ifPresentOrElse(
+                it -> it.addTo(root, target), () -> root.mountVolume(target, imageRoot));
+        if (root.isDirectory(target)) {
+            root.markAsVolume(target);
         }
     }
 
-    /// Adds the `files` of the program, and creates its working directory.
+    /// Hides the files at the target of a mount.
+    void mount(ContainerMount mount) {
+        root.remove(mount.target());
+        mounts.put(mount.target(), mount);
+    }
+
+    /// Adds the `files` of the program. Of their real permissions, only whether the owner may
+    /// execute them is kept.
     void addProgramFiles(Optional<ProgramFiles> files, String directory, ContainerUser user) {
         var base = root.resolve(directory);
-        if (!root.isDirectory(base)) {
-            root.put(base, Entry.directory(Ownership.ROOT_OWNED_DIRECTORY));
-        }
         files.flatMap(ProgramFiles::folder)
-                .ifPresent(it -> copyContents(Path.of(it), base, user, Origin.COPY));
+                .ifPresent(folder ->
+                        new BindMount(Path.of(folder), user, Set.of())
+                                .forEachEntry((name, entry) ->
+                                        addProgramFile(
+                                                base + name,
+                                                entry.type() == FileType.LINK
+                                                        ? entry
+                                                        : RecordCopier.in(
+                                                                entry,
+                                                                "ownership",
+                                                                ownership(
+                                                                        user,
+                                                                        (entry.ownership()
+                                                                                                .permissions()
+                                                                                        & OWNER_EXECUTE)
+                                                                                != 0)))));
         files.map(ProgramFiles::texts)
                 .orElse(Map.of())
                 .forEach((name, text) ->
-                        root.put(
-                                root.resolve(name.startsWith("/") ? name : base + "/" + name),
+                        addProgramFile(
+                                name.startsWith("/") ? name : base + "/" + name,
                                 new Entry(
                                         FileType.REGULAR,
                                         ownership(user, text.text().startsWith("#!")),
@@ -130,67 +151,19 @@ final class ContainerLayout {
                                         text.text())));
     }
 
-    /// As with Docker, a missing source is an empty directory.
-    private void copyIntoContainer(Path source, String target, ContainerUser user, Origin origin) {
-        if (Files.isRegularFile(source)) {
-            root.put(target, fileEntry(source, user, origin));
-        } else if (Files.isDirectory(source) || Files.notExists(source)) {
-            root.put(target, newEntry(FileType.DIRECTORY, ownership(user, true), origin, ""));
-            if (Files.exists(source)) {
-                copyContents(source, target, user, origin);
-            }
-        } else {
-            throw new IllegalArgumentException(
-                    "%s cannot be mounted, because it is no readable file or directory; remove the volume"
-                            .formatted(source));
+    /// In a shared volume or a tmpfs, the file is mounted over the others.
+    private void addProgramFile(String path, Entry entry) {
+        var name = root.resolve(path);
+        boolean isDirectory = entry.type() == FileType.DIRECTORY;
+        if (!isDirectory || !root.isDirectory(name)) {
+            root.put(name, entry);
         }
-    }
-
-    private void copyContents(Path source, String target, ContainerUser user, Origin origin) {
-        var files = new ProjectView(source).templateWithPackages();
-        var prefix = "/".equals(target) ? "" : target;
-        files.directories().stream()
-                .filter(it -> !root.isDirectory(root.resolve(prefix + it)))
-                .forEach(it ->
-                        root.put(
-                                root.resolve(prefix + it),
-                                newEntry(FileType.DIRECTORY, ownership(user, true), origin, "")));
-        files.files()
-                .forEach(it ->
-                        root.put(
-                                root.resolve(prefix + it),
-                                fileEntry(Path.of(files.source() + it), user, origin)));
-        files.links()
-                .forEach((name, link) ->
-                        root.put(
-                                root.resolve(prefix + name),
-                                newEntry(
-                                        FileType.LINK,
-                                        Ownership.WORLD_WRITABLE_DIRECTORY,
-                                        origin,
-                                        link)));
-    }
-
-    /// Of the real permissions, only whether the owner may execute the file is the same in every
-    /// checkout.
-    private static Entry fileEntry(Path real, ContainerUser user, Origin origin) {
-        try {
-            var path = real.toRealPath();
-            if (!Files.isReadable(path)) {
-                throw new IllegalArgumentException(
-                        "%s cannot be mounted, because it cannot be read; replace the bind mount by a named volume"
-                                .formatted(real));
-            }
-            return newEntry(
-                    FileType.REGULAR,
-                    ownership(
-                            user,
-                            Files.getPosixFilePermissions(path)
-                                    .contains(PosixFilePermission.OWNER_EXECUTE)),
-                    origin,
-                    path.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (!isDirectory
+                && mounts.reversed().values().stream()
+                        .filter(it -> it.covers(name))
+                        .limit(1)
+                        .anyMatch(it -> !(it.source() instanceof ContainerMount.Private))) {
+            mounts.put(name, new ContainerMount(name, new ContainerMount.Private(), false));
         }
     }
 
@@ -199,10 +172,5 @@ final class ContainerLayout {
                 user.uid(),
                 user.gid(),
                 isExecutable ? Ownership.EXECUTABLE_MODE : Ownership.DATA_FILE_MODE);
-    }
-
-    private static Entry newEntry(
-            FileType type, Ownership ownership, Origin origin, String source) {
-        return new Entry(type, ownership, HostFileSystem.INITIAL_MTIME_NANOS, origin, source);
     }
 }

@@ -25,14 +25,6 @@ record DataTemplate(
     private static final String ROOT_DIRECTORY_NAME = "root";
     private static final String HASH_FILE = "sha256";
 
-    /// Each edit of an init script makes a new entry of this kind, so only the newest are kept.
-    private static final String SCRIPTED_CACHE_KIND = "initialised";
-
-    private static final int MAX_CACHE_ENTRIES = 20;
-
-    /// Increment this when a change to the supervisor alters what a set-up script writes.
-    private static final int CACHE_REVISION = 3;
-
     /// @throws IllegalArgumentException if the set-up or the user's script fails
     ServerChoice.Real prepareServer() {
         var overrides =
@@ -49,7 +41,6 @@ record DataTemplate(
         var file = installation.executable().toFile();
         var key =
                 List.of(
-                        CACHE_REVISION,
                         file,
                         file.length(),
                         file.lastModified(),
@@ -57,11 +48,7 @@ record DataTemplate(
                         request.initScript());
         try {
             var entry =
-                    CacheEntry.of(
-                                    request.initScript().isPresent()
-                                            ? SCRIPTED_CACHE_KIND
-                                            : "server",
-                                    key.toString())
+                    new SetupCache(request.initScript().isPresent() ? "initialised" : "server", key)
                             .get(to -> buildCacheEntry(to, setup));
             return new ServerChoice.Real(
                     installation,
@@ -73,7 +60,7 @@ record DataTemplate(
     }
 
     private void buildCacheEntry(Path entry, Optional<NativeCommand> setup) throws IOException {
-        CacheEntry.deleteAllButNewest(SCRIPTED_CACHE_KIND, MAX_CACHE_ENTRIES);
+
         Files.writeString(entry.resolve(HASH_FILE), FileHashes.sha256(installation.executable()));
         var scratch = entry.resolve("scratch");
         var root = scratch.resolve(SETUP_HOST);

@@ -13,12 +13,23 @@ import java.util.Optional;
 /// Finds the image of a program, once for each JVM unless its archive or its lock file changes.
 public final class ImageLookup {
     private static final String ID_PREFIX = "sha256:";
-    private static final FileMemo<ImageSettings, Image> IMAGE_CACHE = new FileMemo<>();
+    private static final FileMemo<ImageSettings, Found> IMAGE_CACHE = new FileMemo<>();
+
+    private record Found(Image image, Optional<String> note) {}
 
     private ImageLookup() {}
 
     /// @throws IllegalArgumentException if the image cannot be found or unpacked
     public static Image find(ImageSettings settings) {
+        return lookUp(settings).image;
+    }
+
+    /// Says so if Docker would run another image.
+    public static Optional<String> note(ImageSettings settings) {
+        return lookUp(settings).note;
+    }
+
+    private static Found lookUp(ImageSettings settings) {
         var lock = Path.of(settings.lock().orElse(ImageSettings.DEFAULT_LOCK_FILE));
         var name = settings.name();
         var files =
@@ -30,17 +41,27 @@ public final class ImageLookup {
                 files,
                 () -> {
                     if (name.startsWith(ID_PREFIX)) {
-                        return Image.openCached(name);
+                        return new Found(Image.openCached(name), Optional.empty());
                     }
                     var store = new ImageStore(lock, it -> System.err.println("faultline: " + it));
-                    return settings.build().isEmpty()
-                            ? store.resolve(name)
-                            : store.findLocal(name)
-                                    .orElseThrow(() ->
-                                            new IllegalArgumentException(
-                                                    "neither Docker nor Podman has the image %s; build it with '%s'"
-                                                            .formatted(
-                                                                    name, settings.build().get())));
+                    var image =
+                            settings.build().isEmpty()
+                                    ? store.resolve(name)
+                                    : store.findLocal(name)
+                                            .orElseThrow(() ->
+                                                    new IllegalArgumentException(
+                                                            "neither Docker nor Podman has the image %s; build it with '%s'"
+                                                                    .formatted(
+                                                                            name,
+                                                                            settings.build()
+                                                                                    .get())));
+                    var note =
+                            Optional.of(
+                                            "your engine has another image named %s than the pinned one that runs; to run it, delete that line of %s"
+                                                    .formatted(name, lock.getFileName()))
+                                    .filter(_ -> store.pinHidesEngineImage(name, image));
+                    note.ifPresent(it -> System.err.println("faultline: note: " + it));
+                    return new Found(image, note);
                 });
     }
 

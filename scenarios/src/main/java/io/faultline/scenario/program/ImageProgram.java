@@ -7,6 +7,7 @@ import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServerTaps;
 import io.faultline.supervisor.Container;
 import io.faultline.supervisor.NativeCommand;
+import io.faultline.supervisor.file.ContainerMount;
 import io.faultline.supervisor.file.FileTemplate;
 import io.faultline.supervisor.file.PythonBytecode;
 import io.faultline.toolchain.image.Image;
@@ -15,18 +16,20 @@ import io.faultline.toolchain.image.ImageConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns the `image` of a scenario's program into the launch of a container, by Docker's rules for
 /// combining the settings with the image's configuration.
 public final class ImageProgram {
-    private static final String DEFAULT_PATH =
+    static final String DEFAULT_PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// Docker's defaults.
@@ -88,13 +91,18 @@ public final class ImageProgram {
     /// The real files and directories that it mounts.
     public Stream<Path> mountedFiles() {
         return volumes().stream()
-                .flatMap(it -> it.source().stream())
-                .map(Path::of)
-                .filter(Files::exists)
-                .flatMap(it ->
-                        Files.isDirectory(it)
-                                ? new ProjectView(it).projectEntries().stream()
-                                : Stream.of(it));
+                .flatMap(volume -> {
+                    var hidden = hiddenPaths(volume);
+                    return volume.source().map(Path::of).filter(Files::exists).stream()
+                            .flatMap(source ->
+                                    Files.isDirectory(source)
+                                            ? new ProjectView(source)
+                                                    .projectEntries().stream()
+                                                            .filter(it ->
+                                                                    !hidden.contains(
+                                                                            it.getFileName()))
+                                            : Stream.of(source));
+                });
     }
 
     /// Fetches an image, and returns why it cannot be fetched or cannot run here.
@@ -111,25 +119,20 @@ public final class ImageProgram {
         }
     }
 
-    /// Why the container cannot start; empty if it can. Prepares its first start.
-    static Optional<String> validationError(
-            ProgramSettings settings, List<String> hosts, Optional<Instant> startDate) {
-        try {
-            var program = new ImageProgram(settings);
-            program.requireExecutable(program.launchFromImage(hosts.getFirst()).first());
-            hosts.forEach(it -> program.launchAfterFirstStart(it, startDate));
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage());
-        }
-    }
-
-    private void requireExecutable(NativeCommand command) {
-        var root = command.container().orElseThrow().root();
+    /// Another container may yet write the executable to a shared volume.
+    void requireExecutable(NativeCommand command) {
+        var container = command.container().orElseThrow();
+        var root = container.root();
+        var shared =
+                container.mounts().stream()
+                        .filter(it -> it.source() instanceof ContainerMount.Shared)
+                        .toList();
         if (command.executableCandidates().stream()
                 .map(it -> it.startsWith("/") ? it : command.directory() + "/" + it)
-                .map(root::find)
-                .allMatch(Optional::isEmpty)) {
+                .map(root::resolve)
+                .allMatch(name ->
+                        root.find(name).isEmpty()
+                                && shared.stream().noneMatch(it -> it.covers(name)))) {
             throw new IllegalArgumentException(
                     "the image %s has no executable '%s'; check command, entrypoint and volumes"
                             .formatted(
@@ -138,36 +141,24 @@ public final class ImageProgram {
         }
     }
 
-    /// How a host starts, with the files that its [FirstStart] has left.
-    public NativeLaunch launchAfterFirstStart(String host, Optional<Instant> startDate) {
-        var fresh = launchFromImage(host);
-        boolean hasState = volumes().stream().anyMatch(it -> it.source().isEmpty());
-        if (!hasState || !settings.dependencyNames().isEmpty() || !fresh.before().isEmpty()) {
-            return fresh;
-        }
-        var container = fresh.first().container().orElseThrow();
-        var root =
-                new FirstStart(ImageLookup.withPinnedImages(settings), host, startDate)
-                        .rootAfterFirstStart(fresh, settings.image().orElseThrow().name());
-        var command =
-                fresh.first().in(new Container(root, container.credentials(), container.hasInit()));
-        return RecordCopier.in(fresh, "first", command, "again", command);
-    }
-
     /// How a host starts from the image alone.
-    public NativeLaunch launchFromImage(String host) {
-        var layout = new ContainerLayout(image);
-        var user =
-                ContainerUser.of(
-                        settings.user().map(Literal::text).orElse(config.user()), layout.root());
+    NativeLaunch launchFromImage(String host, SharedVolumes shared) {
+        var layout = new ContainerLayout(ImageBytecode.rootOf(image));
+        var user = user();
+        var hostname = settings.hostname().orElse(host);
         var directory = settings.workingDir().orElse(config.workingDirectory());
-        layout.mount(volumes(), user);
+        mountAll(layout, shared);
         layout.addProgramFiles(settings.files(), directory, user);
         var container =
-                new Container(layout.root(), user.credentials(), settings.init().orElse(false));
+                new Container(
+                        layout.root(),
+                        layout.mounts(),
+                        hostname,
+                        user.credentials(),
+                        settings.init().orElse(false));
         Function<Optional<List<Literal>>, NativeCommand> command =
                 words ->
-                        new NativeCommand(arguments(words), environment(host, user), List.of())
+                        new NativeCommand(arguments(words), environment(hostname, user), List.of())
                                 .in(layout.root().resolve(directory))
                                 .in(container);
         var main = command.apply(settings.command());
@@ -189,18 +180,78 @@ public final class ImageProgram {
                 PythonBytecode.Compiler.NONE);
     }
 
-    /// A mount in the scenario replaces a volume of the image.
-    private List<Volume> volumes() {
-        var given = settings.volumes().orElse(List.of()).stream().map(Volume::parse).toList();
-        var own =
-                config.volumes().stream()
-                        .map(it ->
-                                new Volume(
-                                        Optional.empty(),
-                                        Path.of("/", it).normalize().toString(),
-                                        false))
-                        .filter(it -> !"/".equals(it.target()));
-        return Stream.concat(own, given.stream()).toList();
+    /// Mounts each file system over those of its ancestors.
+    private void mountAll(ContainerLayout layout, SharedVolumes shared) {
+        var steps = new TreeMap<String, Runnable>();
+        for (var volume : volumes()) {
+            steps.put(
+                    volume.target(),
+                    () ->
+                            shared.sourceOf(volume)
+                                    .ifPresentOrElse(
+                                            it ->
+                                                    layout.mount(
+                                                            new ContainerMount(
+                                                                    layout.root()
+                                                                            .resolve(
+                                                                                    volume
+                                                                                            .target()),
+                                                                    it,
+                                                                    volume.isReadOnly())),
+                                            () -> layout.mountPrivate(volume, bindMount(volume))));
+        }
+        tmpfsByTarget()
+                .forEach((target, it) ->
+                        steps.put(target, () -> layout.mount(it.mountOver(layout.root()))));
+        steps.values().forEach(Runnable::run);
+    }
+
+    ContainerUser user() {
+        return ContainerUser.of(
+                settings.user().map(Literal::text).orElse(config.user()),
+                ContainerLayout.rootOf(image));
+    }
+
+    /// With the image's links resolved in their targets. A mount in the scenario replaces a volume
+    /// of the image, or an earlier mount.
+    List<Volume> volumes() {
+        var byTarget = new TreeMap<String, Volume>();
+        Stream.concat(
+                        config.volumes().stream()
+                                .map(it ->
+                                        new Volume(Optional.empty(), it, false, Optional.empty())),
+                        settings.volumes().orElse(List.of()).stream().map(Volume::parse))
+                .map(it ->
+                        RecordCopier.in(
+                                it, "target", ContainerLayout.rootOf(image).resolve(it.target())))
+                .forEach(it -> byTarget.put(it.target(), it));
+        byTarget.remove("/");
+        byTarget.keySet().removeAll(tmpfsByTarget().keySet());
+        return List.copyOf(byTarget.values());
+    }
+
+    private Map<String, Tmpfs> tmpfsByTarget() {
+        var byTarget = new TreeMap<String, Tmpfs>();
+        settings.tmpfs().orElse(List.of()).stream()
+                .map(Tmpfs::parse)
+                .forEach(
+                        it -> byTarget.put(ContainerLayout.rootOf(image).resolve(it.target()), it));
+        return byTarget;
+    }
+
+    /// Empty for a named or anonymous volume.
+    Optional<BindMount> bindMount(Volume volume) {
+        return volume.source().map(it -> new BindMount(Path.of(it), user(), hiddenPaths(volume)));
+    }
+
+    private Set<Path> hiddenPaths(Volume volume) {
+        var target = Path.of(volume.target());
+        return Stream.concat(
+                        volumes().stream().map(Volume::target), tmpfsByTarget().keySet().stream())
+                .map(Path::of)
+                .filter(it -> it.startsWith(target))
+                .map(target::relativize)
+                .collect(Collectors.toSet());
     }
 
     /// The entry point with its arguments.

@@ -61,6 +61,15 @@ public final class InputCopies {
         return List.copyOf(omittedInputs);
     }
 
+    /// Leaves out files, under whatever name the inputs have them.
+    public void exclude(List<Path> files) throws IOException {
+        for (var file : files) {
+            if (Files.exists(file)) {
+                realPathsByScenarioPath.values().removeIf(file.toRealPath()::equals);
+            }
+        }
+    }
+
     /// Writes the copies for a scenario file in a directory, unless they exist.
     public void writeTo(Path directory) throws IOException {
         for (var entry : realPathsByScenarioPath.entrySet()) {

@@ -36,7 +36,9 @@ public final class JvmOptionSettings {
     /// Checks the options of a program, or those that all programs share.
     void checkOptions(Mapping settings) {
         settings.get(JVM_OPTIONS_KEY).ifPresent(this::checkOptionList);
-        if (settings.get(ENVIRONMENT_KEY).orElse(null) instanceof Mapping environment) {
+        if (settings.get(ENVIRONMENT_KEY).orElse(null) instanceof Mapping environment
+                && settings.get("image").isEmpty()
+                && settings.get("command").isEmpty()) {
             ProgramLaunch.OPTION_VARIABLES.stream()
                     .flatMap(name -> environment.get(name).stream())
                     .forEach(this::checkOptionVariable);
@@ -62,7 +64,8 @@ public final class JvmOptionSettings {
     private void checkOptionVariable(Yaml value) {
         if (value instanceof Scalar(var place, var text, var type)
                 && type != Yaml.Type.REFUSED
-                && type != Yaml.Type.NULL) {
+                && type != Yaml.Type.NULL
+                && !PrivateValues.isReference(text)) {
             var variable = OptionVariable.parse(text);
             checkOptionWords(place, variable.supported());
             ignoredOptions.addAll(variable.unsupported());

@@ -31,6 +31,10 @@ public record PreparedPrograms(Map<String, ProgramSettings> settingsByName) {
     }
 
     private static ProgramSettings prepare(ProgramCode code) {
+        PrivateValues.describeMissing(code.settings())
+                .ifPresent(it -> {
+                    throw new IllegalArgumentException(it);
+                });
         if (code.settings().service().isPresent()) {
             return ServiceProgram.withChosenServer(code.settings());
         }

@@ -9,7 +9,6 @@ import io.faultline.toolchain.SourceFile;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -102,12 +101,6 @@ public record ProgramCode(
     /// Fetches its image, if it has one, and returns why that is not possible.
     public Optional<String> fetchImageAndReportFailure() {
         return settings.image().flatMap(ImageProgram::fetchAndReportFailure);
-    }
-
-    /// Why its container cannot start on some hosts. Prepares its first start.
-    public Optional<String> imageError(List<String> hosts, Optional<Instant> startDate) {
-        return settings.image()
-                .flatMap(_ -> ImageProgram.validationError(settings, hosts, startDate));
     }
 
     /// Why its command cannot start, its source file does not compile or its main class is wrong.

@@ -148,8 +148,9 @@ public record ProgramSettings(
                 Optional<Boolean> init,
         @Setting(
                         "the container's bind mounts and volumes, each as ./SOURCE:/TARGET,"
-                            + " NAME:/TARGET or /TARGET, optionally followed by :ro; every host has"
-                            + " its own copy; default: the image's volumes")
+                            + " NAME:/TARGET or /TARGET, optionally followed by :ro, :shared or"
+                            + " :ro,shared; without shared, every host has its own copy; default:"
+                            + " the image's volumes")
                 Optional<List<String>> volumes,
         @Setting(
                         "further DNS names of the program, each of which leads to all its hosts or"
@@ -158,10 +159,24 @@ public record ProgramSettings(
         @Setting(
                         "the TCP ports of localhost that lead to another host or an alias, as in {"
                                 + " 5432: db, 6380: \"cache:6379\" }; default: none")
-                Optional<Map<String, String>> forward) {
+                Optional<Map<String, String>> forward,
+        @Setting(
+                        "the hostname that the container sees; other hosts resolve it only if it is"
+                                + " among its aliases; default: the name of its host")
+                Optional<String> hostname,
+        @Setting(
+                        "the container's file systems in memory, each as /TARGET or"
+                                + " /TARGET:OPTIONS, with the options mode, uid, gid, exec and ro;"
+                                + " default: none")
+                Optional<List<String>> tmpfs,
+        @Setting(
+                        "makes restartAfter double with each restart, up to this delay; it begins"
+                            + " again once the program has run for 10 s, as in Docker; default: a"
+                            + " constant delay")
+                Optional<Duration> maxRestartDelay) {
 
     /// The largest number of replicas.
-    static final int MAX_REPLICAS = 250;
+    public static final int MAX_REPLICAS = 250;
 
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
@@ -189,13 +204,28 @@ public record ProgramSettings(
         entrypoint = entrypoint.map(List::copyOf);
         volumes = volumes.map(List::copyOf);
         volumes.ifPresent(all -> all.forEach(Volume::parse));
+        tmpfs = tmpfs.map(List::copyOf);
+        tmpfs.ifPresent(all -> all.forEach(Tmpfs::parse));
+        if (hostname.filter(it -> !it.matches("\\p{Graph}{1,64}")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "hostname must have 1 to 64 ASCII characters, and no space; got '%s'"
+                            .formatted(hostname.get()));
+        }
         stopSignal.map(Literal::text).ifPresent(StopSignal::parseNumber);
         if (like.isEmpty()) {
             checkContainerSettings(
                     image.isPresent(),
                     directory,
                     workingDir,
-                    Stream.of(entrypoint, user, workingDir, stopSignal, init, volumes)
+                    Stream.of(
+                                    entrypoint,
+                                    user,
+                                    workingDir,
+                                    stopSignal,
+                                    init,
+                                    volumes,
+                                    hostname,
+                                    tmpfs)
                             .anyMatch(Optional::isPresent));
         }
         if (command.isPresent() || image.isPresent()) {
@@ -276,6 +306,15 @@ public record ProgramSettings(
             throw new IllegalArgumentException(
                     "restartOn needs a delay; add restartAfter, as in restartAfter: 1s");
         }
+        if (maxRestartDelay.isPresent()
+                && like.isEmpty()
+                && restartAfter
+                        .filter(it -> it.isPositive() && it.compareTo(maxRestartDelay.get()) <= 0)
+                        .isEmpty()) {
+            throw new IllegalArgumentException(
+                    "maxRestartDelay needs a restartAfter that is above 0 and not above it, as in"
+                            + " restartAfter: 100ms");
+        }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");
         }
@@ -288,8 +327,8 @@ public record ProgramSettings(
             boolean hasContainerSettings) {
         if (!hasImage && hasContainerSettings) {
             throw new IllegalArgumentException(
-                    "entrypoint, user, working_dir, stop_signal, init and volumes apply only to an"
-                            + " image; remove them, or add image");
+                    "entrypoint, user, working_dir, stop_signal, init, hostname, tmpfs and volumes"
+                            + " apply only to an image; remove them, or add image");
         }
         if (hasImage && directory.isPresent()) {
             throw new IllegalArgumentException(
@@ -350,6 +389,9 @@ public record ProgramSettings(
                 Optional.empty(),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -473,7 +515,10 @@ public record ProgramSettings(
                 volumes.or(other::volumes),
                 aliases,
                 forward.map(own -> mergeMaps(other.forward.orElse(Map.of()), own))
-                        .or(other::forward));
+                        .or(other::forward),
+                hostname.or(other::hostname),
+                tmpfs.or(other::tmpfs),
+                maxRestartDelay.or(other::maxRestartDelay));
     }
 
     private static <V> Map<String, V> mergeMaps(Map<String, V> some, Map<String, V> more) {

@@ -12,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Determines what a native `command` program sees of its directory in the simulation. Each run has
@@ -65,14 +66,16 @@ final class ProjectView {
 
     /// The files with installed packages among them, named from the directory, for a bind mount.
     ///
-    /// @throws IllegalArgumentException if the directory cannot be read, or has too many files
-    FileTemplate templateWithPackages() {
+    /// @param isHidden takes a path relative to the directory @throws IllegalArgumentException if
+    ///   the directory cannot be read, or has too many files
+    FileTemplate templateWithPackages(Predicate<Path> isHidden) {
         try {
             return FileTemplate.of(
                     directory,
                     "",
                     it ->
-                            accessModeOf(it) == FileTemplate.Access.HIDDEN
+                            isHidden.test(directory.relativize(it))
+                                            || accessModeOf(it) == FileTemplate.Access.HIDDEN
                                     ? FileTemplate.Access.HIDDEN
                                     : FileTemplate.Access.PRIVATE);
         } catch (UncheckedIOException e) {

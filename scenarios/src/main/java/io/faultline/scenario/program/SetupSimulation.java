@@ -9,6 +9,7 @@ import io.faultline.model.Protocol;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.Topology;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A simulation of native programs without faults, with a fixed seed, whose purpose is the files
@@ -41,11 +43,17 @@ public final class SetupSimulation implements AutoCloseable {
 
     /// @param hosts each runs on the node of its name
     public SetupSimulation(List<NativeSpec> hosts) {
-        this(hosts, new HostPolicies(Map.of()));
+        this(hosts, new HostPolicies(Map.of()), 0);
     }
 
-    SetupSimulation(List<NativeSpec> hosts, HostPolicies policies) {
-        var names = hosts.stream().map(it -> '"' + it.node().name() + '"').toList();
+    /// @param firstIndex the position of the first host among the nodes, which decides its address
+    SetupSimulation(List<NativeSpec> hosts, HostPolicies policies, int firstIndex) {
+        var names =
+                Stream.concat(
+                                IntStream.range(0, firstIndex)
+                                        .mapToObj(it -> "faultline-unused-" + it),
+                                hosts.stream().map(it -> '"' + it.node().name() + '"'))
+                        .toList();
         simulation.within(() -> {
             var topology = parseSettings(Topology.class, "{ partitions: 0, names: " + names + " }");
             world =
@@ -116,16 +124,34 @@ public final class SetupSimulation implements AutoCloseable {
         return NameService.of(world).stack(world.node(host)).listening();
     }
 
-    /// Whether a program has asked for a host that is not part of this simulation.
-    boolean hasRequestedUnknownHost() {
-        return !NameService.of(world).unreachedAddresses().isEmpty();
+    /// Says so if a program has asked for a host that is not part of this simulation.
+    Optional<String> describeUnreachedHost() {
+        return NameService.of(world).unreachedAddresses().stream()
+                .findFirst()
+                .map(it -> "cannot reach " + it.address());
+    }
+
+    /// Why the programs are not [self-contained][#isSelfContained].
+    Optional<String> reasonToRepeat() {
+        return describeUnreachedHost()
+                .or(() ->
+                        Optional.of("needs a feature that is not simulated")
+                                .filter(_ -> trace().has(UnsupportedFeature.class)))
+                .or(() ->
+                        Optional.of("reports assertions")
+                                .filter(_ -> trace().has(AntithesisOutput.class)));
+    }
+
+    Optional<String> lastLine() {
+        return trace().all(ProgramObserved.Printed.class)
+                .map(ProgramObserved.Printed::line)
+                .filter(it -> !it.isBlank())
+                .reduce((_, last) -> last);
     }
 
     /// Whether the programs have needed no other host, and have done nothing that a check must see.
     public boolean isSelfContained() {
-        return !hasRequestedUnknownHost()
-                && !trace().has(UnsupportedFeature.class)
-                && !trace().has(AntithesisOutput.class);
+        return reasonToRepeat().isEmpty();
     }
 
     public Trace trace() {

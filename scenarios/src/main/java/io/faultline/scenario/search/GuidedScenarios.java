@@ -8,6 +8,7 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.compose.PrivateSettings;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.InputCopies;
 import io.faultline.scenario.program.ProgramCode;
@@ -17,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -83,6 +85,12 @@ public final class GuidedScenarios {
             throws IOException {
         if (inputs == null) {
             inputs = new InputCopies(inputPaths(baseScenario.scenario()));
+            inputs.exclude(
+                    baseScenario
+                            .scenario()
+                            .compose()
+                            .map(it -> PrivateSettings.reread(it, System.getenv()).files())
+                            .orElse(List.of()));
         }
         inputs.writeTo(Files.createDirectories(place));
         if (settings.isPresent()) {

@@ -63,6 +63,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         writeGroups(html);
         writeAssertions(html);
         writeUnexercised(html);
+        writeComposeNotes(html);
         writeOtherFindings(html);
         new DistributionTables(report.summary()).write(html);
         AttemptHistogram.writeAll(
@@ -189,6 +190,16 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                     "<div class=\"card\"><p>%s. These took effect in no run; search more seeds, or"
                             + " name them in <code>swarm.kinds</code>.</p></div>\n",
                     String.join(", ", report.unexercisedFaultKinds()));
+        }
+    }
+
+    private void writeComposeNotes(Html html) {
+        var notes = report.composeNotes();
+        if (!notes.isEmpty()) {
+            CampaignHtml.writeSectionHeading("Differences from Docker Compose", html);
+            html.write("<div class=\"card\">");
+            notes.forEach(it -> html.write("<p>%s</p>", it));
+            html.write("</div>\n");
         }
     }
 

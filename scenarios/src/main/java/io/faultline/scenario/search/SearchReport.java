@@ -20,6 +20,7 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.campaign.VersionStamp;
+import io.faultline.scenario.judge.ComposeNotes;
 import io.faultline.scenario.shrink.ShrinkReport;
 
 import java.nio.file.Path;
@@ -192,16 +193,24 @@ public record SearchReport(
         return summary.coverage().missing(kinds);
     }
 
-    /// The kinds of fault that the swarm of programs may generate, and that took effect in no run.
+    /// The kinds of fault that the swarm of programs may generate or leaves out by default, and
+    /// that took effect in no run.
     List<String> unexercisedFaultKinds() {
         var scenario = plan.scenario();
         return scenario
                 .swarm()
                 .filter(_ -> scenario.system().hasHosts() && summary.runCount() > 0)
                 .stream()
-                .flatMap(swarm -> swarm.generated(scenario).stream())
+                .flatMap(swarm ->
+                        Stream.concat(
+                                swarm.generated(scenario).stream(),
+                                swarm.omittedByDefault(scenario).stream()))
                 .filter(kind -> !summary.coverage().runs().containsKey(kind))
                 .toList();
+    }
+
+    List<String> composeNotes() {
+        return ComposeNotes.ofScenario(plan.scenario());
     }
 
     /// The failure groups, ordered by severity and then by size.
@@ -391,6 +400,7 @@ public record SearchReport(
         if (!unexercisedFaultKinds().isEmpty()) {
             lines.add("not exercised  " + String.join(", ", unexercisedFaultKinds()));
         }
+        composeNotes().forEach(it -> lines.add("compose        " + it));
         summary.assertions().summary().ifPresent(it -> lines.add("assertions     " + it));
         guided.ifPresent(
                 it -> lines.add("coverage       " + it.describeCoverage(summary.runCount())));

@@ -1,8 +1,13 @@
 package io.faultline.scenario.service;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /// What the settings of a container tell a client about the database server in it. The official
@@ -15,8 +20,45 @@ public record ContainerServer(
         Map<String, String> environment,
         List<String> command) {
 
-    /// @param password empty if the server asks for none, or reads it from a file
+    private static final List<String> FILE_VARIABLES =
+            List.of("_PASSWORD_FILE", "_USER_FILE", "_USERNAME_FILE");
+
+    /// @param password empty if the server asks for none
     public record Account(String user, Optional<String> password) {}
+
+    /// The same with the value of each `NAME_FILE` as `NAME`, as the entry points of the official
+    /// images read it.
+    ///
+    /// @param sourcesByTarget the bind mounts of the container
+    public ContainerServer withSecretFiles(SortedMap<String, String> sourcesByTarget) {
+        var all = new HashMap<>(environment);
+        environment.forEach((name, file) -> {
+            if (FILE_VARIABLES.stream().anyMatch(name::endsWith)) {
+                sourcesByTarget.reversed().entrySet().stream()
+                        .filter(it ->
+                                (file + "/").startsWith(it.getKey() + "/")
+                                        && !file.contains("/../"))
+                        .findFirst()
+                        .flatMap(it ->
+                                readSecret(
+                                        Path.of(
+                                                it.getValue()
+                                                        + file.substring(it.getKey().length()))))
+                        .ifPresent(it ->
+                                all.putIfAbsent(name.substring(0, name.lastIndexOf('_')), it));
+            }
+        });
+        return new ContainerServer(kindFromImageName, all, command);
+    }
+
+    /// The shell drops the final line feeds.
+    private static Optional<String> readSecret(Path file) {
+        try {
+            return Optional.of(Files.readString(file).replaceFirst("\n+\\z", ""));
+        } catch (IOException _) {
+            return Optional.empty(); // The entry point fails on it too, and says why.
+        }
+    }
 
     /// The kind of server. An application may have the same variables as its database, so only one
     /// that nothing else needs tells an image with another name.

@@ -62,7 +62,15 @@ public final class Shrink {
 
     /// What is left as it is if there are programs, which need it to do their work.
     private static final Set<String> OF_PROGRAMS =
-            Set.of("programs", "entities", "clients", "topology", "phases", "expect", "seed");
+            Set.of(
+                    "compose",
+                    "programs",
+                    "entities",
+                    "clients",
+                    "topology",
+                    "phases",
+                    "expect",
+                    "seed");
 
     private static final int STRIKES = 8;
 
@@ -150,7 +158,8 @@ public final class Shrink {
                     path -> isSetting(path) && !path.equals(SEED) && !selectsCode(path));
         }
         repeat(() -> {
-            // Settings come last: without one, a failure may need more faults and partitions.
+            // Settings come last: without one, a failure may need more faults and
+            // partitions.
             repeat(this::smaller);
             fewerSettings();
             rounder();
@@ -160,12 +169,13 @@ public final class Shrink {
     /// Whether the scenario may have other code without this setting. Parsing it would then resolve
     /// libraries, build a project or install a server.
     private boolean selectsCode(Path path) {
-        return path.isBelow("programs")
-                && switch (draft().at(path).orElse(null)) {
-                    case Yaml.Sequence list -> !list.items().isEmpty();
-                    case Yaml.Mapping mapping -> !mapping.entries().isEmpty();
-                    case null, default -> !path.equals(STEP_TIME);
-                };
+        return path.isBelow("compose")
+                || path.isBelow("programs")
+                        && switch (draft().at(path).orElse(null)) {
+                            case Yaml.Sequence list -> !list.items().isEmpty();
+                            case Yaml.Mapping mapping -> !mapping.entries().isEmpty();
+                            case null, default -> !path.equals(STEP_TIME);
+                        };
     }
 
     /// Repeats a step until it changes nothing, or the time is over.

@@ -1,5 +1,7 @@
 package io.faultline.scenario.worker;
 
+import io.faultline.kernel.Progress;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -30,6 +32,9 @@ final class JobMain {
     enum Finished {
         NOW
     }
+
+    /// The message with the state of the current simulation.
+    record Status(Progress progress, String startingHosts) {}
 
     /// The result of a job: a value or an exception.
     ///
@@ -134,7 +139,9 @@ final class JobMain {
     private synchronized void sendProgress() {
         try {
             if (runningSimulation != null) {
-                toParent.send(runningSimulation.progress());
+                toParent.send(
+                        new Status(
+                                runningSimulation.progress(), runningSimulation.startingHosts()));
             }
         } catch (IOException e) {
             System.exit(0); // The parent has exited.

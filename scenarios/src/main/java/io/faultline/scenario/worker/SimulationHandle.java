@@ -5,6 +5,7 @@ import io.faultline.kernel.Simulation;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// A handle through which other threads observe the progress of a running simulation and interrupt
 /// it. The simulation may be in this JVM or in a worker JVM.
@@ -21,9 +22,24 @@ public interface SimulationHandle {
         return Optional.empty();
     }
 
+    /// The hosts that are in their first start, each with its last line; empty if there are none.
+    default String startingHosts() {
+        return "";
+    }
+
     /// A handle to a simulation in this JVM.
     static SimulationHandle of(Simulation simulation) {
+        return of(simulation, () -> "");
+    }
+
+    /// The same for a simulation of programs.
+    static SimulationHandle of(Simulation simulation, Supplier<String> startingHosts) {
         return new SimulationHandle() {
+            @Override
+            public String startingHosts() {
+                return startingHosts.get();
+            }
+
             @Override
             public Progress progress() {
                 return simulation.progress();

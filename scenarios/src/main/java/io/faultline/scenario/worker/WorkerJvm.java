@@ -121,10 +121,10 @@ final class WorkerJvm implements AutoCloseable {
                         running.isFinished = true;
                     }
                 } else if (running == null) {
-                    running = new Remote((Progress) said);
+                    running = new Remote((JobMain.Status) said);
                     watcher.accept(running);
                 } else {
-                    running.progress = (Progress) said;
+                    running.status = (JobMain.Status) said;
                 }
             }
         } catch (IOException e) {
@@ -188,17 +188,22 @@ final class WorkerJvm implements AutoCloseable {
 
     /// A simulation in the other JVM.
     private final class Remote implements SimulationHandle {
-        private volatile Progress progress;
+        private volatile JobMain.Status status;
         private volatile boolean isInterrupted;
         private volatile boolean isFinished;
 
-        Remote(Progress progress) {
-            this.progress = progress;
+        Remote(JobMain.Status status) {
+            this.status = status;
         }
 
         @Override
         public Progress progress() {
-            return progress;
+            return status.progress();
+        }
+
+        @Override
+        public String startingHosts() {
+            return status.startingHosts();
         }
 
         @Override

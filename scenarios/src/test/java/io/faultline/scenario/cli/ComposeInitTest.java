@@ -94,4 +94,21 @@ class ComposeInitTest {
         assertThat(init("").out())
                 .contains("reads GET /?page=login from web", "no data is checked");
     }
+
+    @Test
+    void aRedraftUsesTheOverridesOfTheScenarioAndKeepsTheOldFile() throws IOException {
+        init("");
+        var file = Path.of(scenarioPath());
+        var edited =
+                Files.readString(file)
+                        + "params: { on: 1 }\n"
+                        + "programs: { web: { environment: { DOCUMENTED: $on } } }\n";
+        Files.writeString(file, edited);
+        var redraft = Cli.run("init", "--redraft", scenarioPath());
+        assertThat(redraft.out())
+                .as(redraft.err())
+                .contains("writes with POST /notes", "ready: ", "cost: ");
+        assertThat(file).content().contains("$on", "exactly-once").doesNotContain("page=login");
+        assertThat(Path.of(file + ".old")).hasContent(edited);
+    }
 }

@@ -40,8 +40,11 @@ record ImageScenario(Path directory, String programs, String extraSettings) {
 
     /// What all hosts have printed to their standard output.
     List<String> runAndReadStdout() throws IOException {
-        return runAndReadLog()
-                .lines()
+        return stdoutIn(runAndReadLog());
+    }
+
+    static List<String> stdoutIn(String log) {
+        return log.lines()
                 .filter(it -> it.contains(STDOUT_MARKER))
                 .map(it -> it.substring(it.indexOf(STDOUT_MARKER) + STDOUT_MARKER.length()))
                 .toList();

@@ -3,6 +3,7 @@ package io.faultline.scenario.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.faultline.model.fault.AddressChange;
 import io.faultline.scenario.Eventually;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Programs;
@@ -11,6 +12,8 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.format.Within;
+import io.faultline.scenario.program.PrivateValues;
+import io.faultline.scenario.program.ProgramSettings;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 class ComposeProgramsTest {
 
@@ -106,8 +110,9 @@ class ComposeProgramsTest {
                     image: { name: shop-web, build: docker compose build web }
                     command: [serve, --price, $$5]
                     environment: { A: "1", B: "2" }
-                    volumes: ["./static:/static:ro", "./conf:/conf:ro"]
-                    restartAfter: 1s
+                    volumes: ["./static:/static:ro,shared", "./conf:/conf:ro,shared"]
+                    restartAfter: 100ms
+                    maxRestartDelay: 1m
                     depends_on:
                       - { program: my-db, condition: service_healthy }
                       - { program: migrate, condition: service_completed_successfully }
@@ -118,22 +123,18 @@ class ComposeProgramsTest {
                     working_dir: /app
                     stop_signal: SIGINT
                     init: true
-                    restartAfter: 1s
+                    restartAfter: 100ms
+                    maxRestartDelay: 1m
                     restartOn: failure
                     depends_on: [{ program: my-db, condition: service_started }]
                   my-db:
                     image: example.test/db
                     aliases: [my_db, shop_db]
-                    volumes: ["./conf:/conf:ro"]
+                    volumes: ["./conf:/conf:ro,shared"]
                     healthcheck: { test: [CMD-SHELL, ready], interval: 2s }
                 """;
 
-        assertThat(parse(COMPOSE_SETTING))
-                .isEqualTo(
-                        parse(
-                                written
-                                        + "expect: { eventually: [{ programs-up: { within: auto }"
-                                        + " }] }"));
+        assertThat(parsePrograms(COMPOSE_SETTING)).isEqualTo(parsePrograms(written));
         assertThat(notes).isEmpty();
     }
 
@@ -182,7 +183,7 @@ class ComposeProgramsTest {
         assertThat(web.command().orElseThrow()).map(it -> it.text()).containsExactly("other");
         assertThat(web.volumes().orElseThrow())
                 .map(this::stripDirectory)
-                .containsExactly("static:/static:ro", "/conf");
+                .containsExactly("static:/static:ro,shared", "/conf");
         var check = programs.resolvedSettings("my-db").healthcheck().orElseThrow();
         assertThat(check.interval()).hasSeconds(1);
         assertThat(check.test()).map(it -> it.text()).containsExactly("CMD-SHELL", "ready");
@@ -208,7 +209,7 @@ class ComposeProgramsTest {
                 .isEmpty();
         assertThat(notes)
                 .containsExactly(
-                        "compose.yaml:24:15: conf is not mounted, because programs.my-db replaces"
+                        "compose.yaml:24:15: ./conf is not mounted, because programs.my-db replaces"
                                 + " the image");
     }
 
@@ -260,7 +261,7 @@ class ComposeProgramsTest {
     }
 
     @Test
-    void writableMountsThatHostsWouldShareAreReported() throws IOException {
+    void writableMountsThatHostsShareAreReported() throws IOException {
         write(
                 "compose.yaml",
                 """
@@ -277,11 +278,12 @@ class ComposeProgramsTest {
         assertThat(notes)
                 .map(it -> it.split(": ")[1])
                 .containsExactly(
-                        "none does not exist, so web mounts an empty directory",
+                        "./none does not exist, so web mounts an empty directory",
                         "worker mounts %s from outside the project"
                                 .formatted(directory.getParent()),
-                        "static is not shared by web, worker",
-                        "data is not shared by the replicas of cache");
+                        "./static is shared by web, worker",
+                        "./none is shared by web, worker",
+                        "data is shared by the replicas of cache");
     }
 
     @ParameterizedTest
@@ -330,5 +332,95 @@ class ComposeProgramsTest {
                 .isEmpty();
         assertThat(parse(COMPOSE_SETTING + "expect: { progress: off }").expect().eventually())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+networks: [back]                | tty: false                | b shares no network with a
+networks: [back, default]       | tty: false                |
+ports: ["80:1"]                 | ports: ["80:2"]           | docker compose up would fail: a and b cannot both publish port 80/tcp
+ports: ["80:1"]                 | ports: ["80:1/udp"]       |
+container_name: x, scale: 2     | tty: false                | docker compose up would fail: two replicas of a cannot both have the name x
+tmpfs: "/t:size=1m,mode=700"    | tty: false                | tmpfs of a is not applied: it is mounted without the option size=1m
+volumes: ["./link:/l"]          | tty: false                | a mounts /
+""")
+    void aDifferenceFromDockerIsStoredAsANote(String one, String other, String note)
+            throws IOException {
+        Files.createSymbolicLink(directory.resolve("link"), directory.getParent());
+        write(
+                "compose.yaml",
+                "services: { a: { image: a, %s }, b: { image: b, %s } }".formatted(one, other));
+        assertThat(parse(COMPOSE_SETTING).compose().orElseThrow().resolved().orElseThrow().notes())
+                .hasSize(note == null ? 0 : 1)
+                .allMatch(it -> it.startsWith(note));
+    }
+
+    @Test
+    void onlyTheDefaultSwarmOfAComposeProjectChangesAddresses() throws IOException {
+        var composed = parse(COMPOSE_SETTING + "swarm: {}");
+        var plain = parse("programs: { a: { image: a }, b: { image: b } }\nswarm: {}");
+        assertThat(composed.swarm().orElseThrow().generated(composed))
+                .contains("address-change", "connection-reset");
+        assertThat(plain.swarm().orElseThrow().generated(plain)).doesNotContain("address-change");
+        assertThat(plain.swarm().orElseThrow().omittedByDefault(plain))
+                .containsExactly("address-change");
+    }
+
+    @Test
+    void aStoredScenarioGetsItsPrivateValuesFromTheCacheOrElseFromTheProject() throws IOException {
+        write(
+                "compose.yaml",
+                "services: { web: { image: a, environment: { KEY: 'is $KEY_OF_TEST' } } }");
+        write(".env", "KEY_OF_TEST=hush");
+        var text = ScenarioWriter.write(parse(COMPOSE_SETTING));
+        var cached = write("cached.yaml", text);
+        var foreign =
+                write("foreign.yaml", text.replaceAll("private:\\w+:", "private:000000000000:"));
+        write(".env", "KEY_OF_TEST=other");
+        Function<Path, ProgramSettings> web =
+                it ->
+                        new ScenarioParser()
+                                .parse(it)
+                                .programs()
+                                .orElseThrow()
+                                .resolvedSettings("web");
+
+        assertThat(text).doesNotContain("hush");
+        assertThat(web.apply(cached).environment().get("KEY")).hasToString("is hush");
+        assertThat(web.apply(foreign).environment().get("KEY")).hasToString("is other");
+        Files.delete(directory.resolve(".env"));
+        assertThat(PrivateValues.describeMissing(web.apply(foreign)))
+                .get()
+                .asString()
+                .startsWith("web.environment.KEY comes from an env file");
+    }
+
+    @Test
+    void theJvmOptionsOfAnImageAreNotReportedAsIgnored() throws IOException {
+        write(
+                "compose.yaml",
+                "services: { web: { image: a, environment: [JAVA_TOOL_OPTIONS=-Xmx1g] } }");
+        parse(COMPOSE_SETTING);
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void aSwarmRecreatesAllUpstreamsOfAServiceAndKeepsTheOtherFaultsOfEachSeed()
+            throws IOException {
+        var with = parse(COMPOSE_SETTING + "swarm: {}");
+        var without = parse(COMPOSE_SETTING + "swarm: { kinds: [] }");
+        var recreated = new ArrayList<String>();
+        for (int seed = 1; seed <= 40; seed++) {
+            var faults = new ArrayList<>(with.withSeed(seed).drawn().faults());
+            if (faults.getLast().fault() instanceof AddressChange(var hosts)) {
+                recreated.add(hosts.nodes().toString());
+                faults.removeLast();
+            }
+            assertThat(faults).isEqualTo(without.withSeed(seed).drawn().faults());
+        }
+        assertThat(recreated).contains("[my-db, migrate]").hasSizeLessThan(30);
     }
 }

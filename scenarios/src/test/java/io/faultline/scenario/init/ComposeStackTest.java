@@ -131,4 +131,22 @@ class ComposeStackTest {
         assertThat(ScenarioDraft.toYaml(stack.settings(false)).replace("\"", ""))
                 .contains("web:", "command: [python, src/manage.py, migrate, --noinput]");
     }
+
+    @Test
+    void thePasswordOfADatabaseMayBeInASecret(@TempDir Path project) throws IOException {
+        Files.writeString(project.resolve("password.txt"), "hush\n");
+        Files.writeString(
+                project.resolve("compose.yaml"),
+"""
+services: { db: { image: postgres, secrets: [key], environment: [POSTGRES_PASSWORD_FILE=/run/secrets/key] } }
+secrets: { key: { file: password.txt } }
+""");
+        assertThat(
+                        ComposeStack.in(project, project, Map.of())
+                                .orElseThrow()
+                                .databases()
+                                .getFirst()
+                                .password())
+                .contains("hush");
+    }
 }

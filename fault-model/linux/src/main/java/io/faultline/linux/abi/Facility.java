@@ -30,7 +30,13 @@ public enum Facility implements Feature {
                     .withReason("requests for routes, neighbours and the like")),
     OTHER_SHMCTL_COMMANDS(
             refused(EINVAL).withReason("commands other than `IPC_RMID` and `IPC_STAT`")),
-    CHANGING_THE_ROOT(refused(EPERM).withReason("`chroot` by the root user of a container")),
+    CHANGING_THE_ROOT(
+            refused(EPERM)
+                    .withReason(
+                            "`chroot` to another directory than `/` by the root user of a"
+                                    + " container")),
+    DESCRIPTORS_BETWEEN_CONTAINERS(
+            refused(EPERM).withReason("`SCM_RIGHTS` over a socket in a shared volume")),
     DEVICE_NODES(refused(EPERM).withReason("`mknod` of a device by the root user of a container")),
     FILE_SYSTEM_IDS(
             refused(EPERM)

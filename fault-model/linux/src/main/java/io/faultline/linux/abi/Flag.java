@@ -112,7 +112,7 @@ public enum Flag implements Feature {
     WNOWAIT(Group.WAIT, 0x100_0000),
     WNOTHREAD(Group.WAIT, 0x2000_0000, partial("also waits for the children of other threads")),
     WALL(Group.WAIT, 0x4000_0000),
-    WCLONE(Group.WAIT, 0x8000_0000, refused(EINVAL)),
+    WCLONE(Group.WAIT, 0x8000_0000),
     EPOLLIN(Group.EPOLL, 1),
     EPOLLPRI(Group.EPOLL, 2, partial("never reported")),
     EPOLLOUT(Group.EPOLL, 4),

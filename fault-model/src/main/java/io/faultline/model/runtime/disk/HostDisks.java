@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// The registry of the simulated disks in a run. It gives reports access to the changes that power
 /// failures discarded, and to copies of each host's files. Reading them does not change the run.
@@ -18,7 +19,8 @@ public final class HostDisks {
     private final List<DiskLoss> losses = new ArrayList<>();
     private final Map<String, FileSystemModel> fileSystemsByHost =
             new HashMap<>(); // looked up only
-    private final Map<String, Runnable> beforeCopyCallbacks = new HashMap<>(); // looked up only
+    private final Map<String, Supplier<Map<String, Path>>> beforeCopyCallbacks =
+            new HashMap<>(); // looked up only
     private final PlannedCrashes plannedCrashes;
 
     private boolean observesFileCalls;
@@ -39,8 +41,9 @@ public final class HostDisks {
         rootsByHost.put(host, root);
     }
 
-    /// @param completion puts the files into a host's root that it has but that are not there yet
-    public void setBeforeCopyCallback(String host, Runnable completion) {
+    /// @param completion creates the files that a host has but that are not real yet, and returns
+    ///   the real paths of its mounts by their targets
+    public void setBeforeCopyCallback(String host, Supplier<Map<String, Path>> completion) {
         beforeCopyCallbacks.put(host, completion);
     }
 
@@ -73,8 +76,8 @@ public final class HostDisks {
 
     /// Copies a host's files, as its program sees them now, into a new or empty directory.
     public void copyHostFiles(String host, Path to) {
-        beforeCopyCallbacks.getOrDefault(host, () -> {}).run();
-        TreeCopy.copy(rootsByHost.get(host), to);
+        TreeCopy.copy(
+                rootsByHost.get(host), beforeCopyCallbacks.getOrDefault(host, Map::of).get(), to);
     }
 
     /// Requests copies of a host's files, in `before` and `after`, around one power failure.

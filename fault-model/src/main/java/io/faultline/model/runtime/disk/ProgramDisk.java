@@ -22,16 +22,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The simulated disk of a program's host. The program writes to real files, while this class
 /// tracks which changes are not yet durable, and undoes a random part of them at a power failure.
@@ -51,30 +52,20 @@ public final class ProgramDisk implements Disk {
 
     private final Guest guest;
     private final Path root;
-    private final DirectoryEntries directoryEntries;
-    private final MetadataLog metadataLog;
-    private final CrashPoints crashPoints;
-    private final InitialFiles initialFiles;
+    private final DiskState state;
 
-    /// A real directory outside the root, for files that the program can only read.
-    private final Path generatedDirectory;
+    /// Turns a name below the root into the one that the program uses.
+    private final UnaryOperator<String> mountedName;
+
+    private final CrashPoints crashPoints;
 
     private final RandomStream random;
     private final HostDisks disks;
     private final FileCallObserver callObserver;
-    private final WritebackErrors writebackErrors = new WritebackErrors();
+
     private final Writeback writeback;
     private List<Path> applicationDirectories = List.of();
     private int crashCount;
-
-    /// The page cache, in the order of each file's first change.
-    private final Map<Inode, UnsyncedWrites> unsyncedByInode = new LinkedHashMap<>();
-
-    /// Looked up, never iterated.
-    private final Map<Inode, Holes> holes = new HashMap<>();
-
-    /// The blocks that `fallocate` has reserved; looked up, never iterated.
-    private final Map<Inode, BitSet> reservedBlocks = new HashMap<>();
 
     /// @param name the file's name when it was mapped
     private record Mapped(
@@ -83,38 +74,56 @@ public final class ProgramDisk implements Disk {
     /// Writable mappings by their first address.
     private final NavigableMap<Long, Mapped> mappingsByAddress = new TreeMap<>();
 
-    /// Counts how often the page cache was dropped. An fsync ends with the cache it began in.
-    private int cacheGeneration;
-
     /// @param root the real directory that holds the program's files
     public ProgramDisk(Guest guest, Path root, HostDisks disks) {
-        this.guest = guest;
-        this.disks = disks;
-        this.root = Path.of(FileTree.canonicalPath(root.toString()));
-        var kept = this.root.resolveSibling("." + this.root.getFileName());
-        FileTree.createOrClear(kept);
-        this.directoryEntries = new DirectoryEntries(this.root, kept.resolve("attic"));
-        this.metadataLog =
-                new MetadataLog(
-                        disks.fileSystemOf(guest.host().id().name()),
-                        directoryEntries::onChangeDurable);
-        this.crashPoints =
+        this(
+                guest,
+                disks,
+                new DiskState(root, disks.fileSystemOf(guest.host().id().name())),
                 new CrashPoints(
                         guest.host(),
                         disks.plannedCrashes(),
-                        Kronos.random("crash-points/" + guest));
-        this.initialFiles = new InitialFiles(this.root, kept.resolve("first"));
-        this.generatedDirectory = kept.resolve("generated");
-        this.random = Kronos.random("disk/" + guest);
+                        Kronos.random("crash-points/" + guest)),
+                Kronos.random("disk/" + guest),
+                UnaryOperator.identity());
+    }
+
+    private ProgramDisk(
+            Guest guest,
+            HostDisks disks,
+            DiskState state,
+            CrashPoints crashPoints,
+            RandomStream random,
+            UnaryOperator<String> mountedName) {
+        this.guest = guest;
+        this.disks = disks;
+        this.state = state;
+        this.root = state.root;
+        this.crashPoints = crashPoints;
+        this.random = random;
+        this.mountedName = mountedName;
         this.callObserver =
                 new FileCallObserver(guest.host().id(), disks, this::visiblePath, crashPoints);
         this.writeback =
                 new Writeback(
                         guest.host(),
-                        unsyncedByInode.values(),
-                        metadataLog,
-                        writebackErrors,
+                        state.unsyncedByInode.values(),
+                        state.metadataLog,
+                        state.writebackErrors,
                         this::postCompletion);
+    }
+
+    /// This host's access to a shared volume. The host's disk faults apply to its calls there.
+    ///
+    /// @param source the name in the volume that the program sees as `target`
+    public ProgramDisk mount(DiskState volume, String source, String target) {
+        return new ProgramDisk(
+                guest,
+                disks,
+                volume,
+                crashPoints,
+                random,
+                name -> name.startsWith(source) ? target + name.substring(source.length()) : name);
     }
 
     private static Path writeFile(Path file, String text) {
@@ -138,21 +147,22 @@ public final class ProgramDisk implements Disk {
         crashPoints.onProcessStarted(Kronos.currentTime());
         var folder = new RootDirectory(root.toString(), classPath);
         defaults.forEach((name, text) ->
-                folder.addFallbackFile(name, writeFile(Path.of(generatedDirectory + name), text)));
+                folder.addFallbackFile(
+                        name, writeFile(Path.of(state.generatedDirectory + name), text)));
         folder.addDevices();
         folder.exposeApplicationDirectories(applicationDirectories);
         return folder;
     }
 
     private UnsyncedWrites unsyncedWrites(Inode file, String path) {
-        var known = unsyncedByInode.get(file);
+        var known = state.unsyncedByInode.get(file);
         if (known == null) {
             if (!isOwnRegularFile(Path.of(path))) {
                 return null;
             }
-            known = new UnsyncedWrites(file, path, metadataLog, holes);
+            known = new UnsyncedWrites(file, path, state.metadataLog, state.holes);
             closeCleanFiles();
-            unsyncedByInode.put(file, known);
+            state.unsyncedByInode.put(file, known);
         }
         return known;
     }
@@ -170,8 +180,8 @@ public final class ProgramDisk implements Disk {
     }
 
     private void closeCleanFiles() {
-        if (unsyncedByInode.size() >= MAX_TRACKED_FILES) {
-            unsyncedByInode
+        if (state.unsyncedByInode.size() >= MAX_TRACKED_FILES) {
+            state.unsyncedByInode
                     .values()
                     .removeIf(file -> {
                         if (file.isDurable()) {
@@ -189,8 +199,8 @@ public final class ProgramDisk implements Disk {
         if (history == null || from < 0 || length < 0) {
             return Math.max(0, length); // The call itself refuses a negative number.
         }
-        if (length == WHOLE_FILE && reservedBlocks.containsKey(file)) {
-            reservedBlocks
+        if (length == WHOLE_FILE && state.reservedBlocks.containsKey(file)) {
+            state.reservedBlocks
                     .get(file)
                     .clear(blockIndexAt(from + MappedRegion.PAGE_SIZE - 1), Integer.MAX_VALUE);
         }
@@ -210,7 +220,7 @@ public final class ProgramDisk implements Disk {
     /// How many bytes can be written at a position without a free block.
     private long allocatedBytesFrom(UnsyncedWrites file, long position) {
         long allocated = file.allocatedBytesFrom(position);
-        var blocks = reservedBlocks.get(file.inode());
+        var blocks = state.reservedBlocks.get(file.inode());
         return blocks == null
                 ? allocated
                 : Math.max(
@@ -229,7 +239,7 @@ public final class ProgramDisk implements Disk {
         if (!hasFreeSpace()) {
             return -Errno.ENOSPC;
         }
-        reservedBlocks
+        state.reservedBlocks
                 .computeIfAbsent(file, _ -> new BitSet())
                 .set(blockIndexAt(from), blockIndexAt(from + length + MappedRegion.PAGE_SIZE - 1));
         return 0;
@@ -237,7 +247,7 @@ public final class ProgramDisk implements Disk {
 
     @Override
     public void afterChange(Inode file) {
-        var history = unsyncedByInode.get(file);
+        var history = state.unsyncedByInode.get(file);
         if (history != null) {
             history.completeChange();
         }
@@ -247,7 +257,9 @@ public final class ProgramDisk implements Disk {
     public void onAttributesChanged(String path) {
         var real = Path.of(FileTree.canonicalPath(path));
         if (real.startsWith(root)) {
-            directoryEntries.inodeAt(real).ifPresent(metadataLog::recordAttributeChange);
+            state.directoryEntries
+                    .inodeAt(real)
+                    .ifPresent(state.metadataLog::recordAttributeChange);
         }
     }
 
@@ -255,7 +267,7 @@ public final class ProgramDisk implements Disk {
     public EntryCall beginEntryChange(String from, String to) {
         writeback.sweepIfDue();
         try {
-            return directoryEntries
+            return state.directoryEntries
                     .prepareOperation(
                             from == null ? null : Path.of(from), to == null ? null : Path.of(to))
                     .<EntryCall>map(
@@ -269,13 +281,14 @@ public final class ProgramDisk implements Disk {
     @Override
     public EntryCall beginEntryExchange(String one, String other) {
         writeback.sweepIfDue();
-        return directoryEntries
+        return state.directoryEntries
                 .prepareExchange(Path.of(one), Path.of(other))
                 .<EntryCall>map(it ->
                         hasSucceeded -> {
                             if (hasSucceeded) {
                                 long now = Kronos.currentTime();
-                                metadataLog.addEntryChange(now, it.apply(new SimTime(now)), false);
+                                state.metadataLog.addEntryChange(
+                                        now, it.apply(new SimTime(now)), false);
                                 callObserver.recordEntryChange(one, other);
                             }
                         })
@@ -291,17 +304,18 @@ public final class ProgramDisk implements Disk {
         long now = Kronos.currentTime();
         var change = operation.complete(new SimTime(now));
         if (operation.hasCreatedInode()) {
-            holes.remove(change.affectedInode()); // A deleted file may have had the same number.
-            reservedBlocks.remove(change.affectedInode());
-            writebackErrors.forget(change.affectedInode());
+            state.holes.remove(
+                    change.affectedInode()); // A deleted file may have had the same number.
+            state.reservedBlocks.remove(change.affectedInode());
+            state.writebackErrors.forget(change.affectedInode());
         }
-        metadataLog.addEntryChange(now, change, operation.hasCreatedInode());
+        state.metadataLog.addEntryChange(now, change, operation.hasCreatedInode());
         callObserver.recordEntryChange(from, to);
     }
 
     @Override
     public int hiddenLinkCount(Inode file) {
-        return directoryEntries.hiddenLinkCount(file);
+        return state.directoryEntries.hiddenLinkCount(file);
     }
 
     @Override
@@ -336,7 +350,9 @@ public final class ProgramDisk implements Disk {
         try {
             var link = Path.of(path);
             var real = link.startsWith(root) ? link : Files.readSymbolicLink(link);
-            return real.startsWith(root) ? directoryEntries.visiblePath(real) : "?";
+            return real.startsWith(root)
+                    ? mountedName.apply(state.directoryEntries.visiblePath(real))
+                    : "?";
         } catch (IOException | InvalidPathException e) {
             return "?";
         }
@@ -350,7 +366,7 @@ public final class ProgramDisk implements Disk {
     /// A file in the page cache can be read even while the disk is failing.
     @Override
     public int beforeRead(Inode file, String path) {
-        return unsyncedByInode.containsKey(file)
+        return state.unsyncedByInode.containsKey(file)
                         || !isInRoot(path)
                         || guest.host().storage().tryInstantTransfer()
                 ? 0
@@ -414,7 +430,7 @@ public final class ProgramDisk implements Disk {
     public void syncfs(IntConsumer stored) {
         long now = Kronos.currentTime();
         var syncs = new LinkedHashMap<UnsyncedWrites, Sync>();
-        unsyncedByInode
+        state.unsyncedByInode
                 .values()
                 .forEach(file -> syncs.put(file, file.beginSync(now, 0, WHOLE_FILE)));
         long bytes =
@@ -437,7 +453,7 @@ public final class ProgramDisk implements Disk {
                                                 transfer);
                     }
                     if (hasSucceeded) {
-                        metadataLog.persistUntil(now + 1);
+                        state.metadataLog.persistUntil(now + 1);
                     }
                     return hasSucceeded;
                 });
@@ -445,7 +461,7 @@ public final class ProgramDisk implements Disk {
 
     /// Syncs one open file, and reports its writeback errors.
     private final class Description implements OpenFile {
-        private final WritebackErrors.Cursor cursor = writebackErrors.newCursor();
+        private final WritebackErrors.Cursor cursor = state.writebackErrors.newCursor();
 
         @Override
         public void registerMapping(Inode file, String path, long from, long length, long address) {
@@ -467,15 +483,15 @@ public final class ProgramDisk implements Disk {
                 long length,
                 IntConsumer finished) {
             var stored = callObserver.recordFsyncStart(() -> visiblePath(path), finished);
-            var history = unsyncedByInode.get(file);
+            var history = state.unsyncedByInode.get(file);
             if (history != null) {
                 syncPages(history, mode, from, length, stored);
                 return;
             }
             var real = Path.of(FileTree.canonicalPath(path));
             boolean isDirectory = real.startsWith(root) && Files.isDirectory(real);
-            Object inode = isDirectory ? directoryEntries.directoryAt(real) : file;
-            long begun = metadataLog.nextSequence();
+            Object inode = isDirectory ? state.directoryEntries.directoryAt(real) : file;
+            long begun = state.metadataLog.nextSequence();
             simulateFsync(
                     0,
                     stored,
@@ -483,7 +499,7 @@ public final class ProgramDisk implements Disk {
                         if (!isDirectory && cursor.checkAndAdvance(file) || transfer.hasFailed()) {
                             return false;
                         }
-                        metadataLog.onFsync(inode, isDirectory ? SyncMode.FULL : mode, begun);
+                        state.metadataLog.onFsync(inode, isDirectory ? SyncMode.FULL : mode, begun);
                         return true;
                     });
         }
@@ -504,7 +520,7 @@ public final class ProgramDisk implements Disk {
                 UnsyncedWrites file, SyncMode mode, Sync sync, Transfer transfer) {
             if (transfer.hasFailed()) {
                 if (file.bytesToWrite(sync) > 0) {
-                    writebackErrors.recordError(file.inode());
+                    state.writebackErrors.recordError(file.inode());
                 }
                 file.failSync(sync);
             }
@@ -517,7 +533,7 @@ public final class ProgramDisk implements Disk {
             // Blocks are allocated at writeback, after all other changes to the inode.
             var effective = file.allocatesBlocks(sync) ? SyncMode.FULL : mode;
             file.completeSync(sync);
-            metadataLog.onFsync(file.inode(), effective, sync.sequence());
+            state.metadataLog.onFsync(file.inode(), effective, sync.sequence());
             return true;
         }
     }
@@ -528,10 +544,10 @@ public final class ProgramDisk implements Disk {
     private void simulateFsync(long bytes, IntConsumer stored, Predicate<Transfer> apply) {
         // Writes have reserved their space, so for a full disk this is no write.
         var transfer = new Transfer(false);
-        int begun = cacheGeneration;
+        int begun = state.cacheGeneration;
         Runnable end =
                 () -> {
-                    if (begun == cacheGeneration) {
+                    if (begun == state.cacheGeneration) {
                         stored.accept(apply.test(transfer) ? 0 : -Errno.EIO);
                     }
                 };
@@ -575,20 +591,16 @@ public final class ProgramDisk implements Disk {
     }
 
     private void dropPageCache() {
-        unsyncedByInode.values().forEach(UnsyncedWrites::close);
-        unsyncedByInode.clear();
+        state.dropPageCache();
         mappingsByAddress.clear();
-        directoryEntries.clear();
-        writebackErrors.clear();
-        cacheGeneration++;
     }
 
     /// Performs a clean shutdown, which writes back the dirty pages if the disk works.
     public void shutDownCleanly() {
-        unsyncedByInode.values().forEach(writeback::writeBack);
-        metadataLog.persistUntil(Long.MAX_VALUE);
-        var shutdown = metadataLog.powerOff(random, true).failure();
-        unsyncedByInode
+        state.unsyncedByInode.values().forEach(writeback::writeBack);
+        state.metadataLog.persistUntil(Long.MAX_VALUE);
+        var shutdown = state.metadataLog.powerOff(random, true).failure();
+        state.unsyncedByInode
                 .values()
                 .forEach(file -> file.applyPowerFailure(Kronos.currentTime(), shutdown, false));
         dropPageCache();
@@ -596,47 +608,29 @@ public final class ProgramDisk implements Disk {
 
     /// Replaces the disk with a new one that has only the initial files.
     public void wipe() {
-        metadataLog.persistUntil(Long.MAX_VALUE);
+        state.metadataLog.persistUntil(Long.MAX_VALUE);
         dropPageCache();
-        holes.clear();
-        reservedBlocks.clear();
-        initialFiles.restore();
+        state.holes.clear();
+        state.reservedBlocks.clear();
+        state.initialFiles.restore();
     }
 
     /// Simulates a power failure, which loses some or all of the unsynced changes.
-    public void powerOff() {
+    ///
+    /// @param volumes the [mounts][#mount] that lose power with this disk
+    public void powerOff(List<ProgramDisk> volumes) {
         long now = Kronos.currentTime();
         var host = guest.host().id().name();
         disks.beforeCrash(host, ++crashCount);
-        writeback.writeBackExpired();
-        var outcome = metadataLog.powerOff(random, random.nextInt(4) == 0);
-        var unsynced = unsyncedByInode.values().stream().filter(file -> !file.isDurable()).toList();
-        var paths =
-                unsynced.isEmpty() ? Map.<Object, String>of() : directoryEntries.namesByFileKey();
-        var named = Set.copyOf(paths.keySet());
-        directoryEntries.undo(outcome.lostChanges());
-        if (!unsynced.isEmpty() && !outcome.lostChanges().isEmpty()) {
-            directoryEntries.namesByFileKey().forEach(paths::putIfAbsent);
+        var changes = new ArrayList<DiskLoss.Change>();
+        long omitted = 0;
+        for (var disk : Stream.concat(Stream.of(this), volumes.stream()).toList()) {
+            disk.writeback.writeBackExpired();
+            var discarded = disk.state.discardUnsyncedChanges(now, random);
+            disk.dropPageCache();
+            changes.addAll(discarded.changes());
+            omitted += discarded.omittedChanges();
         }
-        var discarded = new DiskLossCollector(unsynced.size());
-        discarded.addDirectoryEntries(
-                outcome.lostChanges().stream()
-                        .flatMap(it -> it.changesToReportIfLost().stream())
-                        .toList());
-        for (var file : unsynced) {
-            var losses =
-                    file.applyPowerFailure(now, outcome.failure(), !named.contains(file.fileKey()));
-            if (paths.containsKey(file.fileKey())) {
-                discarded.addFileLosses(paths.get(file.fileKey()), losses);
-            }
-        }
-        dropPageCache();
-        disks.afterCrash(
-                new DiskLoss(
-                        host,
-                        crashCount,
-                        new SimTime(now),
-                        discarded.changes(),
-                        discarded.omittedChanges()));
+        disks.afterCrash(new DiskLoss(host, crashCount, new SimTime(now), changes, omitted));
     }
 }

@@ -5,6 +5,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.linux.Address;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.net.UnreachedAddress.Reason;
 
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ final class AddressLog {
 
     private final NameService names;
 
-    /// By [Port], [Foreign] address or unknown name, in the order of their first attempts.
+    /// By [Port], [Foreign] address, stopped container or unknown name, in the order of their first
+    /// attempts.
     private final Map<Object, Attempts> tried = new LinkedHashMap<>();
 
     // Both are looked up, never iterated.
@@ -56,6 +58,15 @@ final class AddressLog {
 
     void recordUnresolved(Node node, String name) {
         countAttempt(node, name.toLowerCase(Locale.ROOT));
+    }
+
+    /// A container has asked for the address of another host.
+    void recordLookup(Node node, Node target, boolean isRunning) {
+        if (isRunning) {
+            reached.add(target.id());
+        } else {
+            countAttempt(node, target.id());
+        }
     }
 
     /// A connection begins, or a datagram is sent.
@@ -137,7 +148,7 @@ final class AddressLog {
 
     private Reason unreachedReason(Object target) {
         if (!(target instanceof Port port)) {
-            return Reason.NO_SUCH_HOST;
+            return target instanceof NodeId ? Reason.UNAVAILABLE : Reason.NO_SUCH_HOST;
         }
         if (listeningPorts.contains(port)) {
             return Reason.UNAVAILABLE;

@@ -1,7 +1,11 @@
 package io.faultline.model.runtime.net;
 
+import io.faultline.kernel.entity.Kronos;
 import io.faultline.linux.Sockets;
+import io.faultline.model.cluster.Node;
 import io.faultline.model.network.SocketMessage.Datagram;
+import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.model.runtime.net.DnsQuery.Answer;
 import io.faultline.model.runtime.net.DnsQuery.ResponseCode;
 
@@ -9,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Answers the DNS queries that one host's programs send over UDP. Like the stub of
@@ -18,6 +21,12 @@ final class NameServer {
 
     /// 127.0.0.53.
     static final int ADDRESS = 0x7F000035;
+
+    /// 127.0.0.11, the address of Docker's embedded name server.
+    static final int DOCKER_ADDRESS = 0x7F00000B;
+
+    /// `respTTL` of that server.
+    private static final int DOCKER_TTL_SECONDS = 600;
 
     private static final int PORT = 53;
 
@@ -36,17 +45,18 @@ final class NameServer {
 
     private final NameService names;
     private final DnsClient faults;
-    private final Consumer<String> onUnresolved;
+    private final Node host;
 
-    /// @param onUnresolved receives each name whose address was asked for in vain
-    NameServer(NameService names, DnsClient faults, Consumer<String> onUnresolved) {
-        this.onUnresolved = onUnresolved;
+    /// @param host the one that asks
+    NameServer(NameService names, DnsClient faults, Node host) {
+        this.host = host;
         this.names = names;
         this.faults = faults;
     }
 
     static boolean isAddressedToServer(Datagram datagram) {
-        return datagram.to() == ADDRESS && datagram.toPort() == PORT;
+        return (datagram.to() == ADDRESS || datagram.to() == DOCKER_ADDRESS)
+                && datagram.toPort() == PORT;
     }
 
     /// Starts a query, and returns the time until its response, in nanoseconds.
@@ -58,7 +68,8 @@ final class NameServer {
     Optional<Datagram> endQuery(Datagram request) {
         return DnsQuery.parse(request.bytes())
                 .map(this::buildResponse)
-                .map(it -> new Datagram(ADDRESS, PORT, request.from(), request.fromPort(), it));
+                .map(it ->
+                        new Datagram(request.to(), PORT, request.from(), request.fromPort(), it));
     }
 
     private byte[] buildResponse(DnsQuery query) {
@@ -69,6 +80,9 @@ final class NameServer {
             return query.encodeResponse(ResponseCode.SERVFAIL, List.of());
         }
         var alias = names.findAlias(query.name());
+        if (isNameOfStoppedContainers(query, alias)) {
+            return query.encodeResponse(ResponseCode.NXDOMAIN, List.of());
+        }
         if (alias.isPresent()) {
             return query.encodeResponse(
                     ResponseCode.NOERROR,
@@ -77,25 +91,56 @@ final class NameServer {
         var record = aRecordFor(query.name()).or(() -> ptrRecordFor(query.name()));
         boolean exists = record.isPresent() || query.name().isEmpty();
         if (!exists && !query.name().toLowerCase(Locale.ROOT).endsWith(".arpa")) {
-            onUnresolved.accept(query.name());
+            names.addressLog().recordUnresolved(host, query.name());
         }
         return query.encodeResponse(
                 exists ? ResponseCode.NOERROR : ResponseCode.NXDOMAIN,
                 record.filter(it -> query.asksForType(it.type())).stream().toList());
     }
 
+    /// Docker removes the records of a container when it stops. For the checks, such a lookup is a
+    /// connection that has failed.
+    private boolean isNameOfStoppedContainers(DnsQuery query, Optional<AliasRecords> alias) {
+        if (!names.isContainer(host)) {
+            return false;
+        }
+        var holders =
+                alias.map(AliasRecords::publishedHosts)
+                        .orElseGet(() ->
+                                names.nodeWithAddress(names.lookupAddress(query.name())).stream()
+                                        .toList());
+        if (holders.isEmpty()) {
+            return false;
+        }
+        boolean areStopped = holders.stream().allMatch(names::isStoppedContainer);
+        if (query.asksForType(DnsQuery.TYPE_A)) {
+            names.addressLog().recordLookup(host, holders.getFirst(), !areStopped);
+            if (areStopped) {
+                holders.forEach(it ->
+                        Kronos.observe(
+                                new ConnectionFailed(host.id(), it.id(), 0, Failure.UNRESOLVED)));
+            }
+        }
+        return areStopped;
+    }
+
+    private int ttlSeconds() {
+        return names.isContainer(host) ? DOCKER_TTL_SECONDS : TTL_SECONDS;
+    }
+
     private Optional<Answer> aRecordFor(String name) {
         int address = names.lookupAddress(name);
         return address == Sockets.UNKNOWN_HOST
                 ? Optional.empty()
-                : Optional.of(aRecord(address, TTL_SECONDS));
+                : Optional.of(aRecord(address, ttlSeconds()));
     }
 
     private List<Answer> aRecordsForAlias(AliasRecords records) {
-        int ttl = records.alias().role().isPresent() ? ROLE_TTL_SECONDS : TTL_SECONDS;
+        int ttl = records.alias().role().isPresent() ? ROLE_TTL_SECONDS : ttlSeconds();
         return records.nextRoundRobinAnswer().stream()
+                .filter(it -> !names.isContainer(host) || !names.isStoppedContainer(it))
                 .limit(DnsQuery.MAX_ADDRESSES)
-                .map(host -> aRecord(names.addressOf(host), ttl))
+                .map(it -> aRecord(names.addressOf(it), ttl))
                 .toList();
     }
 

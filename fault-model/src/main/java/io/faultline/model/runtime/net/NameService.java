@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 
 /// The registry of the host names, IPv4 addresses and network stacks of a run's simulated nodes.
 /// The first address is 10.0.0.1; addresses that are assigned later start at 10.1.0.1.
@@ -40,6 +41,10 @@ public final class NameService {
     private final AddressLog addressLog = new AddressLog(this);
     private final Map<List<NodeId>, AttemptSeries> attemptSeries = new LinkedHashMap<>();
     private final Map<String, AliasRecords> aliases = new LinkedHashMap<>();
+
+    /// Whether each container is running; looked up, never iterated.
+    private final Map<Node, BooleanSupplier> containers = new HashMap<>();
+
     private List<Bytes> observedSizes = List.of();
     private boolean observesConnections;
 
@@ -73,6 +78,24 @@ public final class NameService {
         if (alias.role().isPresent()) {
             Kronos.onObservation(records::onTraceEntry);
         }
+    }
+
+    /// Gives a node a further name, unless that is taken or there is no such node.
+    public void addName(String name, String node) {
+        nodesByName.putIfAbsent(name.toLowerCase(Locale.ROOT), nodesByName.get(node));
+    }
+
+    /// Declares a node to be a container, which other containers resolve only while it runs.
+    public void registerContainer(Node node, BooleanSupplier isRunning) {
+        containers.put(node, isRunning);
+    }
+
+    boolean isContainer(Node node) {
+        return containers.containsKey(node);
+    }
+
+    boolean isStoppedContainer(Node node) {
+        return isContainer(node) && !containers.get(node).getAsBoolean();
     }
 
     Collection<AliasRecords> aliases() {

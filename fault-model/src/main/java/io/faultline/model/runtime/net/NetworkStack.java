@@ -104,8 +104,7 @@ public class NetworkStack implements Endpoint, Sockets {
         this.host = new OperatingSystem(node);
         this.network = network;
         this.names = names;
-        this.nameServer =
-                new NameServer(names, dns, name -> names.addressLog().recordUnresolved(node, name));
+        this.nameServer = new NameServer(names, dns, node);
         this.address = address;
         this.receivedPacketSummary = new PacketSummary(node.id());
         var chance = Kronos.random("ports/" + node);

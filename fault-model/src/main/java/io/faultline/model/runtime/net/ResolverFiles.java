@@ -17,9 +17,15 @@ public final class ResolverFiles {
     private static final String HOSTS = "/etc/hosts";
     private static final String RESOLV_CONF = "/etc/resolv.conf";
     private static final String NAME_SERVER_ADDRESS = Address.format(NameServer.ADDRESS);
+    private static final String DOCKER_ADDRESS = Address.format(NameServer.DOCKER_ADDRESS);
 
     private static final Pattern NAME_SERVER_LINE =
-            Pattern.compile("(?m)^nameserver[ \\t]+" + Pattern.quote(NAME_SERVER_ADDRESS) + "\\b");
+            Pattern.compile(
+                    "(?m)^nameserver[ \\t]+"
+                            + "(%s|%s)\\b"
+                                    .formatted(
+                                            Pattern.quote(NAME_SERVER_ADDRESS),
+                                            Pattern.quote(DOCKER_ADDRESS)));
 
     private ResolverFiles() {}
 
@@ -31,9 +37,17 @@ public final class ResolverFiles {
     ///
     /// @param root the real directory with the program's files
     public static Map<String, String> generateContents(NetworkStack stack, Path root) {
+        return generateContents(stack, root, Optional.empty());
+    }
+
+    /// @param hostname present for a container, which uses Docker's name server
+    public static Map<String, String> generateContents(
+            NetworkStack stack, Path root, Optional<String> hostname) {
         boolean reachesServer =
                 read(root, RESOLV_CONF).map(it -> NAME_SERVER_LINE.matcher(it).find()).orElse(true);
         var hosts = new StringBuilder("127.0.0.1 localhost\n");
+        hostname.filter(it -> !it.equals(stack.host().id().name()))
+                .ifPresent(it -> hosts.append(Address.format(stack.address()) + " " + it + "\n"));
         for (var host : reachesServer ? List.of(stack) : stack.names().stacks()) {
             hosts.append(Address.format(host.address()) + " " + host.host().id() + "\n");
         }
@@ -49,7 +63,14 @@ public final class ResolverFiles {
             }
         }
         return Map.of(
-                HOSTS, hosts.toString(), RESOLV_CONF, "nameserver " + NAME_SERVER_ADDRESS + "\n");
+                HOSTS,
+                hosts.toString(),
+                RESOLV_CONF,
+                "nameserver "
+                        + (hostname.isPresent()
+                                ? DOCKER_ADDRESS + "\noptions ndots:0"
+                                : NAME_SERVER_ADDRESS)
+                        + "\n");
     }
 
     /// The text of the program's own `/etc/hosts`; empty if it has none.

@@ -14,7 +14,7 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
         var node = file.node();
         int permissions = mode & GuestFileSystem.PERMISSION_MASK;
         if (node.ownership != null) {
-            requireChangeable(file);
+            fileSystem.requireWritable(file.mount());
             ErrnoException.failIf(
                     !fileSystem.mounts().callerCredentials().hasOwnerRights(node.ownership.owner()),
                     Errno.EPERM);
@@ -57,13 +57,13 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
                                 && after.owner() == before.owner()
                                 && (after.group() == before.group()
                                         || caller.isInGroup(after.group()));
-        ErrnoException.failIf(!isPermitted && !node.isReadOnly, Errno.EPERM);
+        ErrnoException.failIf(!isPermitted && !fileSystem.point().isReadOnly(), Errno.EPERM);
         applyAttributeChange(file, () -> node.ownership = node.ownership == null ? null : after);
     }
 
     /// Makes a change to the times, owner, permissions or extended attributes of a file.
     public void applyAttributeChange(FileHandle file, Runnable change) {
-        requireChangeable(file);
+        fileSystem.requireWritable(file.mount());
         fileSystem
                 .operations()
                 .setAttributes(
@@ -72,12 +72,8 @@ public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
                             change.run();
                             return 0;
                         });
+        files.markModified();
         file.node().markAttributesChanged(fileSystem.now());
         fileSystem.emitEvent(file.node(), file.path(), Inotify.IN_ATTRIB);
-    }
-
-    private static void requireChangeable(FileHandle file) {
-        GuestFileSystem.requireWritable(file.mount());
-        ErrnoException.failIf(file.node().isReadOnly, Errno.EROFS);
     }
 }

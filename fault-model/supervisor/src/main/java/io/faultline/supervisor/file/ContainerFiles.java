@@ -58,6 +58,28 @@ final class ContainerFiles {
         }
     }
 
+    /// Does nothing if an ancestor is no directory.
+    void createIfAbsent(String name, boolean isDirectory) {
+        materialise(name);
+        var real = Path.of(files.realRootPath() + name);
+        if (files.uncopied(name) != null || Files.exists(real, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        createIfAbsent(MountTable.parent(name), true);
+        if (Files.isDirectory(real.getParent(), LinkOption.NOFOLLOW_LINKS)) {
+            try {
+                createRealEntry(
+                        name,
+                        isDirectory
+                                ? Entry.directory(Ownership.ROOT_OWNED_DIRECTORY)
+                                : Entry.EMPTY_FILE);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            unexpandedDirectories.remove(name);
+        }
+    }
+
     private void createChildrenOnce(String directory) {
         if (unexpandedDirectories.remove(directory)) {
             try {
@@ -78,7 +100,7 @@ final class ContainerFiles {
         var node =
                 new FileNode(FIRST_INODE_NUMBER | hash & FIRST_INODE_NUMBER - 1, entry.modified());
         node.ownership = entry.ownership();
-        node.isReadOnly = entry.origin() == Origin.READ_ONLY;
+
         var real = Path.of(files.realRootPath() + name);
         if (entry.type() == FileType.DIRECTORY) {
             files.makeDirectory(name);
@@ -147,11 +169,6 @@ final class ContainerFiles {
                 type == FileType.REGULAR
                         ? Files.copy(real, copy).toString()
                         : type == FileType.LINK ? node.linkTarget : "";
-        return new Entry(
-                type,
-                node.ownership,
-                node.mtime(),
-                node.isReadOnly ? Origin.READ_ONLY : Origin.COPY,
-                source);
+        return new Entry(type, node.ownership, node.mtime(), Origin.COPY, source);
     }
 }

@@ -32,8 +32,7 @@ public final class ContainerRoot {
         IMAGE,
         /// In a real file, which is copied to the host's disk when it is opened.
         COPY,
-        /// As `COPY`, on a read-only mount.
-        READ_ONLY,
+
         /// In the entry itself.
         TEXT
     }
@@ -42,6 +41,15 @@ public final class ContainerRoot {
     /// @param source the real path or the text of a regular file, or the target of a link
     public record Entry(
             FileType type, Ownership ownership, long modified, Origin origin, String source) {
+        /// A file as an engine creates it.
+        public static final Entry EMPTY_FILE =
+                new Entry(
+                        FileType.REGULAR,
+                        new Ownership(0, 0, Ownership.EXECUTABLE_MODE),
+                        HostFileSystem.INITIAL_MTIME_NANOS,
+                        Origin.TEXT,
+                        "");
+
         public static Entry directory(Ownership ownership) {
             return new Entry(
                     FileType.DIRECTORY,
@@ -154,7 +162,7 @@ public final class ContainerRoot {
         return (ROOT.equals(directory) ? "" : directory) + (char) ('/' + 1);
     }
 
-    SortedMap<String, Entry> entriesBelow(String directory) {
+    public SortedMap<String, Entry> entriesBelow(String directory) {
         return entries.subMap(withTrailingSlash(directory), subtreeUpperBound(directory));
     }
 

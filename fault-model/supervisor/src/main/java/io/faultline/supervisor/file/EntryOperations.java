@@ -57,7 +57,7 @@ public final class EntryOperations {
     public void makeSymbolicLink(String target, Location location) {
         ErrnoException.failIf(target.isEmpty(), Errno.ENOENT);
         ErrnoException.failIf(fileSystem.exists(location), Errno.EEXIST);
-        mounts.clearLinkCache();
+        clearLinkCaches();
         create(
                 location,
                 FileType.LINK,
@@ -137,8 +137,9 @@ public final class EntryOperations {
 
     /// Gives a name to an open file, which may have none yet.
     public void link(OpenFile file, Location to) {
-        ErrnoException.failIf(file.mount() != to.mount(), Errno.EXDEV);
-        files.ensureCopied(to.guestPath());
+        ErrnoException.failIf(
+                file.mount() != to.mount() || file.fileSystem() != fileSystem, Errno.EXDEV);
+        files.ensureCopied(fileSystem.nameOf(to));
         link(file.realPath(), to, Flag.AT_SYMLINK_FOLLOW.bit());
     }
 
@@ -161,11 +162,18 @@ public final class EntryOperations {
 
     /// @param exchanges whether the two entries are swapped
     public void rename(Location from, Location to, boolean exchanges) {
+        // Linux compares the mounts of the two directories before it looks at the entries.
+        ErrnoException.failIf(
+                mounts.mountIdOf(MountTable.parent(from.guestPath()))
+                        != mounts.mountIdOf(MountTable.parent(to.guestPath())),
+                Errno.EXDEV);
+        ErrnoException.failIf(
+                mounts.containsMountPoint(from) || mounts.containsMountPoint(to), Errno.EBUSY);
         prepareMove(from, to);
         requireRemovable(from);
         requireRemovable(to);
         if (exchanges) {
-            mounts.clearLinkCache();
+            clearLinkCaches();
         }
         var source = events.findEntryIfWatched(from.realPath());
         var target = events.findEntryIfWatched(to.realPath());
@@ -193,23 +201,32 @@ public final class EntryOperations {
     }
 
     private void prepareMove(Location from, Location to) {
-        ErrnoException.failIf(from.mount() != to.mount(), Errno.EXDEV);
-        GuestFileSystem.requireWritable(to.mount());
-        files.ensureCopied(from.guestPath());
-        files.ensureCopied(to.guestPath());
+        ErrnoException.failIf(
+                from.mount() != to.mount() || from.mountId() != to.mountId(), Errno.EXDEV);
+        fileSystem.requireWritable(to.mount());
+        files.ensureCopied(fileSystem.nameOf(from));
+        files.ensureCopied(fileSystem.nameOf(to));
         if (!FileType.REGULAR.matches(fileSystem.realStat(from.realPath()))
                 || mounts.linkTarget(to.guestPath()).isPresent()) {
-            mounts.clearLinkCache();
+            clearLinkCaches();
         }
     }
 
     public void remove(Location location, boolean isDirectory) {
         ErrnoException.failIf(location.guestPath().equals("/"), Errno.EBUSY);
+        if (mounts.isMountPoint(location)) {
+            ErrnoException.failIf(
+                    isDirectory != FileType.DIRECTORY.matches(fileSystem.stat(location)),
+                    isDirectory ? Errno.ENOTDIR : Errno.EISDIR);
+            throw new ErrnoException(Errno.EBUSY);
+        }
         requireRemovable(location);
-        files.ensureCopied(location.guestPath());
-        mounts.evictCachedDirectory(location.guestPath());
+        files.ensureCopied(fileSystem.nameOf(location));
+        if (isDirectory) {
+            files.users().forEach(it -> it.mounts().clearDirectoryCache());
+        }
         if (mounts.linkTarget(location.guestPath()).isPresent()) {
-            mounts.clearLinkCache();
+            clearLinkCaches();
         }
         var entry = events.findEntryIfWatched(location.realPath());
         checkAndChangeEntries(
@@ -231,10 +248,10 @@ public final class EntryOperations {
     private long checkAndChangeEntries(LongSupplier operation, Location... entries) {
         var directories = new ArrayList<FileNode>(entries.length);
         for (var entry : entries) {
-            GuestFileSystem.requireWritable(entry.mount());
+            fileSystem.requireWritable(entry.mount());
             var directory = fileSystem.realStat(MountTable.parent(entry.realPath()));
             var node = fileSystem.node(directory);
-            ErrnoException.failIf(node.isReadOnly, Errno.EROFS);
+
             ErrnoException.failIf(
                     FileType.DIRECTORY.matches(directory)
                             && !mounts.callerCredentials()
@@ -245,7 +262,12 @@ public final class EntryOperations {
             directories.add(node);
         }
         long result = ErrnoException.throwIfErrno(operation.getAsLong());
+        files.markModified();
         directories.forEach(it -> it.markContentChanged(fileSystem.now()));
         return result;
+    }
+
+    private void clearLinkCaches() {
+        files.users().forEach(it -> it.mounts().clearLinkCache());
     }
 }

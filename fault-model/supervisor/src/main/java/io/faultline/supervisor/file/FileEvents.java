@@ -1,13 +1,12 @@
 package io.faultline.supervisor.file;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Turns the file operations of a host into the events of its [Inotify] instances.
+/// Turns the file operations in a mount into the events of [Inotify] instances.
 final class FileEvents {
-    private final List<Inotify> inotifyInstances = new ArrayList<>(0);
+    private final List<GuestFileSystems> hosts;
     private final Function<String, Optional<Entry>> entryLookup;
     private int lastCookie;
 
@@ -19,17 +18,20 @@ final class FileEvents {
         }
     }
 
+    /// @param hosts a live view of those that see the files
     /// @param entryLookup finds the entry at a real path
-    FileEvents(Function<String, Optional<Entry>> entryLookup) {
+    FileEvents(List<GuestFileSystems> hosts, Function<String, Optional<Entry>> entryLookup) {
+        this.hosts = hosts;
         this.entryLookup = entryLookup;
     }
 
-    Inotify newInotify(int flags, Runnable listener) {
-        return new Inotify(inotifyInstances, flags, listener);
-    }
-
     boolean hasInotifyInstances() {
-        return !inotifyInstances.isEmpty();
+        for (var host : hosts) {
+            if (!host.inotifyInstances().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The entry at a real path, if there is one and anyone may be watching.
@@ -85,6 +87,8 @@ final class FileEvents {
     }
 
     private void emitToAllInstances(FileNode watched, int mask, int cookie, String name) {
-        inotifyInstances.forEach(it -> it.emit(watched, mask, cookie, name));
+        for (var host : hosts) {
+            host.inotifyInstances().forEach(it -> it.emit(watched, mask, cookie, name));
+        }
     }
 }

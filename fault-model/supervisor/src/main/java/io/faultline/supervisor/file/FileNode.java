@@ -25,8 +25,11 @@ public final class FileNode {
     /// Null except in a container.
     Ownership ownership;
 
-    /// Whether it is on a read-only mount of a container.
-    boolean isReadOnly;
+    /// For a FIFO that has been opened, its buffer; else null.
+    Pipe fifo;
+
+    /// For a socket, the one that is bound to it; else null.
+    UnixSocket boundSocket;
 
     /// For a symbolic link in a container, its target; else null.
     String linkTarget;

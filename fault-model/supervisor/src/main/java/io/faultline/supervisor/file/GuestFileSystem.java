@@ -16,18 +16,17 @@ import io.faultline.supervisor.ptrace.GuestText;
 import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// The path-based file operations (open, stat, chmod, listing) of a simulated host's native guests.
-/// They are performed on real files, through the [FileOperations] that Java programs use too.
+/// The path-based file operations (open, stat, chmod, listing) of native guests in one
+/// [MountPoint]. They are performed on real files, through the [FileOperations] that Java programs
+/// use too.
 public final class GuestFileSystem {
     static final int PERMISSION_MASK = 0xFFF;
 
@@ -46,14 +45,13 @@ public final class GuestFileSystem {
     private final MountTable mounts;
     private final Disk disk;
     private final FileOperations operations;
-    private final FileEvents events = new FileEvents(this::findEventEntry);
+    private final int mountId;
+    private final MountPoint point;
+    private final FileEvents events;
     private final EntryOperations entryOperations;
     private final LongSupplier clock;
-    private final Runnable wakeupListener;
-    private final Function<String, List<String>> generatedNames;
 
-    /// The buffers of the FIFOs; looked up, never iterated.
-    private final Map<FileNode, Pipe> fifos = new HashMap<>();
+    private final Function<String, List<String>> generatedNames;
 
     /// The real descriptors that it holds.
     private final Set<Long> realDescriptors = new HashSet<>();
@@ -61,26 +59,40 @@ public final class GuestFileSystem {
     /// Null until a guest has looked at it.
     private FileNode loaderCacheNode;
 
-    /// @param clock the time for timestamps, in nanoseconds since 1970
-    /// @param wakeupListener notified when a lock is released, or an `inotify` event is queued
-    /// @param generatedNames the names in a directory that exist only in the supervisor
-    public GuestFileSystem(
+    /// The parameters are those of [GuestFileSystems].
+    GuestFileSystem(
             RealSystem realSystem,
-            HostFiles files,
             MountTable mounts,
-            Disk disk,
+            int mountId,
             LongSupplier clock,
-            Runnable wakeupListener,
             Function<String, List<String>> generatedNames) {
         this.generatedNames = generatedNames;
         this.realSystem = realSystem;
-        this.files = files;
         this.mounts = mounts;
-        this.disk = disk;
+        this.mountId = mountId;
+        this.point = mounts.points().get(mountId);
+        this.files = point.files();
+        this.disk = point.disk();
         this.operations = new FileOperations(disk, FileOperations.Caller.SIMULATOR);
+        this.events = new FileEvents(files.users(), this::findEventEntry);
         this.entryOperations = new EntryOperations(this, files, events);
         this.clock = clock;
-        this.wakeupListener = wakeupListener;
+    }
+
+    public MountPoint point() {
+        return point;
+    }
+
+    /// The name of a file in the tree of this mount.
+    String nameOf(Location location) {
+        return mountId == 0 ? location.guestPath() : point.nameInTree(location.guestPath());
+    }
+
+    /// The guests' name for the real path of a file that was opened in this mount.
+    String guestName(String realPath) {
+        return mountId == 0
+                ? mounts.guestName(realPath)
+                : point.guestName(realPath).orElseGet(() -> mounts.guestName(realPath));
     }
 
     public EntryOperations entryOperations() {
@@ -93,7 +105,7 @@ public final class GuestFileSystem {
 
     /// The real file with the content of an executable that has been opened.
     public String contentPath(Location location) {
-        return files.realPathInImage(location.guestPath()).orElse(location.realPath());
+        return files.realPathInImage(nameOf(location)).orElse(location.realPath());
     }
 
     /// As in [io.faultline.supervisor.ptrace.GuestLauncher.Relink].
@@ -106,27 +118,30 @@ public final class GuestFileSystem {
         var stat = stat(location);
         ErrnoException.failIf(
                 (wanted & Credentials.WRITE) != 0
-                        && (location.mount() == Mount.INSTALLED
-                                || files.isContainer() && handle(location).node().isReadOnly),
+                        && (location.mount() == Mount.INSTALLED || point.isReadOnly()),
                 Errno.EROFS);
-        ErrnoException.failIf(!caller.mayAccess(stat, wanted), Errno.EACCES);
+        ErrnoException.failIf(
+                !caller.mayAccess(stat, wanted)
+                        || (wanted & Credentials.EXECUTE) != 0
+                                && FileType.REGULAR.matches(stat)
+                                && !point.allowsExecution(),
+                Errno.EACCES);
     }
 
     public boolean exists(Location location) {
-        return files.uncopied(location.guestPath()) != null
-                || statIntoBuffer(location.realPath()) == 0;
+        return files.uncopied(nameOf(location)) != null || statIntoBuffer(location.realPath()) == 0;
     }
 
     public Abi.Stat stat(Location location) {
-        var uncopied = files.uncopied(location.guestPath());
+        var uncopied = files.uncopied(nameOf(location));
         if (uncopied != null) {
-            var stat = realStat(files.templatePath(location.guestPath()));
+            var stat = realStat(files.templatePath(nameOf(location)));
             return guestStat(
                     new Abi.Stat(
                             stat.device(),
                             stat.inode(),
                             1,
-                            files.visibleMode(location.guestPath(), stat.mode()),
+                            files.visibleMode(nameOf(location), stat.mode()),
                             stat.owner(),
                             stat.size(),
                             stat.mtime()),
@@ -166,7 +181,7 @@ public final class GuestFileSystem {
     }
 
     FileNode node(Abi.Stat stat) {
-        return files.node(inode(stat), HostFileSystem.INITIAL_MTIME_NANOS);
+        return files.node(stat);
     }
 
     private FileNode node(Abi.Stat stat, Location location) {
@@ -200,7 +215,9 @@ public final class GuestFileSystem {
                         ? new Ownership(user, user, mode & PERMISSION_MASK)
                         : node.ownership;
         return new Abi.Stat(
-                (mount == Mount.IMAGE ? Mount.DISK : mount).ordinal() + 1,
+                mountId > 0
+                        ? MountTable.deviceOf(mountId)
+                        : (mount == Mount.IMAGE ? Mount.DISK : mount).ordinal() + 1,
                 node.inodeNumber(),
                 isDirectory ? 1 : links,
                 mode & ~PERMISSION_MASK | ownership.permissions(),
@@ -309,9 +326,35 @@ public final class GuestFileSystem {
             return Optional.empty();
         }
         var stat = Abi.Stat.decode(Abi.structBuffer(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
-        return specialType(stat)
-                .filter(FileType.PIPE::equals)
-                .map(_ -> fifos.computeIfAbsent(node(stat), _ -> new Pipe()));
+        if (specialType(stat).filter(FileType.PIPE::equals).isEmpty()) {
+            return Optional.empty();
+        }
+        var node = node(stat);
+        node.fifo = node.fifo == null ? new Pipe() : node.fifo;
+        return Optional.of(node.fifo);
+    }
+
+    /// Creates the file of a Unix socket, as `bind(2)`.
+    ///
+    /// @return unbinds the socket
+    public Runnable bindSocket(Location location, UnixSocket socket, int mode) {
+        ErrnoException.failIf(exists(location), Errno.EADDRINUSE);
+        makeNode(location, FileType.SOCKET, mode);
+        var node = handle(location).node();
+        node.boundSocket = socket;
+        return () -> node.boundSocket = null;
+    }
+
+    /// The socket that is bound to a file. That needs write permission, even on a read-only mount.
+    public Optional<UnixSocket> boundSocket(Location location) {
+        var stat = stat(location);
+        ErrnoException.failIf(
+                files.isContainer()
+                        && !mounts.callerCredentials().mayAccess(stat, Credentials.WRITE),
+                Errno.EACCES);
+        return Optional.of(stat)
+                .filter(FileType.SOCKET::matches)
+                .map(_ -> handle(location).node().boundSocket);
     }
 
     /// As `open(2)`, for a regular file or directory.
@@ -325,13 +368,16 @@ public final class GuestFileSystem {
         ErrnoException.failIf(
                 !creates && mayCreate && OpenFlags.has(flags, OpenFlags.O_EXCL), Errno.EEXIST);
         if (writes) {
+            ErrnoException.failIf(
+                    point.isReadOnly() && !mayCreate && !exists(location), Errno.ENOENT);
             requireWritable(location.mount());
+            files.markModified();
         }
-        var inImage = files.realPathInImage(location.guestPath()).filter(_ -> !writes);
+        var inImage = files.realPathInImage(nameOf(location)).filter(_ -> !writes);
         if (inImage.isPresent()) {
             return openInImage(location, inImage.get(), flags);
         }
-        files.copyFile(location.guestPath());
+        files.copyFile(nameOf(location));
         int kept =
                 flags
                         & (OpenFlags.O_ACCMODE
@@ -371,8 +417,7 @@ public final class GuestFileSystem {
         int errno =
                 creates || isTemporary || location.mount() == Mount.INSTALLED
                         ? 0
-                        : openErrno(
-                                guestStat(stat, node(stat), location.mount()), node(stat), flags);
+                        : openErrno(guestStat(stat, node(stat), location.mount()), flags);
         if (errno != 0) {
             realSystem.call(SystemCall.CLOSE, descriptor);
             throw new ErrnoException(errno);
@@ -389,9 +434,9 @@ public final class GuestFileSystem {
     }
 
     private OpenFile openInImage(Location location, String path, int flags) {
-        var node = files.uncopied(location.guestPath());
+        var node = files.uncopied(nameOf(location));
         ErrnoException.failIf(OpenFlags.has(flags, Abi.O_DIRECTORY), Errno.ENOTDIR);
-        ErrnoException.throwIfErrno(-openErrno(stat(location), node, flags));
+        ErrnoException.throwIfErrno(-openErrno(stat(location), flags));
         long descriptor =
                 realSystem.checkedCall(
                         SystemCall.OPENAT,
@@ -405,7 +450,7 @@ public final class GuestFileSystem {
     }
 
     /// Why an existing file cannot be opened, although the real kernel allows it; 0 if it can.
-    private int openErrno(Abi.Stat visible, FileNode node, int flags) {
+    private int openErrno(Abi.Stat visible, int flags) {
         int access = flags & OpenFlags.O_ACCMODE;
         int needed =
                 (access == OpenFlags.O_WRONLY ? 0 : Credentials.READ)
@@ -416,9 +461,7 @@ public final class GuestFileSystem {
         if (OpenFlags.has(flags, OpenFlags.O_CREAT) && FileType.DIRECTORY.matches(visible)) {
             return Errno.EISDIR;
         }
-        if (node.isReadOnly && access != OpenFlags.O_RDONLY) {
-            return Errno.EROFS;
-        }
+
         if (!mounts.callerCredentials().mayAccess(visible, needed)) {
             return Errno.EACCES;
         }
@@ -453,22 +496,17 @@ public final class GuestFileSystem {
     }
 
     public FileHandle handle(Location location) {
-        if (files.isContainer() && files.uncopied(location.guestPath()) != null) {
+        if (files.isContainer() && files.uncopied(nameOf(location)) != null) {
             return new FileHandle(
-                    location.realPath(), files.uncopied(location.guestPath()), location.mount());
+                    this, location.realPath(), files.uncopied(nameOf(location)), location.mount());
         }
-        files.copyFile(location.guestPath());
+        files.copyFile(nameOf(location));
         return new FileHandle(
-                location.realPath(), node(realStat(location.realPath())), location.mount());
+                this, location.realPath(), node(realStat(location.realPath())), location.mount());
     }
 
-    static void requireWritable(Mount mount) {
-        ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
-    }
-
-    /// As `inotify_init1(2)`.
-    public Inotify newInotify(int flags) {
-        return events.newInotify(flags, wakeupListener);
+    void requireWritable(Mount mount) {
+        ErrnoException.failIf(mount == Mount.INSTALLED || point.isReadOnly(), Errno.EROFS);
     }
 
     /// @param path a real name, or the link of a descriptor in `/proc`
@@ -524,9 +562,16 @@ public final class GuestFileSystem {
                     node.inodeNumber(),
                     node.specialType().map(FileType::code).orElse(entry.type()));
         });
-        var prefix = directory.guestPath().equals("/") ? "" : directory.guestPath();
+        var guestPath = directory.guestPath().equals("/") ? "" : directory.guestPath();
+        var prefix =
+                mountId == 0
+                        ? guestPath
+                        : realSystem
+                                .readLink(directory.realPath())
+                                .orElseThrow()
+                                .substring(files.realRootPath().length());
         generatedNames
-                .apply(prefix)
+                .apply(guestPath)
                 .forEach(name ->
                         found.putIfAbsent(
                                 name, new DirectoryEntry(name, 1, FileType.ANONYMOUS.code())));
@@ -549,7 +594,7 @@ public final class GuestFileSystem {
     }
 
     /// Closes the real files that are still open.
-    public void closeAll() {
+    void closeAll() {
         List.copyOf(realDescriptors).forEach(this::close);
     }
 
@@ -565,7 +610,7 @@ public final class GuestFileSystem {
         return operations;
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
@@ -574,6 +619,6 @@ public final class GuestFileSystem {
     }
 
     void onLockReleased() {
-        wakeupListener.run();
+        files.users().forEach(GuestFileSystems::wake);
     }
 }

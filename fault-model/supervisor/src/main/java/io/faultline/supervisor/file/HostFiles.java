@@ -2,6 +2,7 @@ package io.faultline.supervisor.file;
 
 import io.faultline.linux.Disk;
 import io.faultline.linux.HostFileSystem;
+import io.faultline.supervisor.arch.Abi;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +27,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// The file tree of a simulated host that runs native programs; it outlives the host's processes.
-/// It is stored in a real directory, into which the files of a [FileTemplate] are copied lazily,
-/// and it keeps each inode's simulated metadata.
+/// The file tree of a simulated host that runs native programs, or of a shared volume or tmpfs. It
+/// is stored in a real directory, into which the files of a [FileTemplate] are copied lazily, and
+/// it keeps each inode's simulated metadata.
 public final class HostFiles {
     static final int OWNER_EXECUTE = 0x40;
 
@@ -64,6 +66,10 @@ public final class HostFiles {
     private Set<String> templateFiles;
     private boolean mayHaveUnsearchableDirectory;
     private long lastInodeNumber = 1;
+    private boolean isModified;
+
+    /// The running hosts that have mounted it.
+    private final List<GuestFileSystems> users = new ArrayList<>(1);
 
     /// @param realRootPath the canonical real directory that is the host's `/`
     /// @param sharedMemoryDirectory a real directory for `/dev/shm`, which no disk model covers
@@ -79,6 +85,39 @@ public final class HostFiles {
         this.sharedMemoryDirectory = sharedMemoryDirectory.toString();
         this.template = template;
         applyTemplate();
+    }
+
+    /// The tree of a shared volume or tmpfs, in an empty real directory.
+    public static HostFiles ofMount(Path directory, ContainerRoot content) {
+        return new HostFiles(
+                directory,
+                directory,
+                FileTemplate.EMPTY,
+                Optional.of(content),
+                PythonBytecode.Compiler.NONE);
+    }
+
+    List<GuestFileSystems> users() {
+        return users;
+    }
+
+    public boolean isMounted() {
+        return !users.isEmpty();
+    }
+
+    /// Whether a guest has changed an entry or an attribute, or has opened a file for writing.
+    public boolean isModified() {
+        return isModified;
+    }
+
+    void markModified() {
+        isModified = true;
+    }
+
+    /// Creates an empty directory or file in a container, with its parents, behind the disk model's
+    /// back.
+    void createIfAbsent(String name, boolean isDirectory) {
+        containerFiles.createIfAbsent(name, isDirectory);
     }
 
     /// Adds the template to a root that has its initial files. These take precedence.
@@ -208,6 +247,10 @@ public final class HostFiles {
 
     FileNode node(Path real) throws IOException {
         return node(inode(real), HostFileSystem.INITIAL_MTIME_NANOS);
+    }
+
+    FileNode node(Abi.Stat stat) {
+        return node(GuestFileSystem.inode(stat), HostFileSystem.INITIAL_MTIME_NANOS);
     }
 
     /// Fills an empty root from a snapshot of a host with the same template.

@@ -43,8 +43,12 @@ public final class MountTable {
     /// `MAXSYMLINKS` of Linux.
     private static final int MAX_SYMLINKS = 40;
 
+    /// The devices up to this one are the root, `/dev/shm`, the installed files and `/proc`.
+    private static final int LAST_FIXED_DEVICE = 4;
+
     private final RealSystem realSystem;
     private final HostFiles files;
+    private final List<MountPoint> points;
 
     /// Real directories that guests see read-only under another name, by that name.
     private final Map<String, String> bindMounts;
@@ -64,7 +68,7 @@ public final class MountTable {
     public enum Mount {
         /// On the host's simulated disk.
         DISK,
-        /// In `/dev/shm`.
+        /// In `/dev/shm` or another tmpfs.
         MEMORY,
         /// On the real machine, read-only.
         INSTALLED,
@@ -75,22 +79,75 @@ public final class MountTable {
 
     /// @param guestPath absolute, without `.`, `..` and symbolic links
     /// @param realPath where the file really is
-    public record Location(String guestPath, String realPath, Mount mount) {}
+    /// @param mountId the index of its [mount point][MountTable#points]
+    public record Location(String guestPath, String realPath, Mount mount, int mountId) {
 
+        Location(String guestPath, String realPath, Mount mount) {
+            this(guestPath, realPath, mount, 0);
+        }
+    }
+
+    /// @param points the root, and then each mount after those of its ancestors
     /// @param installations as for [Installations]
-    public MountTable(RealSystem realSystem, HostFiles files, List<Path> installations) {
+    public MountTable(RealSystem realSystem, List<MountPoint> points, List<Path> installations) {
         this.realSystem = realSystem;
-        this.files = files;
+        this.points = points;
+        this.files = points.getFirst().files();
         this.bindMounts = files.readOnlyDirectories();
         if (files.isContainer()) {
-            node(files.sharedMemoryDirectory()).orElseThrow().ownership =
+            files.node(stat(files.sharedMemoryDirectory()).orElseThrow()).ownership =
                     Ownership.WORLD_WRITABLE_DIRECTORY;
+            points.stream().skip(1).forEach(this::createMountPoint);
             return;
         }
         STANDARD_DIRECTORIES.forEach(this::makeDirectories);
         files.makeLink("/var/run", "/run");
         files.makeLink("/var/lock", "/run/lock");
         new Installations(installations).realPathsByMountPoint().forEach(this::mount);
+    }
+
+    /// An engine creates the source and the target of a mount if they are missing.
+    private void createMountPoint(MountPoint point) {
+        point.files().createIfAbsent(point.source(), true);
+        var outer = points.get(mountIdOf(parent(point.target())));
+        outer.files()
+                .createIfAbsent(
+                        outer.nameInTree(point.target()),
+                        stat(locate(point.target()).realPath)
+                                .filter(FileType.DIRECTORY::matches)
+                                .isPresent());
+    }
+
+    /// An engine also creates the working directory of a container.
+    public void createWorkingDirectory(String name) {
+        var point = points.get(mountIdOf(name));
+        point.files().createIfAbsent(point.nameInTree(name), true);
+    }
+
+    /// The root, and the mounts of a container.
+    public List<MountPoint> points() {
+        return points;
+    }
+
+    /// The `st_dev` of the files in a mount other than the root.
+    public static int deviceOf(int mountId) {
+        return LAST_FIXED_DEVICE + mountId;
+    }
+
+    int mountIdOf(String name) {
+        int id = points.size() - 1;
+        while (id > 0 && !isBelow(points.get(id).target(), name)) {
+            id--;
+        }
+        return id;
+    }
+
+    boolean isMountPoint(Location location) {
+        return points.get(location.mountId).target().equals(location.guestPath);
+    }
+
+    boolean containsMountPoint(Location location) {
+        return points.stream().anyMatch(it -> isBelow(location.guestPath, it.target()));
     }
 
     /// Sets the credentials by which the following operations on the host's files are permitted.
@@ -181,7 +238,7 @@ public final class MountTable {
                             _ ->
                                     stat(locate(name).realPath)
                                             .filter(FileType.DIRECTORY::matches)
-                                            .map(this::node)
+                                            .map(treeOf(name)::node)
                                             .orElse(null));
             ErrnoException.failIf(
                     directory != null
@@ -204,12 +261,8 @@ public final class MountTable {
                 : Optional.empty();
     }
 
-    private FileNode node(Abi.Stat stat) {
-        return files.node(GuestFileSystem.inode(stat), HostFileSystem.INITIAL_MTIME_NANOS);
-    }
-
-    private Optional<FileNode> node(String path) {
-        return stat(path).map(this::node);
+    private HostFiles treeOf(String name) {
+        return points.get(mountIdOf(name)).files();
     }
 
     /// The target of a symbolic link; empty for any other file.
@@ -224,7 +277,10 @@ public final class MountTable {
         var location = locate(name);
         var target = realSystem.readLink(location.realPath).map(HostFileSystem::linkTarget);
         if (files.isContainer() && target.isPresent()) {
-            return node(location.realPath).map(it -> it.linkTarget).or(() -> target);
+            return stat(location.realPath)
+                    .map(treeOf(name)::node)
+                    .map(it -> it.linkTarget)
+                    .or(() -> target);
         }
         return location.mount == Mount.INSTALLED ? target.map(this::guestName) : target;
     }
@@ -235,11 +291,19 @@ public final class MountTable {
         directoryCache.clear();
     }
 
-    void evictCachedDirectory(String name) {
-        directoryCache.remove(name);
+    /// A directory may have been removed.
+    void clearDirectoryCache() {
+        directoryCache.clear();
     }
 
     Location locate(String name) {
+        int id = mountIdOf(name);
+        if (id > 0) {
+            var point = points.get(id);
+            var inTree = point.nameInTree(name);
+            point.files().materialise(inTree);
+            return new Location(name, point.files().realRootPath() + inTree, point.kind(), id);
+        }
         files.materialise(name);
         if (!files.isContainer() && Installations.isSystemPath(name)) {
             return installedLocation(name, name);

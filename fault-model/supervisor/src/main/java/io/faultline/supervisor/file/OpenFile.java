@@ -55,6 +55,10 @@ public final class OpenFile extends SeekableFile implements Directory {
         return mount;
     }
 
+    public GuestFileSystem fileSystem() {
+        return fileSystem;
+    }
+
     /// A real path by which this JVM reaches the file, even if it is deleted.
     public String realPath() {
         return "/proc/self/fd/" + realDescriptor;
@@ -66,7 +70,7 @@ public final class OpenFile extends SeekableFile implements Directory {
     }
 
     public FileHandle handle() {
-        return new FileHandle(realPath(), node, mount);
+        return new FileHandle(fileSystem, realPath(), node, mount);
     }
 
     public boolean isDirectory() {
@@ -77,7 +81,6 @@ public final class OpenFile extends SeekableFile implements Directory {
     @Override
     public String guestPath() {
         return fileSystem
-                .mounts()
                 .guestName(realSystem.readLink(realPath()).orElseThrow())
                 .replace("/#" + inode.number() + " ", "/#" + node.inodeNumber() + " ");
     }

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /// A simulated Unix domain socket (`unix(7)`) for native guests: stream, datagram or sequenced
 /// packet, with descriptor passing. Data is buffered in the supervisor.
@@ -19,7 +20,7 @@ public final class UnixSocket extends GuestSocket {
     private static final int MAX_BACKLOG = 4096;
 
     private final SocketType type;
-    private final Runnable readinessListener;
+    private final Host host;
     private final Deque<Message> receiveQueue = new ArrayDeque<>();
 
     /// The connections that wait for `accept`; null unless it listens.
@@ -28,7 +29,7 @@ public final class UnixSocket extends GuestSocket {
     private int backlogLimit;
 
     /// The process that has connected it, or made it listen (`SO_PEERCRED`).
-    private int ownerPid;
+    private Owner owner;
 
     private int pendingError;
     private int lastMessageLength;
@@ -49,20 +50,32 @@ public final class UnixSocket extends GuestSocket {
     private record Message(
             ByteBuffer data, List<OpenFileDescription> passedDescriptions, String senderName) {}
 
-    public UnixSocket(SocketType type, int flags, Runnable readinessListener) {
-        super(flags, readinessListener);
+    /// The host of a socket. Through a shared volume, its peer can be on another one.
+    public interface Host {
+        /// A blocked call on the socket or its peer may be able to continue.
+        void onReadinessChanged();
+
+        /// @return the exception to throw
+        ErrnoException refuseForeignDescriptors();
+    }
+
+    /// A process with the credentials that it had at `connect`, `listen` or `socketpair`.
+    public record Owner(int processId, Credentials credentials) {}
+
+    public UnixSocket(SocketType type, int flags, Host host) {
+        super(flags, host::onReadinessChanged);
         this.type = type == SocketType.RAW ? SocketType.DATAGRAM : type;
-        this.readinessListener = readinessListener;
+        this.host = host;
     }
 
     public static List<UnixSocket> connectedPair(
-            SocketType type, int flags, int process, Runnable listener) {
-        var one = new UnixSocket(type, flags, listener);
-        var other = new UnixSocket(type, flags, listener);
+            SocketType type, int flags, Owner process, Host host) {
+        var one = new UnixSocket(type, flags, host);
+        var other = new UnixSocket(type, flags, host);
         one.peer = other;
         other.peer = one;
-        one.ownerPid = process;
-        other.ownerPid = process;
+        one.owner = process;
+        other.owner = process;
         return List.of(one, other);
     }
 
@@ -76,9 +89,10 @@ public final class UnixSocket extends GuestSocket {
         return lastMessageLength;
     }
 
-    /// The process id of `SO_PEERCRED`; 0 if it has no peer.
-    public int peerPid() {
-        return peer == null ? ownerPid : peer.ownerPid;
+    /// As `SO_PEERCRED`. A process of another container has the ID 0.
+    public Optional<Owner> peerOwner() {
+        return Optional.ofNullable(peer == null ? owner : peer.owner)
+                .map(it -> peer == null || peer.host == host ? it : new Owner(0, it.credentials));
     }
 
     @Override
@@ -128,12 +142,12 @@ public final class UnixSocket extends GuestSocket {
         return backlog != null;
     }
 
-    public void listen(int limit, int listeningProcess) {
+    public void listen(int limit, Owner listeningProcess) {
         ErrnoException.failIf(type == SocketType.DATAGRAM, Errno.EOPNOTSUPP);
         ErrnoException.failIf(peer != null || name.isEmpty(), Errno.EINVAL);
         backlog = backlog == null ? new ArrayDeque<>() : backlog;
         backlogLimit = limit < 0 ? MAX_BACKLOG : Math.min(limit, MAX_BACKLOG);
-        ownerPid = listeningProcess;
+        owner = listeningProcess;
         signalReadiness(0);
     }
 
@@ -142,7 +156,7 @@ public final class UnixSocket extends GuestSocket {
         return isListening() && !isReadShutDown && backlog.size() > backlogLimit;
     }
 
-    public void connect(UnixSocket server, int connectingProcess) {
+    public void connect(UnixSocket server, Owner connectingProcess) {
         ErrnoException.failIf(server.type != type, Errno.EPROTOTYPE);
         if (type == SocketType.DATAGRAM) {
             peer = server;
@@ -151,11 +165,11 @@ public final class UnixSocket extends GuestSocket {
         ErrnoException.failIf(peer != null, Errno.EISCONN);
         ErrnoException.failIf(!server.isListening() || server.isReadShutDown, Errno.ECONNREFUSED);
         ErrnoException.failIf(server.isBacklogFull(), Errno.EAGAIN);
-        ownerPid = connectingProcess;
-        peer = new UnixSocket(type, 0, readinessListener);
+        owner = connectingProcess;
+        peer = new UnixSocket(type, 0, server.host);
         peer.peer = this;
         peer.name = server.name;
-        peer.ownerPid = server.ownerPid;
+        peer.owner = server.owner;
         server.backlog.add(peer);
         server.signalReadiness();
         signalReadiness();
@@ -279,6 +293,9 @@ public final class UnixSocket extends GuestSocket {
 
     /// Sends as much as fits. Only a stream splits the data.
     public int send(byte[] data, UnixSocket to) {
+        if (!outgoingRights.isEmpty() && to.host != host) {
+            throw host.refuseForeignDescriptors();
+        }
         ErrnoException.failIf(
                 type != SocketType.STREAM && data.length > capacity(), Errno.EMSGSIZE);
         int count = Math.clamp(capacity() - to.bufferedBytes, 0, data.length);

@@ -7,6 +7,8 @@ import io.faultline.supervisor.arch.SystemCall;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.LongStream;
 
 /// Reads and writes the memory of a traced guest process with `process_vm_readv` and
 /// `process_vm_writev`. An invalid address fails the guest's call with `EFAULT`.
@@ -80,8 +82,12 @@ public final class GuestMemory {
 
     /// A string that ends with a zero byte.
     public String readString(long address) {
+        return readString(address, PATH_MAX);
+    }
+
+    private String readString(long address, int limit) {
         var text = new ByteArrayOutputStream();
-        while (text.size() < PATH_MAX) {
+        while (text.size() < limit) {
             long at = address + text.size();
             var chunk =
                     read(
@@ -99,6 +105,15 @@ public final class GuestMemory {
             text.writeBytes(chunk);
         }
         throw new ErrnoException(Errno.ENAMETOOLONG);
+    }
+
+    /// The strings of a table such as `argv`.
+    public List<String> readStringTable(long address) {
+        return LongStream.iterate(address, at -> at != 0, at -> at + Long.BYTES)
+                .map(this::readLong)
+                .takeWhile(it -> it != 0)
+                .mapToObj(it -> readString(it, Integer.MAX_VALUE))
+                .toList();
     }
 
     /// Does nothing at address 0, with which callers decline a result.
