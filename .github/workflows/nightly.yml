@@ -74,6 +74,40 @@ jobs:
           name: test-reports-arm64-hardware
           path: "**/target/surefire-reports"
 
+  # Compares Faultline with the runner's Docker. An image with a port also starts from its own entry point.
+  docker:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { image: "postgres:17", port: 5432 }
+          - { image: "mariadb:11", port: 3306 }
+          - { image: "mongo:8", port: 27017 }
+          - { image: "redis:8", port: 6379 }
+          - { image: "memcached:1", port: 11211 }
+          - { image: "rabbitmq:4", port: 5672 }
+          - { image: "nginx:stable", port: 80 }
+          - { image: "tomcat:11", port: 8080 }
+          - { image: "python:3.13-slim" }
+          - { image: "node:22-slim" }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          check-latest: true
+          cache: maven
+      - run: >-
+          ./mvnw -B -Pvalidation verify -pl scenarios -am -Dformat.phase=none -Dlint.phase=none
+          -Dtest=DockerProbeTest -Dsurefire.failIfNoSpecifiedTests=false
+          -Dprobe.compose="docker compose" -Dprobe.image="$IMAGE" -Dprobe.port="$PORT"
+        env:
+          IMAGE: ${{ matrix.image }}
+          PORT: ${{ matrix.port }}
+
   profiles:
     name: profile (${{ matrix.profile }})
     needs: parts
