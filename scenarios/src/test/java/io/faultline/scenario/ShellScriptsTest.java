@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// ShellCheck finds nothing in the scripts of the build and of the examples.
@@ -65,5 +67,32 @@ class ShellScriptsTest {
     void shellCheckReportsAnUnquotedVariable(@TempDir Path directory) throws IOException {
         assertThat(runShellCheck(Files.writeString(directory.resolve("mutant.sh"), "rm $1\n")))
                 .contains("SC2086");
+    }
+
+    @Test
+    void theContainerScriptMountsTheProjectUnderItsOwnPath(@TempDir Path directory)
+            throws IOException {
+        var project = Files.createDirectory(directory.resolve("my shop")).toRealPath();
+        Files.setPosixFilePermissions(
+                Files.writeString(
+                        directory.resolve("docker"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"),
+                PosixFilePermissions.fromString("rwx------"));
+        var script =
+                new ProcessBuilder(
+                                Path.of("distribution/faultline-docker")
+                                        .toAbsolutePath()
+                                        .toString(),
+                                "run",
+                                "a b.yaml")
+                        .directory(project.toFile());
+        script.environment().clear();
+        script.environment().putAll(Map.of("PATH", directory.toString(), "FAULTLINE_ENV", "A B"));
+        try (var output = script.start().inputReader()) {
+            assertThat(output.lines())
+                    .containsSequence(
+                            "--volume", project + ":" + project, "--workdir", project.toString())
+                    .containsSequence("--env", "B")
+                    .endsWith("faultline", "run", "a b.yaml");
+        }
     }
 }

@@ -312,9 +312,12 @@ public final class Shrink {
                 if (!struck.isEmpty()) {
                     take(draft().withList(path, struck));
                 } else if (size().equals(NODES)) {
-                    inQuestion(path.then("nodes")).stream()
-                            .limit(MOST_NODES)
-                            .anyMatch(node -> take(draft().withList(path, List.of(node))));
+                    for (var node :
+                            inQuestion(path.then("nodes")).stream().limit(MOST_NODES).toList()) {
+                        if (take(draft().withList(path, List.of(node)))) {
+                            break;
+                        }
+                    }
                 }
             }
         }

@@ -233,4 +233,18 @@ for module in $(<"${@: -1}"); do name=${module##*/}; echo compiled >/lib/python3
                                 .runAndReadStdout())
                 .containsExactly("shipped", "compiled");
     }
+
+    @Test
+    void aLookupOfAPackageRegistryNamesTheRemedy() throws IOException {
+        assertThat(
+                        stack(
+"""
+services:
+  app: { <<: *sh, command: [": >/dev/tcp/files.pythonhosted.org/443; sleep 99"] }
+""",
+                                        "")
+                                .run()
+                                .out())
+                .contains("install the packages beforehand", "programs: { app: { command:");
+    }
 }
