@@ -33,7 +33,7 @@ public final class ExistingScenario {
     /// With the values of the parameters.
     private final Mapping system;
 
-    /// @throws ScenarioException if the file is missing or invalid
+    /// @throws io.faultline.scenario.ScenarioException if the file is missing or invalid
     public ExistingScenario(Path file) {
         parsed = new ScenarioParser().read(Source.of(file), Map.of());
         system =
