@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.ProgramObserved.Printed;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -101,5 +102,19 @@ class ProgramUpgradeTest {
                         upgradeSketch.with("programs.server.versions.next.main", "Missing")
                                 ::scenario)
                 .withMessageContaining("there is no class 'Missing'");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aGracefulUpgradeStopsTheReplicasInTurnWithoutAPowerFailure() {
+        var trace = upgradeSketch.with("faults[0].restart.graceful", "true").run().result().trace();
+        assertThat(trace.only(NodeStopped.class))
+                .map(it -> it.time().nanos() / 1_000_000_000)
+                .containsExactly(5L, 9L);
+        assertThat(trace.all(Printed.class))
+                .map(Printed::line)
+                .filteredOn("v2 found v1"::equals)
+                .hasSize(2);
     }
 }

@@ -208,6 +208,12 @@ public class Node implements Host {
         stop(takesEffect);
     }
 
+    /// Keeps a node that is down from being started, until it is [repaired][#repaired].
+    @NonEvent
+    public void keepDown(Runnable takesEffect) {
+        outages.add(takesEffect);
+    }
+
     /// While a fault keeps the node down, no actor can start it again.
     ///
     /// @param takesEffect as it is given to [#crash] or [#leave]

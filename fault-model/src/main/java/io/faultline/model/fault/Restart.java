@@ -161,8 +161,13 @@ public record Restart(
             startAgain(node, timers, takesEffect, effect, next);
             return;
         }
-        node.onceDown(
-                () -> timers.after(0, () -> startAgain(node, timers, takesEffect, effect, next)));
+        node.onceDown(() ->
+                timers.after(
+                        0,
+                        () -> {
+                            node.keepDown(takesEffect);
+                            startAgain(node, timers, takesEffect, effect, next);
+                        }));
         node.leave(takesEffect);
     }
 

@@ -10,6 +10,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.recovery.PhaseDurations;
 
 import org.junit.jupiter.api.Test;
@@ -158,5 +159,26 @@ class RestartTest {
                                 false,
                                 Restart.Await.UP))
                 .withMessage("restart must specify nodes");
+    }
+
+    @Test
+    void aGracefulRestartStopsEachNodeInsteadOfCrashingIt() {
+        var restart =
+                new Restart(
+                        TWO,
+                        Settings.millis(300),
+                        true,
+                        Restart.Await.UP,
+                        Optional.empty(),
+                        Optional.of(true));
+        assertThat(
+                        run().at(1000, restart)
+                                .until(5000)
+                                .brief(NodeCrashed.class, NodeStopped.class, NodeRestarted.class))
+                .containsExactly(
+                        "1000 NodeStopped n1",
+                        "1300 NodeRestarted n1 2",
+                        "1300 NodeStopped n2",
+                        "1600 NodeRestarted n2 2");
     }
 }
