@@ -277,8 +277,7 @@ public record Programs(
                                         due,
                                         phases.warmup().isZero()
                                                 ? ""
-                                                : " ('starts' counts from the end of the"
-                                                        + " warm-up)",
+                                                : " ('starts' counts from the end of the warm-up)",
                                         phases.end()));
     }
 

@@ -54,6 +54,7 @@ final class HostMounts {
 
     /// The mount table for a process that starts now.
     List<MountPoint> mount(List<ContainerMount> mounts, HostFiles own, ProgramDisk disk) {
+        disk.setStandInListener(own::registerStandIn);
         points = new ArrayList<>(List.of(MountPoint.root(own, disk)));
         for (var mount : mounts) {
             var target = mount.target();
@@ -77,32 +78,28 @@ final class HostMounts {
                                         Mount.MEMORY,
                                         mount.isReadOnly(),
                                         tmpfs.allowsExecution());
-                        case ContainerMount.Shared shared -> {
-                            var volume =
-                                    volumesOfRun.computeIfAbsent(
-                                            shared.volume(), _ -> createVolume(shared));
-                            var attachment =
-                                    attachments.computeIfAbsent(
-                                            target,
-                                            _ ->
-                                                    new Attachment(
-                                                            volume,
-                                                            disk.mount(
-                                                                    volume.state,
-                                                                    shared.path(),
-                                                                    target)));
-                            yield new MountPoint(
-                                    target,
-                                    volume.files,
-                                    shared.path(),
-                                    attachment.disk,
-                                    Mount.DISK,
-                                    mount.isReadOnly(),
-                                    true);
-                        }
+                        case ContainerMount.Shared shared -> mountShared(mount, shared, disk);
                     });
         }
         return points;
+    }
+
+    private MountPoint mountShared(
+            ContainerMount mount, ContainerMount.Shared source, ProgramDisk disk) {
+        var volume = volumesOfRun.computeIfAbsent(source.volume(), _ -> createVolume(source));
+        var attachment =
+                attachments.computeIfAbsent(
+                        mount.target(),
+                        it -> new Attachment(volume, disk.mount(volume.state, source.path(), it)));
+        attachment.disk.setStandInListener(volume.files::registerStandIn);
+        return new MountPoint(
+                mount.target(),
+                volume.files,
+                source.path(),
+                attachment.disk,
+                Mount.DISK,
+                mount.isReadOnly(),
+                true);
     }
 
     private HostFiles createTmpfs(String target, Ownership ownership) {

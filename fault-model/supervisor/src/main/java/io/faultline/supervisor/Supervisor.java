@@ -33,7 +33,6 @@ public final class Supervisor {
     /// Starts the first process. It runs in later events.
     ///
     /// @param mounts the root, and then each mount after those of its ancestors
-    ///
     /// @param defaults the text of read-only files by absolute name, for those that the root lacks
     public Supervisor(
             SimulatedHost host,

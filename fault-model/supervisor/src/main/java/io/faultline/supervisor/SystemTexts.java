@@ -86,14 +86,14 @@ Inter-|   Receive                                                |  Transmit
     private SystemTexts() {}
 
     static String mounts(Kernel kernel) {
-        return MOUNTS + mountLines(kernel, "%6$s %3$s %5$s %4$s 0 0\n");
+        return MOUNTS + mountLines(kernel, "%5$s %2$s %4$s %3$s 0 0\n");
     }
 
     static String mountInfo(Kernel kernel) {
-        return MOUNT_INFO + mountLines(kernel, "%1$s 1 0:%1$s %2$s %3$s %4$s - %5$s %6$s rw\n");
+        return MOUNT_INFO + mountLines(kernel, "%1$s 1 0:%1$s / %2$s %3$s - %4$s %5$s rw\n");
     }
 
-    /// @param format takes the device, the root, the target, the options, the type and the source
+    /// @param format takes the device, the target, the options, the type and the source
     private static String mountLines(Kernel kernel, String format) {
         var points = kernel.mounts().points();
         var text = new StringBuilder();
@@ -109,7 +109,6 @@ Inter-|   Receive                                                |  Transmit
             text.append(
                     format.formatted(
                             MountTable.deviceOf(id),
-                            "/",
                             target,
                             (point.isReadOnly() ? "ro" : "rw")
                                     + (point.allowsExecution() ? "" : ",noexec"),

@@ -66,8 +66,8 @@ final class ProjectView {
 
     /// The files with installed packages among them, named from the directory, for a bind mount.
     ///
-    /// @param isHidden takes a path relative to the directory @throws IllegalArgumentException if
-    ///   the directory cannot be read, or has too many files
+    /// @param isHidden takes a path relative to the directory
+    /// @throws IllegalArgumentException if the directory cannot be read, or has too many files
     FileTemplate templateWithPackages(Predicate<Path> isHidden) {
         try {
             return FileTemplate.of(

@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.supervisor.file.ContainerMount;
 import io.faultline.supervisor.file.ContainerRoot;
 import io.faultline.supervisor.file.ContainerRoot.Entry;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 /// Finds the mounts of a run through which containers see each other's changes, and builds one file
 /// system for each group of them. A directory and a directory below it are on the same one.
 final class SharedVolumes {
+    private static final int OWNER_WRITE = 0x80;
+    private static final int GROUP_AND_OTHERS_READ = 0x24;
 
     /// The mounts that share writes, in the order in which the containers are created.
     private final List<Use> uses;
@@ -87,7 +90,35 @@ final class SharedVolumes {
                                 it.program.bindMount(it.volume).orElseThrow(),
                                 pathIn(outer, it.volume)));
         binds.forEach((bind, path) -> bind.addTo(content, path));
+        if (group.stream()
+                        .filter(it -> !it.volume.isReadOnly())
+                        .map(it -> it.program.user().uid())
+                        .filter(it -> it != 0)
+                        .distinct()
+                        .count()
+                > 1) {
+            allowAllReadersToWrite(content);
+        }
         return content;
+    }
+
+    /// Only one of several writers can be the owner. A file that others cannot read stays private.
+    private static void allowAllReadersToWrite(ContainerRoot content) {
+        new TreeMap<>(content.entries())
+                .forEach((name, it) -> {
+                    int mode = it.ownership().permissions();
+                    if ((mode & OWNER_WRITE) != 0) {
+                        content.put(
+                                name,
+                                RecordCopier.in(
+                                        it,
+                                        "ownership",
+                                        RecordCopier.in(
+                                                it.ownership(),
+                                                "permissions",
+                                                mode | (mode & GROUP_AND_OTHERS_READ) >> 1)));
+                    }
+                });
     }
 
     /// When Docker creates a container, it copies the image's directory into a volume that is still

@@ -2,13 +2,17 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.supervisor.arch.SystemCall;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -196,5 +200,61 @@ services:
         ShellImage.imageWith(ShellImage.programs(List.of("tail")))
                 .writeDockerArchive(directory.resolve("app.tar"));
         assertThat(stack.log(1)).containsPattern(" 3\\.0\\d+s b +stdout line");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/data", "/own"})
+    void aDirectoryThatAPowerFailureRestoresKeepsItsOwnerAndMode(String place) throws IOException {
+        var stack =
+                stack(
+"""
+services:
+  a: { <<: *sh, volumes: ["data:/data"], command: ["mkdir -p %1$s; cd %1$s; [ -e ran ] && exec stat -c %%u:%%a d; mkdir -m 750 d; chown 70 d; : >ran; sync; perl -e 'rmdir q(d); sleep'"] }
+  b: { <<: *sh, volumes: ["data:/data"], command: [sleep 99] }
+"""
+                                .formatted(place),
+                        "faults: [{ at: 1s, for: 1s, crash: { nodes: [a, b] } }]");
+        assertThat(IntStream.rangeClosed(1, 8).mapToObj(stack::stdout).flatMap(List::stream))
+                .containsOnly("70:750");
+    }
+
+    @Test
+    void twoUsersCanWriteToASharedBindMount() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("logs")).resolve("all"), "");
+        assertThat(
+                        stack(
+"""
+services:
+  a: { <<: *sh, user: "70", volumes: ["./logs:/logs"], command: [": >/logs/a && echo a >>/logs/all"] }
+  b: { <<: *sh, user: "71", volumes: ["./logs:/logs"], command: ["sleep 1; : >/logs/b && echo b >>/logs/all; cat /logs/all"] }
+""",
+                                        "")
+                                .stdout(1))
+                .containsExactly("a", "b");
+    }
+
+    @Test
+    void passingADescriptorToAnotherContainerIsReportedAsUnsupported() throws IOException {
+        Files.writeString(
+                directory.resolve("send.pl"),
+"""
+socket(S, 1, 1, 0);
+connect(S, pack("SZ108", 1, "/data/s")) or die $!;
+($byte, $rights) = ("x", pack("Qiiix4", 20, 1, 1, 1));
+$vector = pack("PQ", $byte, 1);
+$message = pack("x16PQPQx8", $vector, 1, $rights, 24);
+syscall(%s, fileno(S), $message, 0);
+"""
+                        .formatted(SystemCall.SENDMSG.number()));
+        var run =
+                stack(
+"""
+services:
+  a: { <<: *sh, volumes: ["data:/data"], command: ["perl -e 'socket(S, 1, 1, 0); bind(S, pack(q(SZ108), 1, q(/data/s))); listen(S, 1); sleep'"] }
+  b: { <<: *sh, volumes: ["data:/data", "./send.pl:/send.pl"], command: ["sleep 1; perl /send.pl"] }
+""",
+                                "")
+                        .run();
+        assertThat(run.out()).contains("b needs DESCRIPTORS_BETWEEN_CONTAINERS");
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// An undo log for a simulated program's directory operations (create, rename, delete), so that a
@@ -36,6 +37,7 @@ final class DirectoryEntries {
     private final Map<Inode, Integer> hiddenLinkCount = new HashMap<>();
 
     private long atticNameCounter;
+    private BiConsumer<Inode, Inode> standInListener = (_, _) -> {};
 
     /// The result of `lstat` for an entry.
     private record Status(
@@ -49,6 +51,10 @@ final class DirectoryEntries {
         this.root = new DirectoryNode(root);
         this.holdingDirectory = new DirectoryNode(holdingDirectory);
         clear();
+    }
+
+    void setStandInListener(BiConsumer<Inode, Inode> listener) {
+        standInListener = listener;
     }
 
     private static Optional<Status> status(Path path) {
@@ -208,6 +214,7 @@ final class DirectoryEntries {
             if (entry.isDirectory) {
                 Files.setPosixFilePermissions(
                         Files.createDirectory(slot.path()), entry.permissions);
+                standInListener.accept(entry.inode, status(slot.path()).orElseThrow().inode);
             } else {
                 Files.createLink(slot.path(), path);
                 hiddenLinkCount.merge(entry.inode, 1, Integer::sum);

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -123,7 +124,17 @@ public final class ProgramDisk implements Disk {
                 volume,
                 crashPoints,
                 random,
-                name -> name.startsWith(source) ? target + name.substring(source.length()) : name);
+                name ->
+                        (name + "/").startsWith(source + "/")
+                                ? target + name.substring(source.length())
+                                : name);
+    }
+
+    /// A power failure restores a removed directory as another real one.
+    ///
+    /// @param listener receives the original and its stand-in, before the removal
+    public void setStandInListener(BiConsumer<Inode, Inode> listener) {
+        state.directoryEntries.setStandInListener(listener);
     }
 
     private static Path writeFile(Path file, String text) {

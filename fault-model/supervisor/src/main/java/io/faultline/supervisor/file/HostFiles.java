@@ -428,6 +428,11 @@ public final class HostFiles {
         return node(inode, time);
     }
 
+    /// Gives a real directory the simulated metadata of the one that it stands in for.
+    public void registerStandIn(Disk.Inode original, Disk.Inode standIn) {
+        nodes.compute(standIn, (_, _) -> nodes.get(original));
+    }
+
     /// The template's version of a file, whatever has happened to the host's.
     Optional<Path> templateOriginal(String name) {
         if (templateFiles == null) {
