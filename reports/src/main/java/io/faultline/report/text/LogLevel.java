@@ -29,6 +29,9 @@ public enum LogLevel {
     private static final Pattern EXCEPTION_NAME =
             Pattern.compile("[a-z]\\.[A-Z][\\w$]*(?:Exception|Error)\\b|^Exception in thread");
 
+    private static final Pattern SYSLOG_NAME =
+            Pattern.compile("\\[(?:\\w+:)?(warn|error|crit|alert|emerg)] ");
+
     private final List<String> names;
 
     LogLevel(String... names) {
@@ -38,7 +41,10 @@ public enum LogLevel {
     /// The first level that a line names.
     public static Optional<LogLevel> findIn(String line) {
         var head = linePrefix(line);
-        return fromName(head).or(() -> fromLevelField(head)).or(() -> fromAbbreviation(head));
+        return fromName(head)
+                .or(() -> fromLevelField(head))
+                .or(() -> fromAbbreviation(head))
+                .or(() -> fromSyslogName(head));
     }
 
     /// Whether a line names the level of an error.
@@ -62,6 +68,14 @@ public enum LogLevel {
                     case "W |", "#" -> WARN;
                     default -> ERROR;
                 });
+    }
+
+    /// As in nginx's `[emerg]` and Apache's `[core:warn]`.
+    private static Optional<LogLevel> fromSyslogName(String head) {
+        var name = SYSLOG_NAME.matcher(head);
+        return name.find()
+                ? Optional.of(name.group(1).equals("warn") ? WARN : ERROR)
+                : Optional.empty();
     }
 
     private static Optional<LogLevel> fromName(String head) {

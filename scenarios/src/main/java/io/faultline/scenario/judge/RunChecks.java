@@ -78,6 +78,7 @@ public final class RunChecks {
         if (system instanceof Programs programs) {
             notes.addAll(new LaunchNotes(programs, run.trace()).notes());
             notes.addAll(OrchestrationNotes.of(programs, run));
+            notes.addAll(UnreachedAddresses.staleAddressNotes(run));
             notes.addAll(ComposeNotes.of(programs, run));
         }
         ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));

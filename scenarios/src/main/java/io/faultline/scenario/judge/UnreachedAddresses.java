@@ -6,6 +6,8 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.model.runtime.net.UnreachedAddress.Reason;
 import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.execution.SimulationOutput;
@@ -42,6 +44,8 @@ public final class UnreachedAddresses {
                     ".archive.ubuntu.com",
                     ".alpinelinux.org");
 
+    private static final int MAX_STALE_NOTES = 5;
+
     private UnreachedAddresses() {}
 
     /// Clients report their own failures, and the settings of services are Faultline's.
@@ -60,6 +64,7 @@ public final class UnreachedAddresses {
 
     static List<ProgramFinding> in(FinishedRun run) {
         return unreachedByUserPrograms(run.scenario().system(), run.output())
+                .filter(it -> it.reason() != Reason.STALE)
                 .flatMap(it ->
                         findWitnessEntry(it, run.trace()).stream()
                                 .map(entry ->
@@ -69,6 +74,20 @@ public final class UnreachedAddresses {
                                                 describe(it, run.scenario().system()),
                                                 it.reason() != Reason.UNAVAILABLE,
                                                 false)))
+                .toList();
+    }
+
+    /// A stale address fails no check, because the run may have ended before its TTL.
+    static List<Note> staleAddressNotes(FinishedRun run) {
+        var system = run.scenario().system();
+        return unreachedByUserPrograms(system, run.output())
+                .filter(it -> it.reason() == Reason.STALE)
+                .limit(MAX_STALE_NOTES)
+                .map(it ->
+                        new Note(
+                                "stale address",
+                                Quantity.inMilliseconds(
+                                        "from %s, %s".formatted(it.first(), describe(it, system)))))
                 .toList();
     }
 
@@ -102,6 +121,9 @@ public final class UnreachedAddresses {
                     case OTHER_INTERFACE ->
                             "its server listens on another interface only; bind it to 0.0.0.0";
                     case UNAVAILABLE -> "it was unavailable at each attempt";
+                    case STALE ->
+                            "%s went to the former IP address; the program must resolve the name again"
+                                    .formatted(Quantity.count(address.attempts(), "connection"));
                 };
         var others =
                 address.reason() == Reason.UNAVAILABLE ? List.<String>of() : address.listeners();

@@ -42,10 +42,13 @@ final class AddressLog {
     /// An IP address that no host has.
     private record Foreign(Address address, boolean isTcp) {}
 
+    /// A TCP port, which a client seeks at a former IP address of its host.
+    private record Stale(Node client, Port port) {}
+
     private final NameService names;
 
-    /// By [Port], [Foreign] address, stopped container or unknown name, in the order of their first
-    /// attempts.
+    /// By [Port], [Foreign] or [Stale] address, stopped container or unknown name, in the order of
+    /// their first attempts.
     private final Map<Object, Attempts> tried = new LinkedHashMap<>();
 
     // Both are looked up, never iterated.
@@ -71,7 +74,15 @@ final class AddressLog {
 
     /// A connection begins, or a datagram is sent.
     void tried(Node node, Address remote, boolean isTcp) {
-        countAttempt(node, targetKey(node, remote, isTcp));
+        var target = targetKey(node, remote, isTcp);
+        countAttempt(node, target);
+        if (isTcp && target instanceof Port port) {
+            if (names.isAbandonedAddress(remote.host())) {
+                countAttempt(node, new Stale(node, port));
+            } else {
+                tried.remove(new Stale(node, port));
+            }
+        }
     }
 
     /// A host has answered a connection's first packet, or has received a datagram.
@@ -142,13 +153,18 @@ final class AddressLog {
                             + (isTcp ? "" : "/udp");
             case Foreign(var address, var isTcp) ->
                     Address.format(address.host()) + ":" + address.port() + (isTcp ? "" : "/udp");
+            case Stale(_, var port) -> formatTarget(port);
             default -> target.toString();
         };
     }
 
     private Reason unreachedReason(Object target) {
         if (!(target instanceof Port port)) {
-            return target instanceof NodeId ? Reason.UNAVAILABLE : Reason.NO_SUCH_HOST;
+            return switch (target) {
+                case NodeId _ -> Reason.UNAVAILABLE;
+                case Stale _ -> Reason.STALE;
+                default -> Reason.NO_SUCH_HOST;
+            };
         }
         if (listeningPorts.contains(port)) {
             return Reason.UNAVAILABLE;

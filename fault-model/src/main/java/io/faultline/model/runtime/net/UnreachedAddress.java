@@ -5,7 +5,8 @@ import io.faultline.kernel.SimTime;
 import java.util.List;
 import java.util.Optional;
 
-/// A name or an address that a host tried during a run, and that no host ever reached.
+/// A name or an address that a host tried during a run, and that no host ever reached, or that has
+/// become stale.
 ///
 /// @param host the first host that tried it
 /// @param address a name that does not resolve, or `host:port`, with `/udp` for datagrams
@@ -36,6 +37,8 @@ public record UnreachedAddress(
         OTHER_INTERFACE,
 
         /// Its host listened there, but not at the time of an attempt, or a fault intervened.
-        UNAVAILABLE
+        UNAVAILABLE,
+        /// Its host has a new IP address, but the last attempts went to a former one.
+        STALE
     }
 }
