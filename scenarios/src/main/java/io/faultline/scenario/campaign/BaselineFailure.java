@@ -17,11 +17,13 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.execution.SimulationRunner;
 import io.faultline.scenario.judge.StartupFailure;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -51,8 +53,17 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     /// @return empty if nothing is wrong
     public static Optional<BaselineFailure> detect(
             Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
+        return detect(scenario, engine, timeout, _ -> {});
+    }
+
+    /// The same with a watcher for the run without faults.
+    public static Optional<BaselineFailure> detect(
+            Scenario scenario,
+            LocalEngine engine,
+            Optional<Duration> timeout,
+            Consumer<SimulationHandle> watcher) {
         var calm = withoutFaults(scenario);
-        return runBaseline(calm, engine, timeout)
+        return runBaseline(calm, engine, timeout, watcher)
                 .flatMap(run ->
                         findSafetyViolation(scenario, run)
                                 .map(it -> new BaselineFailure(calm, describeResult(it), true))
@@ -153,7 +164,11 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
         return exit.map(StartupFailure::judgement)
                 .or(() -> incompleteRunJudgements(calm).findFirst())
                 .filter(obstacle ->
-                        runBaseline(scenario.withSeed(scenario.seed() + 1), engine, timeout)
+                        runBaseline(
+                                        scenario.withSeed(scenario.seed() + 1),
+                                        engine,
+                                        timeout,
+                                        _ -> {})
                                 .filter(run -> observedViolations(run).findAny().isEmpty())
                                 .filter(run ->
                                         exit.isPresent()
@@ -191,12 +206,27 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     /// Empty after an internal error, a timeout or a lack of memory. The search itself reports
     /// these, with a seed.
     private static Optional<Run> runBaseline(
-            Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
-        var options = new Run.Options("", "");
+            Scenario scenario,
+            LocalEngine engine,
+            Optional<Duration> timeout,
+            Consumer<SimulationHandle> watcher) {
         var limit = timeout.map(RunTimeout::new);
+        var both =
+                new Run.Watcher() {
+                    @Override
+                    public void runs(SimulationHandle simulation) {
+                        watcher.accept(simulation);
+                        limit.ifPresent(it -> it.runs(simulation));
+                    }
+
+                    @Override
+                    public void judges() {
+                        limit.ifPresent(RunTimeout::judges);
+                    }
+                };
         try (var _ = limit.orElse(null)) {
             SimulationRunner.of(scenario).expectManyRuns();
-            return engine.run(scenario, limit.map(options::watchedBy).orElse(options))
+            return engine.run(scenario, new Run.Options("", "").watchedBy(both))
                     .filter(run -> run.failure().isEmpty() && !Signature.of(run).isProvisional())
                     .filter(run -> run.result().outcome().ending() != Outcome.Ending.INTERRUPTED);
         } catch (ScenarioException e) {

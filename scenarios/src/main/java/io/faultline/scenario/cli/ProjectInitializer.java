@@ -9,6 +9,7 @@ import io.faultline.scenario.init.ComposeStack;
 import io.faultline.scenario.init.DraftSelection;
 import io.faultline.scenario.init.ExistingScenario;
 import io.faultline.scenario.init.ProjectScenario;
+import io.faultline.scenario.init.SeedCost;
 import io.faultline.scenario.init.Stack;
 import io.faultline.scenario.init.SurveyedScenario;
 import io.faultline.toolchain.FirstBuild;
@@ -113,7 +114,7 @@ record ProjectInitializer(Path directory) {
                         .orElseThrow();
         Files.move(file, backup);
         var outcome = writeAndSummarise(draft, text, file, Optional.of(backup), command);
-        return withCost(outcome, draft, command);
+        return withCost(outcome, file, command);
     }
 
     /// Every trial reads the Compose file again, and would repeat its notes.
@@ -123,9 +124,11 @@ record ProjectInitializer(Path directory) {
         return new DraftSelection(new SurveyedScenario(stack, once), once);
     }
 
-    private static Outcome withCost(Outcome outcome, DraftSelection draft, CommandLine command) {
+    private static Outcome withCost(Outcome outcome, Path file, CommandLine command) {
         if (outcome == Outcome.TRIAL_PASSED) {
-            command.getOut().println("cost:    " + draft.describeCost());
+            command.getOut().flush();
+            command.getOut()
+                    .println("cost:    " + SeedCost.measure(file, progressPrinter(command)));
         }
         return outcome;
     }
@@ -153,7 +156,7 @@ record ProjectInitializer(Path directory) {
         }
         var outcome =
                 writeAndSummarise(draft, draft.scenarioText(), file, Optional.empty(), command);
-        return stack.get() instanceof ComposeStack ? withCost(outcome, draft, command) : outcome;
+        return stack.get() instanceof ComposeStack ? withCost(outcome, file, command) : outcome;
     }
 
     /// A Compose file with only databases serves a program that runs outside it.

@@ -3,20 +3,17 @@ package io.faultline.scenario.cli;
 import io.faultline.model.Probability;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
+import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.Judge;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
-import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Engine;
 import io.faultline.scenario.campaign.LocalEngine;
-import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
@@ -33,6 +30,7 @@ import io.faultline.scenario.search.Shrinks;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.FailureResults;
 import io.faultline.scenario.store.MachineLog;
+import io.faultline.scenario.worker.StartupReporter;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +44,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -205,34 +202,22 @@ final class SearchCommand implements Callable<Integer> {
         }
     }
 
-    /// An earlier release has turned a Compose file into other programs and faults, so its search
-    /// continues with the scenario that it has stored.
-    private ParsedScenario scenarioToSearch() throws IOException {
+    /// The requested scenario, unless an [EarlierComposeSearch] is resumed.
+    private ParsedScenario scenarioToSearch() {
         var written = source.written();
-        var stored =
+        var adapted =
                 campaigns
                         .resumedDirectory()
-                        .map(it -> it.resolve("scenario.resolved.yaml"))
-                        .filter(it ->
-                                written.scenario().compose().isPresent()
-                                        && Files.isRegularFile(it));
-        if (stored.isEmpty()) {
-            return written;
+                        .flatMap(it -> EarlierComposeSearch.adapt(written.scenario(), it));
+        if (adapted.isPresent()) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "faultline: an earlier version began this search, so it keeps its"
+                                + " stored programs; changes to them or to the Compose files need a"
+                                + " new search");
         }
-        var settings = PlanNormalizer.flattenSettings(Files.readString(stored.get()));
-        if (settings.containsKey("compose.files[0]")
-                || !written.scenario().name().equals(settings.get("name"))) {
-            return written;
-        }
-        spec.commandLine()
-                .getErr()
-                .println(
-                        "faultline: this search was begun by an earlier version, so it continues"
-                                + " with "
-                                + stored.get());
-        return new ScenarioParser(Judge.VOCABULARY)
-                .read(Source.of(stored.get()), Map.of())
-                .buildPrograms();
+        return adapted.orElse(written);
     }
 
     /// Runs programs without faults, and writes that scenario if it fails.
@@ -242,7 +227,12 @@ final class SearchCommand implements Callable<Integer> {
         var baseline = Optional.<BaselineFailure>empty();
         if (BaselineFailure.appliesTo(plan.scenario())) {
             progress.printHint("running once without faults");
-            baseline = BaselineFailure.detect(plan.scenario(), here, plan.timeout());
+            try (var reporter =
+                    new StartupReporter(it -> progress.printHint(Printable.sanitize(it)))) {
+                baseline =
+                        BaselineFailure.detect(
+                                plan.scenario(), here, plan.timeout(), reporter::watch);
+            }
         }
         if (baseline.isPresent()) {
             var text = ScenarioWriter.write(baseline.get().scenario());

@@ -21,6 +21,9 @@ final class StartupProgress {
     private static final int MAX_HOSTS = 5;
     private static final int MAX_LINE_LENGTH = 60;
 
+    /// Of the hosts that Faultline adds, such as the probe of `init`.
+    private static final String INTERNAL_HOST_PREFIX = "faultline-";
+
     /// The hosts that have yet to listen, become healthy or exit, with the one that printed last at
     /// the front.
     private final SequencedMap<String, String> lastLineByHost = new LinkedHashMap<>();
@@ -28,7 +31,9 @@ final class StartupProgress {
     private volatile String description = "";
 
     StartupProgress(List<String> hosts, Simulation simulation) {
-        hosts.forEach(it -> lastLineByHost.put(it, "waiting"));
+        hosts.stream()
+                .filter(it -> !it.startsWith(INTERNAL_HOST_PREFIX))
+                .forEach(it -> lastLineByHost.put(it, "waiting"));
         simulation.listen(this::onEntry);
     }
 

@@ -18,19 +18,15 @@ import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.judge.StartupFailure;
 import io.faultline.scenario.judge.UnreachedAddresses;
 import io.faultline.scenario.log.HostLogs;
-import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.StartupReporter;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// A short fault-free trial run of a scenario that `init` has drafted, to test candidate clients.
@@ -38,11 +34,9 @@ import java.util.function.Consumer;
 /// it shows which of them become ready.
 final class DraftRun {
 
-    private static final long PROGRESS_SECONDS = 10;
-
     private final SystemUnderTest system;
     private final Run run;
-    private final Duration realTime;
+
     private final Map<String, ClientDraft> clients;
 
     /// Why a trial has failed.
@@ -55,9 +49,7 @@ final class DraftRun {
     private DraftRun(
             Scenario scenario, Map<String, ClientDraft> clients, Consumer<String> progress) {
         system = scenario.system();
-        long start = System.nanoTime();
         run = runWithProgress(scenario, progress);
-        realTime = Duration.ofNanos(System.nanoTime() - start);
         this.clients = clients;
     }
 
@@ -115,23 +107,9 @@ final class DraftRun {
 
     /// Runs a scenario, and reports now and then which hosts are still starting.
     static Run runWithProgress(Scenario scenario, Consumer<String> progress) {
-        var running = new AtomicReference<SimulationHandle>();
-        try (var timer = Executors.newSingleThreadScheduledExecutor()) {
-            timer.scheduleWithFixedDelay(
-                    () ->
-                            Optional.ofNullable(running.get())
-                                    .map(SimulationHandle::startingHosts)
-                                    .filter(it -> !it.isEmpty())
-                                    .ifPresent(it -> progress.accept("starting " + it)),
-                    PROGRESS_SECONDS,
-                    PROGRESS_SECONDS,
-                    TimeUnit.SECONDS);
-            return Run.of(scenario, "", "", running::set);
+        try (var reporter = new StartupReporter(progress)) {
+            return Run.of(scenario, "", "", reporter::watch);
         }
-    }
-
-    Duration realTime() {
-        return realTime;
     }
 
     /// The clients that have written an id and found it in their list.

@@ -137,12 +137,6 @@ public final class DraftSelection {
         return choice.client().map(ClientDraft::describePassedTrial);
     }
 
-    /// What the trial says about the cost of a search.
-    public String describeCost() {
-        return "the trial took %s s; a seed takes longer, since it has more calls and restarts services. To bound a search, add --budget 10m --stop-on first"
-                .formatted(Math.max(1, trial.realTime().toSeconds()));
-    }
-
     /// Why the scenario does not work yet, with the line to edit.
     ///
     /// @param file the name of the scenario file

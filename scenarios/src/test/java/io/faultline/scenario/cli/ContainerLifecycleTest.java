@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.image.TestLayer;
 
@@ -246,5 +247,90 @@ services:
                                 .run()
                                 .out())
                 .contains("install the packages beforehand", "programs: { app: { command:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1, true", "api, false"})
+    void aConnectionToAFormerAddressIsNoted(String target, boolean isStale) throws IOException {
+        var run =
+                stack(
+"""
+services:
+  api: { <<: *sh, command: [exec server] }
+  proxy: { <<: *sh, command: ["for i in 1 2 3; do sleep 4; (: >/dev/tcp/%s/7000) & done; sleep 99"] }
+"""
+                                        .formatted(target),
+                                "faults: [{ at: 5s, for: 1s, address-change: { nodes: [api] } }]")
+                        .run();
+        assertThat(run.code()).as(run.out()).isZero();
+        assertThat(
+                        run.out()
+                                .contains(
+                                        "proxy never reached api:7000 (2 connections went to the"
+                                                + " former"))
+                .as(run.out())
+                .isEqualTo(isStale);
+    }
+
+    @Test
+    void theFatalErrorOfNginxIsTheCauseOfAnExit() throws IOException {
+        assertThat(
+                        stack(
+"""
+services:
+  app: { <<: *sh, command: ["sleep 15; echo 'nginx: [emerg] host not found'; echo bye; exit 1"] }
+""",
+                                        "")
+                                .run()
+                                .out())
+                .contains("exited with code 1: nginx: [emerg] host not found");
+    }
+
+    @Test
+    void onlyAWaitForCloneChildrenFindsAChildWithoutAnExitSignal() throws IOException {
+        assertThat(
+                        stack(
+"""
+services:
+  app: { <<: *sh, command: ["perl -le '$$c = syscall(%s, 0, 0, 0, 0, 0) or exit; print wait; print waitpid(-1, -0x80000000) == $$c'"] }
+"""
+                                                .formatted(SystemCall.CLONE.number()),
+                                        "")
+                                .stdout(1))
+                .containsExactly("-1", "1");
+    }
+
+    /// Releases up to 4d6bded stored such a scenario, without `compose`.
+    @Test
+    void aSearchThatStoredOnlyProgramsResumesWithThemButNotWithOtherSettings() throws IOException {
+        var settings = "swarm: { faults: 1 }\nexpect: { eventually: [programs-up: {}] }\n";
+        var stack = stack("services: { app: { image: ./app.tar, command: [server] } }", settings);
+        var earlier =
+                Files.writeString(
+                        directory.resolve("earlier.yaml"),
+                        Files.readString(Path.of(stack.file()))
+                                .replace(
+                                        "compose: compose.yaml",
+                                        "programs: { app: { image: app.tar, command: [server] }"
+                                                + " }"));
+        var results = stack.results().toString();
+        Cli.run("search", earlier.toString(), "--seeds", "1..1", "--out", results);
+
+        var changed =
+                Cli.run(
+                        "search",
+                        stack.file(),
+                        "--set",
+                        "swarm.faults=2",
+                        "--seeds",
+                        "1..2",
+                        "--resume",
+                        results);
+        assertThat(changed.err()).contains("has different settings", "faults: 2");
+        var resumed = Cli.run("search", stack.file(), "--seeds", "1..2", "--resume", results);
+        assertThat(resumed.err()).contains("keeps its stored programs");
+        assertThat(Files.readAllLines(stack.results().resolve("runs.ndjson")))
+                .as(resumed.err())
+                .hasSize(2);
     }
 }

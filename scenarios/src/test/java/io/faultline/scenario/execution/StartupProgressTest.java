@@ -37,7 +37,8 @@ class StartupProgressTest {
     @Test
     void eachHostShowsItsLastLineUntilItListens() {
         var simulation = new Simulation(0);
-        var progress = new StartupProgress(List.of("db", "web", "proxy"), simulation);
+        var progress =
+                new StartupProgress(List.of("db", "web", "proxy", "faultline-probe"), simulation);
         simulation.within(() -> {
             new Host("web").report(new Printed("one", false));
             new Host("web").report(new Printed("two", false));

@@ -69,4 +69,37 @@ class CacheEntryTest {
         assertThat(used).exists();
         assertThat(unused).doesNotExist();
     }
+
+    /// Leases an entry until its input ends.
+    static final class Lessee {
+        private Lessee() {}
+
+        static void main(String[] arguments) throws IOException {
+            CacheLeases.acquire(Path.of(arguments[0]));
+            IO.println("leased");
+            System.in.readAllBytes();
+        }
+    }
+
+    @Test
+    void anEntryThatAnotherProcessUsesIsEvictedOnlyAfterItsExit()
+            throws IOException, InterruptedException {
+        var entry = Files.createDirectory(cache.resolve("entry"));
+        var lessee =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Lessee.class.getName(),
+                                entry.toString())
+                        .start();
+        try (var _ = lessee.getOutputStream()) {
+            assertThat(lessee.inputReader().readLine()).isEqualTo("leased");
+            CacheLeases.evictUnlessLeased(entry, CacheEntry::deleteRecursively);
+            assertThat(entry).exists();
+        }
+        lessee.waitFor();
+        CacheLeases.evictUnlessLeased(entry, CacheEntry::deleteRecursively);
+        assertThat(entry).doesNotExist();
+    }
 }
