@@ -50,13 +50,8 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     /// Runs a scenario without its faults.
     ///
     /// @param timeout the limit on the real time of a run
+    /// @param watcher receives the run without faults when it begins
     /// @return empty if nothing is wrong
-    public static Optional<BaselineFailure> detect(
-            Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
-        return detect(scenario, engine, timeout, _ -> {});
-    }
-
-    /// The same with a watcher for the run without faults.
     public static Optional<BaselineFailure> detect(
             Scenario scenario,
             LocalEngine engine,

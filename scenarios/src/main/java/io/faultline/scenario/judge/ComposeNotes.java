@@ -11,13 +11,16 @@ import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.compose.ComposeSettings;
+import io.faultline.scenario.format.Names;
 import io.faultline.scenario.program.Dependency;
 import io.faultline.scenario.program.ImageLookup;
 import io.faultline.scenario.program.ImageProgram;
+import io.faultline.scenario.program.Volume;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +57,7 @@ public final class ComposeNotes {
                 .flatMap(it -> it.image().flatMap(ImageLookup::note).stream())
                 .distinct()
                 .forEach(notes::add);
+        bindMountNote(programs).ifPresent(notes::add);
         notes.add(ALWAYS);
         return notes.stream().map(Printable::sanitize).toList();
     }
@@ -110,5 +114,21 @@ public final class ComposeNotes {
                 .filter(it -> it.condition().isPresent() && it.awaitedCondition() == condition)
                 .map(Dependency::program)
                 .distinct();
+    }
+
+    private static Optional<String> bindMountNote(Programs programs) {
+        var writers =
+                programs.programs().keySet().stream()
+                        .filter(name ->
+                                programs.resolvedSettings(name).volumes().orElse(List.of()).stream()
+                                        .map(Volume::parse)
+                                        .anyMatch(
+                                                it -> it.source().isPresent() && !it.isReadOnly()))
+                        .toList();
+        return writers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the bind mounts of %s are writable by each container's user; on a Linux engine, the real owners and modes may deny that"
+                                .formatted(Names.listed(writers)));
     }
 }

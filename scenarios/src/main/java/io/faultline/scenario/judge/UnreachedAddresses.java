@@ -13,6 +13,7 @@ import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.execution.SimulationOutput;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -80,14 +81,17 @@ public final class UnreachedAddresses {
     /// A stale address fails no check, because the run may have ended before its TTL.
     static List<Note> staleAddressNotes(FinishedRun run) {
         var system = run.scenario().system();
-        return unreachedByUserPrograms(system, run.output())
-                .filter(it -> it.reason() == Reason.STALE)
-                .limit(MAX_STALE_NOTES)
-                .map(it ->
-                        new Note(
-                                "stale address",
-                                Quantity.inMilliseconds(
-                                        "from %s, %s".formatted(it.first(), describe(it, system)))))
+        var all =
+                unreachedByUserPrograms(system, run.output())
+                        .filter(it -> it.reason() == Reason.STALE)
+                        .map(it -> "from %s, %s".formatted(it.first(), describe(it, system)))
+                        .toList();
+        var shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_STALE_NOTES)));
+        if (shown.size() < all.size()) {
+            shown.add("and %s more".formatted(all.size() - shown.size()));
+        }
+        return shown.stream()
+                .map(it -> new Note("stale address", Quantity.inMilliseconds(it)))
                 .toList();
     }
 

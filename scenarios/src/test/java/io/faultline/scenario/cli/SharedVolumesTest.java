@@ -219,6 +219,21 @@ services:
     }
 
     @Test
+    void onlyWritableBindMountsHaveANoteAboutTheirPermissions() throws IOException {
+        Files.createDirectory(directory.resolve("logs"));
+        var run =
+                stack(
+"""
+services:
+  a: { <<: *sh, user: "70", volumes: ["./logs:/logs"], command: [sleep 99] }
+  b: { <<: *sh, user: "71", volumes: ["./logs:/logs:ro", "data:/data"], command: [sleep 99] }
+""",
+                                "")
+                        .run();
+        assertThat(run.out()).contains("the bind mounts of a are writable");
+    }
+
+    @Test
     void twoUsersCanWriteToASharedBindMount() throws IOException {
         Files.writeString(Files.createDirectory(directory.resolve("logs")).resolve("all"), "");
         assertThat(
