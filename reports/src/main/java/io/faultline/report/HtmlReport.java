@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.report.chart.ClusterCard;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.chart.Figure;
@@ -100,7 +101,9 @@ public record HtmlReport() implements Report {
     }
 
     static String sequenceStyle(Result result) {
-        return result.entityDetails().isPresent() ? Html.readResource("sequence.css") : "";
+        return result.entityDetails().isPresent() || result.trace().has(CallSent.class)
+                ? Html.readResource("sequence.css")
+                : "";
     }
 
     static String sequenceScript(Result result) {

@@ -9,6 +9,7 @@ import io.faultline.report.program.Excerpts;
 import io.faultline.report.program.FindingBar;
 import io.faultline.report.program.ProgramHtml;
 import io.faultline.report.program.ProgramRun;
+import io.faultline.report.sequence.CallDiagram;
 import io.faultline.report.sequence.SequenceDiagram;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Verdict;
@@ -39,6 +40,7 @@ final class ProgramReport {
         var above = Html.fragment();
         HtmlReport.banner(result, above);
         result.messageSequence().ifPresent(it -> SequenceDiagram.write(it, above));
+        CallDiagram.write(result.trace(), result.timeline(), above);
         run.impactTable().ifPresent(table -> table.write(above));
         var below = Html.fragment();
         HtmlReport.expectations(result, below);

@@ -25,6 +25,7 @@ class NarrationTest {
     private static final String UNNARRATED_KINDS =
             """
             alert-fired answer-unwanted antithesis-output bucket-copied bucket-placed
+            call-answered call-sent
             checkpoint-begun checkpoint-skipped checkpoint-written commit-repeated connection-opened
             duration-measured
             entry-committed failure-missed file-created file-deleted file-renamed fsync-finished

@@ -5,6 +5,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Definition;
 import io.faultline.model.Setting;
+import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.FaultPlan.Planned;
 import io.faultline.model.observation.Observed;
 import io.faultline.report.course.Authority;
@@ -39,7 +40,8 @@ public record After(
                         var what = inCharge.hear(entry);
                         if (left > 0
                                 && timing.isOpen(now)
-                                && pattern.matches(what, entry.actor(), by)) {
+                                && pattern.matches(what, entry.actor(), by)
+                                && timing.gate().map(Episodes.Gate::tryEnter).orElse(true)) {
                             left--;
                             react(fault, timing, now);
                         }

@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.Definition;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
@@ -20,7 +22,18 @@ public record At(@Setting("the time from the start of chaos") Duration time) imp
 
     @Override
     public void plan(Planned fault, Timing timing) {
-        timing.strikeOnce(fault, time, timing.length(fault));
+        timing.gate()
+                .ifPresentOrElse(
+                        gate ->
+                                gate.enterFrom(
+                                        timing.phases().at(time).nanos(),
+                                        () ->
+                                                timing.strikeWithin(
+                                                        fault,
+                                                        timing.sinceChaos(
+                                                                new SimTime(Kronos.currentTime())),
+                                                        timing.length(fault))),
+                        () -> timing.strikeOnce(fault, time, timing.length(fault)));
     }
 
     @Override

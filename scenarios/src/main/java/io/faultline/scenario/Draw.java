@@ -194,8 +194,8 @@ final class Draw {
                     ? some(sent)
                     : absent.orElseThrow();
         }
-        if (component.name().equals("port")) {
-            return absent.orElseThrow(); // A random port would match no connection.
+        if (component.name().equals("port") || component.name().equals("call")) {
+            return absent.orElseThrow(); // A random port or call would match nothing.
         }
         if (programs.isPresent() && owner == MajoritiesRing.class) {
             return Selector.of(nodes());

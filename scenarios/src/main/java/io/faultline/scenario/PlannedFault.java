@@ -4,6 +4,7 @@ import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Kind;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
+import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.FaultPlan.Planned;
 import io.faultline.scenario.Alteration.Reroll;
@@ -31,6 +32,11 @@ public record PlannedFault(
                 Optional<Span> within,
         @Setting("the maximum number of occurrences; default: one with after, otherwise unlimited")
                 Optional<Integer> times,
+        @Setting(
+                        "for programs, the number of the fault's episode; episodes happen one at a"
+                                + " time, each after the system has recovered from the one before;"
+                                + " default: none")
+                Optional<Integer> episode,
         @Inline("fault") Fault fault) {
 
     public PlannedFault {
@@ -48,6 +54,23 @@ public record PlannedFault(
                     "'times' must be used with every, after or renewal, not with " + kind);
         }
         times.ifPresent(each -> Require.atLeast(1, "times", each));
+        episode.ifPresent(it -> Require.atLeast(1, "episode", it));
+        if (episode.isPresent()
+                && (length.isEmpty() || !(schedule instanceof At || schedule instanceof After))) {
+            throw new IllegalArgumentException(
+                    "a fault with 'episode' must have 'for', and either 'at' or 'after'");
+        }
+    }
+
+    /// A fault that belongs to no episode.
+    public PlannedFault(
+            Schedule schedule,
+            Optional<Distribution> length,
+            Optional<Distribution> jitter,
+            Optional<Span> within,
+            Optional<Integer> times,
+            Fault fault) {
+        this(schedule, length, jitter, within, times, Optional.empty(), fault);
     }
 
     /// A fault of which nothing is said beside its schedule.
@@ -63,7 +86,7 @@ public record PlannedFault(
 
     /// The same fault at other times.
     PlannedFault with(Schedule other, Optional<Span> window) {
-        return new PlannedFault(other, length, jitter, window, times, fault);
+        return new PlannedFault(other, length, jitter, window, times, episode, fault);
     }
 
     /// Before when it does not begin, from the start of chaos.
@@ -79,7 +102,9 @@ public record PlannedFault(
     Duration latest(Phases phases) {
         return switch (schedule) {
             case At(var time) ->
-                    length.map(l -> StabilisationBound.high(l).plus(time)).orElse(phases.chaos());
+                    length.filter(_ -> episode.isEmpty())
+                            .map(l -> StabilisationBound.high(l).plus(time))
+                            .orElse(phases.chaos());
             case During(var span) ->
                     jitter.map(l -> StabilisationBound.high(l).plus(span.to())).orElse(span.to());
             case Every _, After _, Renewal _ -> within.map(Span::to).orElse(phases.chaos());
@@ -89,7 +114,9 @@ public record PlannedFault(
     /// Has the fault strike at its times.
     ///
     /// @param rerolls from when on its times are others
-    public void plan(Planned fault, Phases phases, List<Reroll> rerolls) {
-        schedule.plan(fault, new Timing(phases, length, jitter, within, times, rerolls));
+    /// @param gate present if it belongs to an episode
+    public void plan(
+            Planned fault, Phases phases, List<Reroll> rerolls, Optional<Episodes.Gate> gate) {
+        schedule.plan(fault, new Timing(phases, length, jitter, within, times, rerolls, gate));
     }
 }

@@ -18,6 +18,8 @@ import io.faultline.model.fault.DiskFull;
 import io.faultline.model.fault.FailingRecovery;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Isolation;
+import io.faultline.model.fault.LostReply;
+import io.faultline.model.fault.LostRequest;
 import io.faultline.model.fault.LyingVotes;
 import io.faultline.model.fault.MajoritiesRing;
 import io.faultline.model.fault.MessageCorruption;
@@ -67,6 +69,8 @@ final class SwarmTargets {
                     ConnectionBlackhole.class,
                     ConnectionDelay.class,
                     ConnectionReset.class,
+                    LostReply.class,
+                    LostRequest.class,
                     Isolation.class,
                     MessageCorruption.class,
                     MessageDelay.class,

@@ -5,6 +5,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.kernel.random.RandomStreams;
+import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.FaultPlan.Planned;
 import io.faultline.scenario.Alteration.Reroll;
 import io.faultline.scenario.format.Span;
@@ -24,13 +25,15 @@ import java.util.Optional;
 /// @param within the window
 /// @param times how often it strikes at most
 /// @param rerolls from when on the chances are others, in order of time
+/// @param gate present if the fault belongs to an episode
 public record Timing(
         Phases phases,
         Optional<Distribution> length,
         Optional<Distribution> jitter,
         Optional<Span> within,
         Optional<Integer> times,
-        List<Reroll> rerolls) {
+        List<Reroll> rerolls,
+        Optional<Episodes.Gate> gate) {
 
     /// How often a time is drawn anew that has to be later than another one. What is so unlikely
     /// stays as it was.
@@ -128,6 +131,7 @@ public record Timing(
         var now = Duration.ofNanos(Kronos.currentTime());
         var end = Duration.ofNanos(phases.end().nanos());
         var at = phases.warmup().plus(begin);
+        gate.ifPresent(it -> it.lastsUntil(at.plus(length.orElseThrow()).toNanos()));
         // A thread of a program is observed at the start of its step, and may have worked since.
         var wait = at.compareTo(now) < 0 ? Duration.ZERO : at.minus(now);
         fault.strike(wait, length.filter(l -> at.plus(l).compareTo(end) <= 0));

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// A health check probes a program, releases those that wait for it, and can restart it.
@@ -114,5 +115,37 @@ class HealthCheckTest {
                                 "programs: { web: { main: %s, %s } }\nphases: { chaos: 1s }",
                                 SERVER, settings))
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                " | | | false",
+                ", restart: {} | | | true",
+                " | , cpu: { request: 1ms } | | true",
+                " | , starts: 4s, depends_on: [app] | | true",
+                " | | expect: { observed: [{ program-unhealthy: {}, count: 0 }] } | true"
+            })
+    void theCommandOfAHealthyProgramKeepsItsIntervalOnlyIfSomethingDependsOnIt(
+            String check, String other, String rest, boolean isNoticed) {
+        ServerScenarios.assumeSupervisorAvailable();
+        var result =
+                InlineRuns.run(
+"""
+programs:
+  app:
+    command: [sh, -c, "sleep 2; : > /tmp/broken; sleep 99"]
+    directory: src/test/resources/crashes
+    healthcheck: { test: test ! -e /tmp/broken, interval: 1s, retries: 1 %s }
+  other: { command: [sleep, 99], directory: src/test/resources/crashes %s }
+phases: { chaos: 5s }
+%s
+""",
+                        Objects.toString(check, ""),
+                        Objects.toString(other, ""),
+                        Objects.toString(rest, ""));
+        assertThat(result.trace().has(ProgramHealthy.class)).isTrue();
+        assertThat(result.trace().has(ProgramUnhealthy.class)).isEqualTo(isNoticed);
     }
 }

@@ -48,6 +48,8 @@ class ProgramFaultsTest {
                     dns-delay            | nodes: [n1], extra: 5s
                     dns-failure          | nodes: [n1]
                     idle-timeout         | nodes: [n1], idle: 30s
+                    lost-reply           | to: [n1], call: POST /orders
+                    lost-request         | from: [n1], call: /^INSERT/
                     """)
     void connectionAndDnsFaultsAreAcceptedForProgramsButRejectedForModels(
             String kind, String settings) {
@@ -67,7 +69,9 @@ class ProgramFaultsTest {
                 "connection-reset",
                 "dns-delay",
                 "dns-failure",
-                "idle-timeout"
+                "idle-timeout",
+                "lost-reply",
+                "lost-request"
             })
     void aSwarmGeneratesConnectionAndDnsFaultsOnlyForPrograms(String kind) {
         var swarm = "swarm: { kinds: [%s] }".formatted(kind);
@@ -85,5 +89,30 @@ class ProgramFaultsTest {
         var faults = "faults: [{ at: 1s, connection-reset: { nodes: [n1], port: 70000 } }]";
         assertThatThrownBy(() -> parse(PROGRAMS_SCENARIO + faults))
                 .hasMessageContaining("port must be between 1 and 65535; got 70000");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "at: 1s, episode: 1, kill: { nodes: [n1] } | must have 'for'",
+                "every: 2s, for: 1s, episode: 1, kill: { nodes: [n1] } | either 'at' or 'after'",
+                "at: 1s, lost-reply: { call: /(/ } | not a valid regular expression"
+            })
+    void anInvalidEpisodeOrCallIsRejected(String fault, String message) {
+        assertThatThrownBy(() -> parse(PROGRAMS_SCENARIO + "faults: [{ " + fault + " }]"))
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at: 1s, episode: 1", "after: { call-sent: {} }"})
+    void aModelHasNoEpisodesOrCalls(String schedule) {
+        assertThatThrownBy(() ->
+                        parse(
+                                MODEL_SCENARIO
+                                        + "faults: [{ "
+                                        + schedule
+                                        + ", for: 1s, crash: { nodes: [n1] } }]"))
+                .hasMessageContaining("requires programs");
     }
 }

@@ -112,6 +112,8 @@ public final class Effect {
                     case FailureTrace it ->
                             Hosts.of(it.lasting().map(Outage::node).distinct().map(world::node));
                     case MessageFault it -> it.selectTraffic(world, this).links(world);
+                    case CallFault it ->
+                            Traffic.of(List.of(), it.from(), it.to(), world, this).links(world);
                     case Swizzle it ->
                             FaultTarget.Links.of(choose("nodes", it.nodes(), world).stream());
                     case NetworkPartitionFault _ -> new FaultTarget.NetworkPartition();

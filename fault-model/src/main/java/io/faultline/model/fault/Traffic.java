@@ -52,9 +52,11 @@ record Traffic(List<? extends MessageType> messages, Optional<BitSet> from, Opti
     private static final int BYSTANDER = -3;
 
     boolean includes(Envelope envelope) {
-        return includes(messages, envelope)
-                && isAmong(envelope.from(), from)
-                && isAmong(envelope.at(), to);
+        return includes(messages, envelope) && connects(envelope.from(), envelope.at());
+    }
+
+    boolean connects(Host sender, Host receiver) {
+        return isAmong(sender, from) && isAmong(receiver, to);
     }
 
     /// Whether a message is one of them.

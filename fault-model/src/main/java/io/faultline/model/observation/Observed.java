@@ -51,6 +51,7 @@ public sealed interface Observed extends Observation {
                     MemberObserved,
                     RequestObserved,
                     BucketObserved,
+                    CallObserved,
                     CheckpointObserved,
                     DiskObserved,
                     MigrationObserved,

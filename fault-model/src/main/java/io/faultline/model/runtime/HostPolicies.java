@@ -18,7 +18,8 @@ import java.util.Optional;
 /// What the orchestrator knows about the hosts of a run, whatever kind of program they run.
 ///
 /// @param policies by host; looked up, never iterated
-public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
+/// @param observesHealth whether a fault or an expectation depends on health checks
+public record HostPolicies(Map<NodeId, Policy> policies, boolean observesHealth) implements Part {
 
     /// What a host can wait for before it first starts.
     public enum Condition {
@@ -55,10 +56,27 @@ public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
         context.shared(HostPolicies.class, () -> this);
     }
 
+    private static HostPolicies of(World world) {
+        return world.shared(HostPolicies.class, () -> new HostPolicies(Map.of(), true));
+    }
+
     static Policy of(World world, NodeId host) {
-        return world.shared(HostPolicies.class, () -> new HostPolicies(Map.of()))
-                .policies
-                .getOrDefault(host, Policy.NONE);
+        return of(world).policies.getOrDefault(host, Policy.NONE);
+    }
+
+    /// Whether the probes of a healthy host matter. They may send requests, which have costs.
+    static boolean needsProbes(World world, NodeId host) {
+        var health = new Awaited(host, Condition.HEALTHY);
+        return of(world).observesHealth
+                || world.nodes().stream()
+                        .anyMatch(node -> {
+                            var policy = of(world, node.id());
+                            return policy.cpu.request().isPositive()
+                                    || !policy.cpu.requests().isEmpty()
+                                    || policy.dependencies.contains(health)
+                                            && node.residents(HostedProcess.class)
+                                                    .noneMatch(HostedProcess::hasLaunched);
+                        });
     }
 
     /// Whether another host waits for the completion of this one's program.

@@ -103,6 +103,11 @@ abstract class HostedProcess extends Guest {
         }
 
         @Override
+        public boolean needsProbes() {
+            return HostPolicies.needsProbes(world, lifetime.node);
+        }
+
+        @Override
         public void restart(String reason, Duration delay) {
             HostedProcess.this.stopUnhealthy(startCount, reason, delay);
         }
@@ -281,6 +286,11 @@ abstract class HostedProcess extends Guest {
                         .findFirst();
         awaited.ifPresent(it -> it.dependents.add(this));
         return awaited.isPresent();
+    }
+
+    @NonEvent
+    boolean hasLaunched() {
+        return hasLaunched;
     }
 
     @NonEvent

@@ -52,11 +52,11 @@ public final class SequenceDiagram {
                         omitted++;
                     }
                 });
-        html.appendRaw("<h2 id=\"sequence\">Messages</h2>\n<div class=\"card sequence\">");
-        html.write(
-                "<p class=\"look\">%s Time runs downwards, and a message appears when it arrives or"
-                    + " is dropped. Select a step to see %s; <code>faultline replay</code> prints"
-                    + " the omitted steps too.</p>",
+        var caption = Html.fragment();
+        caption.write(
+                "%s Time runs downwards, and a message appears when it arrives or is dropped."
+                    + " Select a step to see %s; <code>faultline replay</code> prints the omitted"
+                    + " steps too.",
                 sequence.violation()
                         .map(it ->
                                 "The steps that led to the violation of "
@@ -64,6 +64,12 @@ public final class SequenceDiagram {
                                         + "; a bar marks its direct causes.")
                         .orElse("A sample of the steps of this run."),
                 states.isEmpty() ? "all of it" : "the state of its entity");
+        writeFrame("Messages", caption, lifelines, rows, html);
+    }
+
+    static void writeFrame(String title, Html caption, Lifelines lifelines, Html rows, Html html) {
+        html.write("<h2 id=\"sequence\">%s</h2>\n<div class=\"card sequence\">", title);
+        html.appendRaw("<p class=\"look\">" + caption + "</p>");
         lifelines.writeLegend(html);
         html.appendRaw(
                 "<div class=\"steps\" tabindex=\"0\"><div><div class=\"step names\"><time></time>");

@@ -6,6 +6,8 @@ import io.faultline.model.fault.DiskCorruption;
 import io.faultline.model.fault.DiskError;
 import io.faultline.model.fault.DiskFull;
 import io.faultline.model.fault.FaultTarget;
+import io.faultline.model.fault.LostReply;
+import io.faultline.model.fault.LostRequest;
 import io.faultline.model.fault.Restart;
 import io.faultline.model.fault.Wipe;
 import io.faultline.model.observation.Observed.FaultInjected;
@@ -30,7 +32,11 @@ public record FaultPeriod(
 
     /// These faults are instantaneous if the scenario gives them no end.
     private static final Set<String> INSTANTANEOUS_KINDS =
-            Set.of(Kind.name(Restart.class), Kind.name(ConnectionReset.class));
+            Set.of(
+                    Kind.name(Restart.class),
+                    Kind.name(ConnectionReset.class),
+                    Kind.name(LostRequest.class),
+                    Kind.name(LostReply.class));
 
     private static final Set<String> DAMAGING_KINDS =
             Set.of(

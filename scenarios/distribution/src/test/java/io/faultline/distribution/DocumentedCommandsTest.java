@@ -83,6 +83,7 @@ class DocumentedCommandsTest {
                 "applications",
                 "client-metrics",
                 "guided-search",
+                "calls",
                 "logs",
                 "root-cause",
                 "entities",

@@ -1,6 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.guidance.EpisodeResults;
 import io.faultline.scenario.guidance.Feedback;
 
 import java.util.Collections;
@@ -14,7 +15,11 @@ import java.util.stream.Collectors;
 ///
 /// @param settings the `--set` overrides that turn the searched scenario into this run's
 /// @param feedback empty if the run left no complete trace
-public record Guidance(SequencedMap<String, String> settings, Optional<Feedback> feedback) {
+/// @param episodes present for a complete run of episodes
+public record Guidance(
+        SequencedMap<String, String> settings,
+        Optional<Feedback> feedback,
+        Optional<EpisodeResults> episodes) {
 
     public Guidance {
         settings = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(settings));

@@ -19,6 +19,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.guidance.EpisodeResults;
 import io.faultline.scenario.guidance.Feedback;
 
 import java.io.ByteArrayInputStream;
@@ -203,7 +204,8 @@ public record RunRecord(
     }
 
     private static Optional<Guidance> guidance(Task task) {
-        return task.guided().map(it -> new Guidance(it.settings(), Optional.empty()));
+        return task.guided()
+                .map(it -> new Guidance(it.settings(), Optional.empty(), Optional.empty()));
     }
 
     /// The same with what a guided search learns from the run.
@@ -211,7 +213,16 @@ public record RunRecord(
         return RecordCopier.in(
                 this,
                 "guidance",
-                guidance.map(it -> new Guidance(it.settings(), Optional.of(feedback))));
+                guidance.map(
+                        it -> new Guidance(it.settings(), Optional.of(feedback), it.episodes())));
+    }
+
+    RunRecord with(EpisodeResults episodes) {
+        return RecordCopier.in(
+                this,
+                "guidance",
+                guidance.map(
+                        it -> new Guidance(it.settings(), it.feedback(), Optional.of(episodes))));
     }
 
     /// This record, unless a second run of the same went differently: then one that says so.

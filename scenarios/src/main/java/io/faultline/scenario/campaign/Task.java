@@ -3,6 +3,7 @@ package io.faultline.scenario.campaign;
 import io.faultline.model.Probability;
 import io.faultline.report.json.RecordJson;
 import io.faultline.scenario.Alteration;
+import io.faultline.scenario.guidance.Episode;
 
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,8 @@ public record Task(
     /// The seed of a guided task only identifies it. Its scenario names the seed of the run.
     ///
     /// @param settings as in [Guidance]
-    public record Guided(SequencedMap<String, String> settings) {}
+    /// @param episodes those that the search has generated
+    public record Guided(SequencedMap<String, String> settings, List<Episode> episodes) {}
 
     /// A run that is no part of a search.
     public Task(

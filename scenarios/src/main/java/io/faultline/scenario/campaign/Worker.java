@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -119,7 +120,27 @@ public final class Worker {
     ///
     /// @return empty if the worker was interrupted
     public Optional<RunRecord> produceRecord(Task task) {
-        var first = produceRecord(task, runOptions(task), runListener);
+        if (task.guided().filter(it -> !it.episodes().isEmpty()).isEmpty()) {
+            return recheck(task, produceRecord(task, runOptions(task), runListener));
+        }
+        var reduced = new EpisodeReducer(task, loadScenario(task), this::runUnannounced).reduce();
+        var record = reduced.record().filter(_ -> !interrupted);
+        record.ifPresent(it -> reduced.run().ifPresent(run -> runListener.accept(it, run)));
+        return recheck(reduced.task(), record);
+    }
+
+    private EpisodeReducer.Execution runUnannounced(Task task) {
+        var kept = new AtomicReference<Run>();
+        var record =
+                interrupted
+                        ? Optional.<RunRecord>empty()
+                        : produceRecord(task, runOptions(task), (_, run) -> kept.set(run));
+        return new EpisodeReducer.Execution(task, record, Optional.ofNullable(kept.get()));
+    }
+
+    /// Repeats a run if its task asks for that, or if it is a new kind of failure.
+    private Optional<RunRecord> recheck(Task task, Optional<RunRecord> record) {
+        var first = record;
         if (task.twice() && first.filter(Predicate.not(RunRecord::isProvisional)).isPresent()) {
             var second = new FutureTask<>(() -> rerun(task, runOptions(task).on(Agenda.HEAP)));
             Thread.ofPlatform().name("again").start(second);

@@ -3,8 +3,12 @@ package io.faultline.scenario.check;
 import io.faultline.model.Kind;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.ProgramFault;
+import io.faultline.model.observation.CallObserved;
+import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
 import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
@@ -21,6 +25,20 @@ final class ProgramFaultChecks extends ScenarioValidator {
         if (hasPrograms()) {
             return;
         }
+        for (var fault : bindings.all(PlannedFault.class)) {
+            if (fault.value().episode().isPresent()) {
+                problems.add(
+                        fault.place(),
+                        "'episode' requires programs; give the fault a time instead");
+            }
+        }
+        for (Binding<?> found : bindings.all(Pattern.class)) {
+            if (found.value() instanceof Pattern<?> pattern
+                    && CallObserved.class.isAssignableFrom(pattern.kind())) {
+                problems.add(found.place(), pattern.name() + " requires programs");
+            }
+        }
+
         for (var fault : bindings.all(Fault.class)) {
             if (fault.value() instanceof ProgramFault) {
                 rejectProgramOnlyFault(Kind.name(fault.value()), fault.place());

@@ -10,6 +10,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Swarm;
+import io.faultline.scenario.store.CampaignDirectory;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,10 @@ final class EarlierComposeSearch {
     static Optional<ParsedScenario> adapt(Scenario requested, Path directory) {
         return requested
                 .compose()
-                .flatMap(_ -> read(directory.resolve("scenario.resolved.yaml")))
+                .flatMap(_ ->
+                        read(
+                                new CampaignDirectory(directory, CampaignDirectory.Kind.SEARCH)
+                                        .planFile()))
                 .filter(it ->
                         it.scenario().compose().isEmpty()
                                 && it.scenario().system() instanceof Programs

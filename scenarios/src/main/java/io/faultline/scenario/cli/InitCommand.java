@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 
 /// Implements `faultline init`, which writes a ready-to-run starter scenario: for the surrounding
@@ -166,16 +165,19 @@ final class InitCommand implements Callable<Integer> {
                 file,
                 starterScenario().toYaml(nonInteractiveCommand()),
                 StandardOpenOption.CREATE_NEW);
-        return printNextSteps(file, file, OptionalInt.of(SUGGESTED_SEED_COUNT));
+        return printNextSteps(file, file, Optional.of("--seeds 1.." + SUGGESTED_SEED_COUNT));
     }
 
     private int finish(ProjectInitializer.Outcome outcome, Path scenario) throws IOException {
         return switch (outcome) {
             case NOT_WRITTEN -> Exit.INVALID_SCENARIO;
-            case TRIAL_FAILED -> printNextSteps(scenario, scenario, OptionalInt.empty());
+            case TRIAL_FAILED -> printNextSteps(scenario, scenario, Optional.empty());
             case TRIAL_PASSED ->
                     printNextSteps(
-                            scenario, scenario, OptionalInt.of(SUGGESTED_PROJECT_SEED_COUNT));
+                            scenario,
+                            scenario,
+                            Optional.of(
+                                    "--seeds 1.." + SUGGESTED_PROJECT_SEED_COUNT + " --guided"));
         };
     }
 
@@ -193,7 +195,9 @@ final class InitCommand implements Callable<Integer> {
                             + " which apply only to modelled systems");
         }
         return printNextSteps(
-                directory, starter.write(directory), OptionalInt.of(SUGGESTED_SEED_COUNT));
+                directory,
+                starter.write(directory),
+                Optional.of("--seeds 1.." + SUGGESTED_SEED_COUNT + (program ? " --guided" : "")));
     }
 
     private static Path requireAbsent(Path file) {
@@ -206,16 +210,17 @@ final class InitCommand implements Callable<Integer> {
 
     /// Prints the commands to run next.
     ///
-    /// @param seeds those of the suggested search; empty if the scenario does not work yet
-    private int printNextSteps(Path written, Path scenario, OptionalInt seeds) throws IOException {
+    /// @param options those of the suggested search; empty if the scenario does not work yet
+    private int printNextSteps(Path written, Path scenario, Optional<String> options)
+            throws IOException {
         var out = spec.commandLine().getOut();
         var named = ShellWords.quoted(scenario.toString());
         out.println("written: " + written);
         var run = Launcher.in(Path.of(""), "./faultline run " + named);
-        if (seeds.isEmpty()) {
+        if (options.isEmpty()) {
             out.println("correct it, and try again with: " + run);
         } else {
-            var search = "./faultline search " + named + " --seeds 1.." + seeds.getAsInt();
+            var search = "./faultline search " + named + " " + options.get();
             out.println("run it:  " + run);
             out.println("then:    " + Launcher.in(Path.of(""), search));
         }

@@ -6,6 +6,7 @@ import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioPathRewriter;
@@ -27,6 +28,7 @@ import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
+import io.faultline.scenario.search.Strategy;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.FailureResults;
 import io.faultline.scenario.store.MachineLog;
@@ -49,6 +51,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// `faultline search`: one scenario, many seeds.
 @Command(
@@ -80,9 +83,10 @@ final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--guided",
             description =
-                    "For programs with random faults: aims faults at the log lines, file operations"
-                        + " and connections of earlier runs, and varies the runs that reached new"
-                        + " coverage. Each failure is written as a scenario file.")
+                    "For programs with random faults: tries each fault at each kind of call, aims"
+                        + " faults at the log lines, file operations and connections of earlier"
+                        + " runs, and varies the runs that reached new coverage. Each failure is"
+                        + " written as a scenario file.")
     private boolean guided;
 
     @Option(
@@ -185,7 +189,7 @@ final class SearchCommand implements Callable<Integer> {
                         Optional.ofNullable(budget),
                         recheck,
                         runTimeout(scenario),
-                        guided);
+                        strategy(scenario));
         if (engines.needsSparkSubmit()) {
             return engines.runViaSparkSubmit();
         }
@@ -218,6 +222,24 @@ final class SearchCommand implements Callable<Integer> {
                                 + " new search");
         }
         return adapted.orElse(written);
+    }
+
+    /// A search that was begun without episodes continues without them.
+    private Strategy strategy(Scenario scenario) throws IOException {
+        if (!guided) {
+            return Strategy.RANDOM;
+        }
+        for (var stored :
+                Stream.concat(
+                                campaigns.resumedDirectory().stream(),
+                                shards.mergedDirectories().stream())
+                        .toList()) {
+            if (new CampaignDirectory(stored, CampaignDirectory.Kind.SEARCH)
+                    .hasHeader(Strategy.COVERAGE.header(seeds()))) {
+                return Strategy.COVERAGE;
+            }
+        }
+        return scenario.system() instanceof Programs ? Strategy.EPISODES : Strategy.COVERAGE;
     }
 
     /// Runs programs without faults, and writes that scenario if it fails.

@@ -52,6 +52,10 @@ final class SeedShardOptions {
                 "--shard must be I/N with I from 1 to N, as in 1/4; got '" + shard + "'");
     }
 
+    List<Path> mergedDirectories() {
+        return List.copyOf(merged);
+    }
+
     /// Starts or resumes a campaign, and imports the runs of the `--merge` directories.
     ///
     /// @param plan everything that the runs depend on, except their seeds

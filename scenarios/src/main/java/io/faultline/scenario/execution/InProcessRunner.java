@@ -11,6 +11,7 @@ import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.entity.Deployment;
 import io.faultline.model.entity.GuestAudit;
+import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.FaultPlan;
 import io.faultline.model.history.DependencyTraffic;
 import io.faultline.model.history.RequestLog;
@@ -319,7 +320,7 @@ public final class InProcessRunner implements SimulationRunner {
                                     scenario.seed(),
                                     roots,
                                     setups)
-                            .createProcesses());
+                            .createProcesses(scenario.observesHealth()));
             parts.addAll(clients.clientProcesses(roots));
         }
         scenario.roles().ifPresent(parts::add);
@@ -349,6 +350,9 @@ public final class InProcessRunner implements SimulationRunner {
         if (!sizes.isEmpty()) {
             NameService.of(world).observeReceivedSizes(sizes);
         }
+        if (scenario.observesCalls()) {
+            NameService.of(world).observeCalls();
+        }
         if (scenario.observesSystemCalls()) {
             NameService.of(world).observeConnections();
             HostDisks.of(world).observeFileCalls();
@@ -374,11 +378,26 @@ public final class InProcessRunner implements SimulationRunner {
             Scenario scenario, World world, Alteration alteration, List<Reroll> rerolls) {
         var phases = scenario.phases();
         var faults = new FaultPlan(world, scenario.budget());
+        var episodes =
+                Optional.of(scenario)
+                        .filter(it ->
+                                it.faults().stream().anyMatch(fault -> fault.episode().isPresent()))
+                        .map(it -> (Programs) it.system())
+                        .map(it ->
+                                new Episodes(
+                                        phases.start(),
+                                        phases.at(phases.chaos()),
+                                        (one, other) ->
+                                                it.programOn(one).equals(it.programOn(other))));
         for (int i = 0; i < scenario.faults().size(); i++) {
             var planned = scenario.faults().get(i);
             var fault = faults.next(planned.fault());
             if (!alteration.without().contains(i)) {
-                planned.plan(fault, phases, rerolls);
+                planned.plan(
+                        fault,
+                        phases,
+                        rerolls,
+                        episodes.flatMap(it -> planned.episode().map(it::add)));
             }
         }
         var script = new Script(world);

@@ -51,7 +51,9 @@ record ProgramProcesses(
     private static final Duration SERVER_RESTART_DELAY = Duration.ofSeconds(1);
 
     /// Creates the root directory of each process.
-    List<Part> createProcesses() {
+    ///
+    /// @param observesHealth whether a fault or an expectation depends on health checks
+    List<Part> createProcesses(boolean observesHealth) {
         var beginning =
                 programs.startDate()
                         .map(StartDateSetting::instant)
@@ -62,7 +64,8 @@ record ProgramProcesses(
         var policies =
                 new HostPolicies(
                         programs.expandName().stream()
-                                .collect(Collectors.toMap(NodeId::new, this::hostPolicy)));
+                                .collect(Collectors.toMap(NodeId::new, this::hostPolicy)),
+                        observesHealth);
         return Stream.concat(
                         Stream.of(policies),
                         programs.expandName().stream()

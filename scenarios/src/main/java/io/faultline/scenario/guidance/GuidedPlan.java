@@ -21,11 +21,13 @@ import java.util.stream.Stream;
 /// @param declaredFaults the scenario's own faults
 /// @param generatedFaults the generated faults, roughly in order of their start; a variation keeps
 ///   the positions of the faults that it replays, and with them their random streams
+/// @param episodes what the generated faults try; empty if they are random
 public record GuidedPlan(
         long seed,
         boolean variesLoad,
         List<PlannedFault> declaredFaults,
-        List<PlannedFault> generatedFaults) {
+        List<PlannedFault> generatedFaults,
+        List<Episode> episodes) {
 
     public GuidedPlan {
         declaredFaults = List.copyOf(declaredFaults);
@@ -61,7 +63,12 @@ public record GuidedPlan(
             settings.put("programs.varyLoad", "true");
         }
         settings.put("observe.systemCalls", "true");
-        settings.put("faults", YamlWriter.flow(Parameters.protect(Unbinder.any(faults()))));
+        settings.put("faults", format(faults()));
         return settings;
+    }
+
+    /// Faults as `--set` takes them.
+    public static String format(List<PlannedFault> faults) {
+        return YamlWriter.flow(Parameters.protect(Unbinder.any(faults)));
     }
 }

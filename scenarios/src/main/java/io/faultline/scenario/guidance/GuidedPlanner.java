@@ -93,7 +93,8 @@ public final class GuidedPlanner {
                 new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaosDuration, pace, dice);
         addFaults(builder, 0, sampler.maxGeneratedFaults(), pace, dice);
         boolean variesLoad = mayVaryLoad && dice.trueWithProbability(VARIED_LOAD_FRACTION);
-        return new GuidedPlan(seed, variesLoad, sampler.explicitFaults(seed), builder.faults());
+        return new GuidedPlan(
+                seed, variesLoad, sampler.explicitFaults(seed), builder.faults(), List.of());
     }
 
     private GuidedPlan mutate(Branch branch, double pace, PlanRandom dice) {
@@ -127,7 +128,8 @@ public final class GuidedPlanner {
                 faults.set(idle.remove(), fault);
             }
         }
-        return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.declaredFaults(), faults);
+        return new GuidedPlan(
+                parent.seed(), parent.variesLoad(), parent.declaredFaults(), faults, List.of());
     }
 
     /// The faults of a plan up to the last one that can affect the run before the moment.

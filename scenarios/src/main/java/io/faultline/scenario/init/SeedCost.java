@@ -1,5 +1,6 @@
 package io.faultline.scenario.init;
 
+import io.faultline.model.Kind;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
@@ -25,9 +26,17 @@ public final class SeedCost {
                 new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, LIMIT_SECONDS, TimeUnit.SECONDS);
         long start = System.nanoTime();
-        Run.of(scenario, "", "", simulation -> isLate.thenRun(simulation::interrupt));
+        var run = Run.of(scenario, "", "", simulation -> isLate.thenRun(simulation::interrupt));
         long seconds = Math.ceilDiv(System.nanoTime() - start, TimeUnit.SECONDS.toNanos(1));
-        return "one seed took %s s; to bound a search, add --budget 10m --stop-on first"
-                .formatted(isLate.cancel(false) ? seconds : "more than " + LIMIT_SECONDS);
+        var cost =
+                isLate.cancel(false)
+                        ? "%s s (%s)"
+                                .formatted(
+                                        seconds,
+                                        run.failure().isPresent()
+                                                ? "internal error"
+                                                : Kind.name(run.result().verdict().answer()))
+                        : "more than " + LIMIT_SECONDS + " s";
+        return "one seed took " + cost + "; to bound a search, add --budget 10m --stop-on first";
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.FaultHealed;
@@ -88,6 +89,7 @@ enum HostKind {
     static Set<HostKind> kindsThatRecord(Class<?> event) {
         if (EVENTS_OF_ANY_HOST.contains(event)
                 || SocketObserved.class.isAssignableFrom(event)
+                || CallObserved.class.isAssignableFrom(event)
                 || SystemCallObserved.class.isAssignableFrom(event)) {
             return ALL;
         }

@@ -3,21 +3,27 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.model.fault.CallFault;
 import io.faultline.model.fault.PreventedFault;
+import io.faultline.model.observation.CallObserved;
+import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.report.course.Authority;
+import io.faultline.report.text.Printable;
 import io.faultline.scenario.After;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Span;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +33,10 @@ import java.util.stream.IntStream;
 public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, Trace trace) {
 
     private static final int MAX_EXPLAINED_FAULTS = 3;
+    private static final int MAX_LISTED_CALLS = 12;
+    private static final String EPISODE_WAITED =
+            "its trigger or time did not come during its episode, or the system had not recovered"
+                    + " from an earlier one";
 
     /// The reasons for the first few, each after a semicolon; empty if all took effect.
     public String describeReasons() {
@@ -67,7 +77,10 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, T
                 .map(it -> "was prevented: " + it.value().reason())
                 .orElse(
                         "fired at %s, but found no target that it could affect"
-                                .formatted(entry.time()));
+                                        .formatted(entry.time())
+                                + (scenario.faults().get(position).fault() instanceof CallFault
+                                        ? describeCalls()
+                                        : ""));
     }
 
     private String explainNeverFired(PlannedFault planned) {
@@ -81,7 +94,9 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, T
                                 .orElse(phases.chaos()));
         var window = "its window, %s to %s".formatted(from, to);
         if (!(planned.schedule() instanceof After after)) {
-            return "its schedule gave no time within " + window;
+            return planned.episode().isPresent()
+                    ? EPISODE_WAITED
+                    : "its schedule gave no time within " + window;
         }
         var trigger = after.pattern() + after.by().map(" by "::concat).orElse("");
         var times =
@@ -90,11 +105,36 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, T
                         .map(Trace.Entry::time)
                         .toList();
         if (times.isEmpty()) {
-            return trigger + " was never observed";
+            return trigger
+                    + " was never observed"
+                    + (CallObserved.class.isAssignableFrom(after.pattern().kind())
+                            ? describeCalls()
+                            : "");
+        }
+        if (planned.episode().isPresent()) {
+            return EPISODE_WAITED;
         }
         return times.stream().anyMatch(time -> !time.isBefore(from) && time.isBefore(to))
                 ? "its delay and jitter moved it past " + window
                 : "%s was observed only outside %s (first at %s, last at %s)"
                         .formatted(trigger, window, times.getFirst(), times.getLast());
+    }
+
+    /// The names that a fault could have used, the most frequent first.
+    private String describeCalls() {
+        var counts =
+                trace.all(CallSent.class)
+                        .collect(
+                                Collectors.groupingBy(
+                                        CallSent::call, TreeMap::new, Collectors.counting()));
+        return counts.isEmpty()
+                ? " (no host called another)"
+                : counts.keySet().stream()
+                        .sorted(Comparator.comparingLong(it -> -counts.get(it)))
+                        .limit(MAX_LISTED_CALLS)
+                        .map(Printable::sanitize)
+                        .collect(
+                                Collectors.joining(
+                                        "', '", " (the most frequent calls are '", "')"));
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.sequence.StruckCall;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
@@ -77,6 +78,8 @@ public final class RunChecks {
         NativeCodeNote.of(run.trace()).ifPresent(notes::add);
         if (system instanceof Programs programs) {
             notes.addAll(new LaunchNotes(programs, run.trace()).notes());
+            StruckCall.describeAll(run.trace(), run.timeline())
+                    .forEach(it -> notes.add(new Note("calls", it)));
             notes.addAll(OrchestrationNotes.of(programs, run));
             notes.addAll(UnreachedAddresses.staleAddressNotes(run));
             notes.addAll(ComposeNotes.of(programs, run));

@@ -163,7 +163,8 @@ record FirstStart(ProgramSettings settings, String host, Containers.Plan plan) {
                                             check,
                                             List.of(),
                                             RestartOn.EXIT,
-                                            Optional.empty())));
+                                            Optional.empty())),
+                            true);
             try (var setup =
                     new SetupSimulation(
                             List.of(spec), policies, start.plan.nodes().indexOf(start.host))) {

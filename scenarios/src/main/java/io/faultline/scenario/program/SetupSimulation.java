@@ -43,7 +43,7 @@ public final class SetupSimulation implements AutoCloseable {
 
     /// @param hosts each runs on the node of its name
     public SetupSimulation(List<NativeSpec> hosts) {
-        this(hosts, new HostPolicies(Map.of()), 0);
+        this(hosts, new HostPolicies(Map.of(), true), 0);
     }
 
     /// @param firstIndex the position of the first host among the nodes, which decides its address

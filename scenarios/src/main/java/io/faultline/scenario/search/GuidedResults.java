@@ -4,6 +4,7 @@ import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.guidance.CallCoverage;
 import io.faultline.scenario.guidance.Feedback;
 
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
@@ -19,7 +21,12 @@ import java.util.Set;
 ///
 /// @param growth the runs that increased the coverage, in order
 /// @param settings by seed, for the runs that are not clean and the first run of each other finding
-public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, String>> settings) {
+/// @param struckCalls by seed, describes the calls that were struck in the failing runs of episodes
+public record GuidedResults(
+        List<Step> growth,
+        Map<Long, SequencedMap<String, String>> settings,
+        TrialTable calls,
+        Map<Long, List<String>> struckCalls) {
 
     /// The number of features covered after a number of runs.
     public record Step(long runs, long features) {}
@@ -34,6 +41,13 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
         private final Set<Integer> coveredFeatures = new HashSet<>(); // only counted
         private final List<Step> coverageGrowth = new ArrayList<>();
         private final Map<Long, SequencedMap<String, String>> settingsBySeed = new HashMap<>();
+        private final Map<Long, List<String>> struckCalls = new HashMap<>();
+        private final Optional<CallCoverage> calls;
+
+        /// @param calls present if the search has episodes
+        Collector(Optional<CallCoverage> calls) {
+            this.calls = calls;
+        }
 
         /// @param before the summary of the earlier runs
         /// @return whether the run has increased the coverage
@@ -53,11 +67,22 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
             if (hasGrown) {
                 coverageGrowth.add(new Step(before.runCount() + 1, coveredFeatures.size()));
             }
-            return hasGrown;
+            var episodes = run.guidance().flatMap(Guidance::episodes);
+            episodes.filter(_ -> isReported)
+                    .ifPresent(it -> struckCalls.put(run.seed(), it.failure()));
+            boolean hasTriedMore =
+                    calls.isPresent()
+                            && episodes.isPresent()
+                            && calls.get().add(run.seed(), episodes.get());
+            return hasGrown || hasTriedMore;
         }
 
         GuidedResults results() {
-            return new GuidedResults(coverageGrowth, settingsBySeed);
+            return new GuidedResults(
+                    coverageGrowth,
+                    settingsBySeed,
+                    new TrialTable(calls.map(CallCoverage::rows).orElse(List.of())),
+                    Map.copyOf(struckCalls));
         }
     }
 
@@ -83,9 +108,14 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
                         Quantity.count(all - featuresCoveredAfter(runs - recent)));
     }
 
+    List<String> struckCallsOf(long seed) {
+        return struckCalls.getOrDefault(seed, List.of());
+    }
+
     JsonObject json() {
         return new JsonObject()
                 .with("features", featuresCoveredAfter(Long.MAX_VALUE))
-                .with("growth", growth);
+                .with("growth", growth)
+                .with("calls", Optional.of(calls.rows()).filter(it -> !it.isEmpty()));
     }
 }

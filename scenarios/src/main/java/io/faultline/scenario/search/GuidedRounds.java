@@ -3,7 +3,7 @@ package io.faultline.scenario.search;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.RunRecord;
-import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.guidance.EpisodePlanner;
 import io.faultline.scenario.guidance.GuidedPlan;
 import io.faultline.scenario.guidance.GuidedPlanner;
 
@@ -32,28 +32,36 @@ public final class GuidedRounds {
     private final Scenario scenario;
     private final Iterator<Long> remainingSeeds;
     private final SequencedMap<Long, GuidedPlan> currentRound = new LinkedHashMap<>();
+    private final boolean hasEpisodes;
     private GuidedPlanner planner;
+    private Optional<EpisodePlanner> episodes = Optional.empty();
     private int plannedRuns = SEEDS_PER_CORPUS;
 
-    GuidedRounds(Scenario scenario, Seeds remainingSeeds) {
-        this.scenario = scenario;
-        this.remainingSeeds = remainingSeeds.iterator();
+    GuidedRounds(Search.Plan plan) {
+        scenario = plan.scenario();
+        remainingSeeds = plan.seeds().iterator();
+        hasEpisodes = plan.strategy() == Strategy.EPISODES;
     }
 
     /// The plans of the next round by seed; empty at the end of the search.
     SequencedMap<Long, GuidedPlan> planNextRound() {
         if (plannedRuns == SEEDS_PER_CORPUS) {
             planner = new GuidedPlanner(scenario);
+            episodes = Optional.of(scenario).filter(_ -> hasEpisodes).map(EpisodePlanner::new);
             plannedRuns = 0;
         }
         currentRound.clear();
+        episodes.ifPresent(EpisodePlanner::beginRound);
         int size =
                 Math.min(
                         Math.max(MIN_ROUND_SIZE, plannedRuns / ROUND_SIZE_DIVISOR),
                         SEEDS_PER_CORPUS - plannedRuns);
         while (currentRound.size() < size && remainingSeeds.hasNext()) {
             long seed = remainingSeeds.next();
-            currentRound.put(seed, planner.generatePlan(seed));
+            currentRound.put(
+                    seed,
+                    episodes.flatMap(it -> it.plan(seed, plannedRuns + currentRound.size()))
+                            .orElseGet(() -> planner.generatePlan(seed)));
         }
         plannedRuns += currentRound.size();
         return Collections.unmodifiableSequencedMap(currentRound);
@@ -65,8 +73,12 @@ public final class GuidedRounds {
     void recordFeedback(RunRecord record) {
         var plan = currentRound.get(record.seed());
         var settings = record.guidance().map(Guidance::settings);
+        record.guidance()
+                .flatMap(Guidance::episodes)
+                .ifPresent(results -> episodes.ifPresent(it -> it.record(record.seed(), results)));
         boolean isVaried =
-                record.signature().isClean()
+                plan.episodes().isEmpty()
+                        && record.signature().isClean()
                         && settings.equals(Optional.of(plan.toSettingOverrides()));
         record.guidance()
                 .flatMap(Guidance::feedback)

@@ -11,6 +11,7 @@ import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.guidance.CallCoverage;
 import io.faultline.scenario.guidance.GuidedPlan;
 
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class Search implements Planner {
     private final Map<String, List<Long>> seedsBySignature = new HashMap<>();
     private final Optional<BaselineFailure> baselineFailure;
     private final Optional<GuidedRounds> guidedRounds;
-    private final GuidedResults.Collector guidedResults = new GuidedResults.Collector();
+    private final GuidedResults.Collector guidedResults;
     private final FailureGroups failureGroups = new FailureGroups();
     private long runsWithoutDiscovery;
 
@@ -59,7 +60,7 @@ public final class Search implements Planner {
     /// @param budget the real time after which no more runs start
     /// @param recheck the fraction of runs that are executed twice to check determinism
     /// @param timeout the real time that each run may take
-    /// @param isGuided whether runs are planned from the feedback of earlier ones
+    /// @param strategy how the faults of its runs are chosen
     public record Plan(
             Scenario scenario,
             List<String> classPath,
@@ -70,13 +71,12 @@ public final class Search implements Planner {
             Optional<Duration> budget,
             Probability recheck,
             Optional<Duration> timeout,
-            boolean isGuided) {
+            Strategy strategy) {
 
         /// The description stored in the search's directory: everything that the runs depend on
         /// except their seeds. Guided runs also depend on the first seed.
         public String storedDescription(String version) {
-            var guidance =
-                    isGuided ? "# guided from seed " + seeds.ranges().getFirst().from() + "\n" : "";
+            var guidance = strategy.header(seeds);
             return "# by faultline " + version + "\n" + guidance + ScenarioWriter.write(scenario);
         }
     }
@@ -88,8 +88,13 @@ public final class Search implements Planner {
         this.scenarioText = ScenarioWriter.write(plan.scenario());
         this.guidedRounds =
                 Optional.of(plan)
-                        .filter(Plan::isGuided)
-                        .map(it -> new GuidedRounds(it.scenario(), it.seeds()));
+                        .filter(it -> it.strategy() != Strategy.RANDOM)
+                        .map(GuidedRounds::new);
+        guidedResults =
+                new GuidedResults.Collector(
+                        Optional.of(plan.scenario())
+                                .filter(_ -> plan.strategy() == Strategy.EPISODES)
+                                .map(CallCoverage::new));
     }
 
     public Plan plan() {
@@ -181,7 +186,7 @@ public final class Search implements Planner {
         return createTask(
                 seed,
                 ScenarioWriter.write(run.applyTo(plan.scenario())),
-                Optional.of(new Task.Guided(run.toSettingOverrides())));
+                Optional.of(new Task.Guided(run.toSettingOverrides(), run.episodes())));
     }
 
     private Task createTask(long seed, String scenario, Optional<Task.Guided> guidance) {

@@ -61,6 +61,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         }
         report.baseline().ifPresent(it -> writeBaseline(it, html));
         writeGroups(html);
+        report.guided().ifPresent(it -> it.calls().write(progress.isEmpty(), html));
         writeAssertions(html);
         writeUnexercised(html);
         writeComposeNotes(html);
@@ -282,6 +283,10 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         ? "."
                         : ": " + Quantity.inMilliseconds(findings.getFirst().getValue()));
         html.appendRaw("</p>\n");
+        report.guided()
+                .ifPresent(it ->
+                        it.struckCallsOf(group.seed())
+                                .forEach(call -> html.write("<p><b>%s</b></p>\n", call)));
         Optional.ofNullable(report.causes().get(entry.getKey()))
                 .flatMap(SearchReport.Cause::line)
                 .ifPresent(line ->

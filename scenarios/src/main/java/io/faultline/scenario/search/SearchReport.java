@@ -408,6 +408,7 @@ public record SearchReport(
         if (!uncoveredPhasesByFault().isEmpty()) {
             lines.add("never overlapped: " + describeMissingOverlaps());
         }
+        guided.ifPresent(it -> lines.addAll(it.calls().terminalLines()));
         baseline.ifPresent(it -> {
             lines.add("");
             lines.add(
@@ -431,6 +432,9 @@ public record SearchReport(
                                                     plan.scenario().system().hasHosts()
                                                             || new Signature(entry.getKey())
                                                                     .isProvisional()))));
+            guided.ifPresent(it ->
+                    it.struckCallsOf(group.seed())
+                            .forEach(call -> lines.add("    fault:     " + call)));
             Optional.ofNullable(causes.get(entry.getKey()))
                     .ifPresent(it -> lines.addAll(describeCause(it)));
             if (group.count() > 1) {

@@ -56,7 +56,7 @@ public final class Shrink {
     private static final Path NODES = Path.of("topology", "nodes");
     private static final Set<String> REPEATS = Set.of("every", "after", "renewal");
     private static final Set<String> REPETITION =
-            Set.of("every", "after", "renewal", "for", "jitter", "within", "times");
+            Set.of("every", "after", "renewal", "for", "jitter", "within", "times", "episode");
     private static final Path SEED = Path.of("seed");
     private static final Path STEP_TIME = Path.of("programs", "stepTime");
 

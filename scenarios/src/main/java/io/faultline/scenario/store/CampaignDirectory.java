@@ -123,6 +123,17 @@ public record CampaignDirectory(Path path, Kind kind) {
         return path.resolve(kind.resultsFile);
     }
 
+    /// The file that specifies the runs.
+    public Path planFile() {
+        return path.resolve(kind.planFile);
+    }
+
+    /// Whether a plan is stored that begins with a comment, apart from its versions.
+    public boolean hasHeader(String comment) throws IOException {
+        return Files.isRegularFile(planFile())
+                && VersionStamp.removeFrom(readPlan()).startsWith(comment);
+    }
+
     /// The campaign's HTML report.
     public Path htmlReportFile() {
         return path.resolve(kind.otherReportFiles.getLast());

@@ -5,6 +5,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.search.Search;
+import io.faultline.scenario.search.Strategy;
 
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,6 @@ public final class Lossy {
                 Optional.empty(),
                 Task.SAMPLED,
                 Optional.empty(),
-                false);
+                Strategy.RANDOM);
     }
 }

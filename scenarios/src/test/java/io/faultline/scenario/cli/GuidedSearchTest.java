@@ -95,12 +95,14 @@ class GuidedSearchTest {
         var file = pathOf("guided/" + group.text("scenario"));
         assertThat(search.out()).contains("run " + file, "guided runs are not independent");
         assertThat(summary.values()).doesNotContainKey("failureProbability");
-        assertThat(summary.fields("guided").values()).containsOnlyKeys("features", "growth");
+        assertThat(summary.fields("guided").values())
+                .containsOnlyKeys("features", "growth", "calls");
         assertThat(((Fields) summary.fields("guided").list("growth").getFirst()).values())
                 .containsOnlyKeys("runs", "features");
         var record =
                 Fields.read(Files.readAllLines(folder.resolve("guided/runs.ndjson")).getFirst());
-        assertThat(record.fields("guidance").values()).containsOnlyKeys("settings", "feedback");
+        assertThat(record.fields("guidance").values())
+                .containsOnlyKeys("settings", "feedback", "episodes");
         assertThat(folder.resolve("guided/summary.html")).content().contains("Features covered");
         assertThat(Cli.run("run", file, "--out", pathOf("run")).code()).isOne();
         assertThat(readJson("run/result.json").text("fingerprint"))
@@ -174,5 +176,17 @@ class GuidedSearchTest {
         assertThat(folder.resolve("out").resolve(group.text("shrunk")))
                 .content()
                 .containsOnlyOnce("pause:");
+    }
+
+    @Test
+    void aSearchThatWasBegunWithoutEpisodesResumesWithoutThem() throws IOException {
+        search("--guided --seeds=1..1 --jobs=1 --out @out");
+        var plan = folder.resolve("out/scenario.resolved.yaml");
+        var runs = folder.resolve("out/runs.ndjson");
+        assertThat(runs).content().contains("episode: 1");
+        Files.writeString(plan, Files.readString(plan).replace(", with episodes", ""));
+        Files.writeString(runs, "");
+        search("--guided --seeds=1..2 --jobs=1 --resume @out");
+        assertThat(runs).content().hasLineCount(2).doesNotContain("episode");
     }
 }

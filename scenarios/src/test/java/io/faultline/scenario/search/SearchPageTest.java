@@ -101,7 +101,9 @@ class SearchPageTest {
     @Test
     void theCoverageCurveSpansThePage() throws IOException {
         var growth = List.of(new Step(1, 171), new Step(4, 180), new Step(19, 196));
-        var guided = Optional.of(new GuidedResults(growth, Map.of()));
+        var guided =
+                Optional.of(
+                        new GuidedResults(growth, Map.of(), new TrialTable(List.of()), Map.of()));
         assertThat(
                         new SearchPage(
                                         reportWith(new TreeMap<>(), guided),
@@ -159,7 +161,7 @@ class SearchPageTest {
                         Optional.empty(),
                         new Probability(0),
                         Optional.empty(),
-                        false);
+                        Strategy.RANDOM);
         try (var log = RunLog.open(folder.resolve(fileCount++ + ".ndjson"))) {
             var search = new Search(plan, Optional.empty());
             var ending =

@@ -109,7 +109,7 @@ class SearchTest {
                         lossy.budget(),
                         new Probability(1),
                         Optional.empty(),
-                        false);
+                        Strategy.RANDOM);
         var report = search(plan, new LocalEngine(2));
         assertThat(report.summary().runCount()).isEqualTo(40);
         assertThat(report.summary().twice()).isEqualTo(40);

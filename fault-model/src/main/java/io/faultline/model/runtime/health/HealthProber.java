@@ -25,6 +25,9 @@ public class HealthProber {
     /// A program that has run for this long restarts with the first delay again, as in Kubernetes.
     private static final long BACKOFF_RESET_NANOS = Duration.ofMinutes(10).toNanos();
 
+    /// Starting a command is expensive, so one whose result nothing uses runs only this often.
+    private static final Duration UNUSED_COMMAND_INTERVAL = Duration.ofMinutes(5);
+
     private final String host;
     private final HealthCheck check;
     private final Sockets network;
@@ -58,6 +61,9 @@ public class HealthProber {
         Runnable execute(List<String> command, IntConsumer exited);
 
         void onHealthy();
+
+        /// Whether anything else depends on the further probes of a healthy program.
+        boolean needsProbes();
 
         /// Stops the program, and starts it again after a delay.
         void restart(String reason, Duration delay);
@@ -103,7 +109,19 @@ public class HealthProber {
     private void scheduleProbe() {
         int number = ++probeNumber;
         var delay = isInStartPeriod() ? check.startInterval() : check.interval();
+        if (isUnusedCommand() && delay.compareTo(UNUSED_COMMAND_INTERVAL) < 0) {
+            delay = UNUSED_COMMAND_INTERVAL;
+        }
         Kronos.after(delay.toNanos(), Turn.TIMER.ofNobody(), () -> this.beginProbe(number));
+    }
+
+    @NonEvent
+    private boolean isUnusedCommand() {
+        return state == State.HEALTHY
+                && consecutiveFailures == 0
+                && check.probe() instanceof HealthCheck.Command
+                && check.restart().isEmpty()
+                && !target.needsProbes();
     }
 
     @NonEvent

@@ -47,6 +47,7 @@ public final class NameService {
 
     private List<Bytes> observedSizes = List.of();
     private boolean observesConnections;
+    private Optional<CallLog> callLog = Optional.empty();
 
     /// @param nodes in order of their positions in the cluster
     public NameService(List<Node> nodes, Network network) {
@@ -165,6 +166,18 @@ public final class NameService {
 
     boolean observesConnections() {
         return observesConnections;
+    }
+
+    /// Adds the calls on all later connections to the trace.
+    public CallLog observeCalls() {
+        if (callLog.isEmpty()) {
+            callLog = Optional.of(new CallLog());
+        }
+        return callLog.orElseThrow();
+    }
+
+    Optional<CallLog> callLog() {
+        return callLog;
     }
 
     /// The amounts of received data that are recorded, in ascending order.

@@ -262,6 +262,22 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
+    void scheduleReset(TcpConnection connection) {
+        Kronos.after(0, Turn.FAULT.ofNobody(), () -> this.reset(connection));
+    }
+
+    /// Resets both ends of a connection, even during its handshake.
+    @Event
+    void reset(TcpConnection connection) {
+        if (has(connection)) {
+            connection.abort();
+        }
+    }
+
+    boolean has(TcpConnection connection) {
+        return connections.get(connectionKey(connection)) == connection;
+    }
+
     // Services for sockets.
 
     /// Whether a host has given up an address, so that ARP finds no owner for it.
@@ -477,7 +493,7 @@ public class NetworkStack implements Endpoint, Sockets {
     /// Fires a connection's timer, if the connection still exists.
     @Event
     void awake(TcpConnection connection, long time) {
-        if (connections.get(connectionKey(connection)) == connection) {
+        if (has(connection)) {
             connection.onTimer(time);
         }
     }

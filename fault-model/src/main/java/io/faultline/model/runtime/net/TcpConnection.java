@@ -70,6 +70,9 @@ final class TcpConnection implements PortTable.Holder {
     /// Present at the end that has opened a connection to another host.
     private Optional<AttemptTimer> attemptTimer = Optional.empty();
 
+    /// Present if the run records calls, and the other end is on another host.
+    private Optional<CallTracker> calls = Optional.empty();
+
     private boolean isOrphan;
     private boolean isActiveCloser;
     private int pendingError;
@@ -131,12 +134,19 @@ final class TcpConnection implements PortTable.Holder {
     void connect() {
         state = State.CONNECTING;
         attemptTimer = stack.attemptSeriesFor(flow()).map(AttemptTimer::new);
+        calls =
+                stack.names()
+                        .callLog()
+                        .flatMap(log ->
+                                stack.remoteNodeOf(flow())
+                                        .map(it -> log.open(this, stack.host().id(), it)));
         sender.sendSyn();
     }
 
     /// Responds to a SYN that arrived for a listener.
     void acceptSyn(Segment syn, AcceptQueue listener) {
         this.listener = listener;
+        calls = stack.names().callLog().flatMap(it -> it.accept(this));
         state = State.ACCEPTING;
         receiver.setInitialSequence(syn.endSequence());
         sender.onAck(sender.nextSequence(), syn.beyond(), syn.window());
@@ -227,6 +237,7 @@ final class TcpConnection implements PortTable.Holder {
     /// @return the number of bytes read
     int read(byte[] to, int offset, int length) {
         int read = receiver.read(to, offset, length);
+        calls.ifPresent(it -> it.onRead(this, read));
         if (state == State.OPEN
                 && (receiver.isWindowUpdateDue()
                         || delayedAckDeadline != NEVER
@@ -251,6 +262,8 @@ final class TcpConnection implements PortTable.Holder {
         attemptTimer.ifPresent(AttemptTimer::onWrite);
         var bytes = new byte[count];
         System.arraycopy(from, offset, bytes, 0, count);
+        calls.ifPresent(it ->
+                it.onWrite(this, bytes, sender.firstUnacknowledged() + sender.bufferedBytes()));
         sender.enqueue(bytes);
         return count;
     }
@@ -301,6 +314,7 @@ final class TcpConnection implements PortTable.Holder {
     void close(boolean atOnce) {
         onChange = () -> {};
         isOrphan = true;
+        calls.ifPresent(it -> it.onClose(this));
         attemptTimer.ifPresent(
                 stack.canRunPrograms() ? AttemptTimer::onClose : AttemptTimer::onFailure);
         if (isClosed()) {
@@ -326,6 +340,19 @@ final class TcpConnection implements PortTable.Holder {
     void abort() {
         send(sender.nextSequence(), Flag.RST, NO_BYTES);
         receiveReset();
+    }
+
+    /// Whether a byte has not arrived yet, and a program could still read it.
+    boolean awaits(long sequence) {
+        return stack.has(this) && !isClosed() && !isOrphan && receiver.nextSequence() <= sequence;
+    }
+
+    /// Aborts the connection before another segment arrives.
+    ///
+    /// @param fault the kind of fault that does so
+    void resetBeforeDelivery(String fault) {
+        stack.flows().recordDisruptedFlow(flow(), fault);
+        stack.scheduleReset(this);
     }
 
     // Incoming segments.

@@ -15,6 +15,7 @@ final class Http1Reader implements RequestReader {
     private static final List<String> METHODS =
             List.of("GET ", "HEAD ", "POST ", "PUT ", "DELETE ", "OPTIONS ", "PATCH ");
     private static final int HEXADECIMAL = 16;
+    private static final int STATUS_END = "HTTP/1.1 200".length();
 
     private final Consumer<ServedRequest> onRequest;
 
@@ -80,6 +81,24 @@ final class Http1Reader implements RequestReader {
         if (successor != null) {
             successor.onWrite(first);
         }
+    }
+
+    @Override
+    public Reply readReply(ByteBuffer bytes) {
+        var start =
+                ISO_8859_1
+                        .decode(
+                                bytes.slice(
+                                        bytes.position(), Math.min(bytes.remaining(), STATUS_END)))
+                        .toString();
+        if (successor != null || !start.startsWith("HTTP/1.")) {
+            return Reply.SUCCESS;
+        }
+        var status = start.substring(start.indexOf(' ') + 1);
+        if (status.startsWith("1") && !"101".equals(status)) {
+            return Reply.NONE;
+        }
+        return status.startsWith("5") ? Reply.ERROR : Reply.SUCCESS;
     }
 
     private void readByte(char next) {

@@ -1,10 +1,12 @@
 package io.faultline.model.runtime.wire;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
-/// Reads HTTP/2 without TLS (RFC 9113). Each `HEADERS_FRAME_TYPE` frame of a new stream is a
-/// request; its compressed path is not decoded.
+/// Reads HTTP/2 without TLS (RFC 9113). Each `HEADERS` frame of a new stream is a request; its
+/// compressed path is not decoded.
 final class Http2Reader implements RequestReader {
 
     /// `PRI * HT`.
@@ -17,9 +19,38 @@ final class Http2Reader implements RequestReader {
     private static final byte HEADERS_FRAME_TYPE = 1;
 
     private final Consumer<ServedRequest> onRequest;
-    private final ByteBuffer frameHeader = ByteBuffer.allocate(FRAME_HEADER_SIZE);
-    private int bytesToSkip = PREFACE_SIZE;
+    private final Frames requests = new Frames(PREFACE_SIZE);
+    private final Frames replies = new Frames(0);
     private int lastStreamId;
+
+    /// The frames of one direction.
+    private static final class Frames {
+        private final ByteBuffer header = ByteBuffer.allocate(FRAME_HEADER_SIZE);
+        private int bytesToSkip;
+
+        Frames(int bytesToSkip) {
+            this.bytesToSkip = bytesToSkip;
+        }
+
+        /// @return the streams of the `HEADERS` frames that begin in the bytes
+        List<Integer> read(ByteBuffer bytes) {
+            var streams = new ArrayList<Integer>();
+            while (bytes.hasRemaining()) {
+                if (bytesToSkip > 0) {
+                    int count = Math.min(bytesToSkip, bytes.remaining());
+                    bytes.position(bytes.position() + count);
+                    bytesToSkip -= count;
+                } else if (!header.put(bytes.get()).hasRemaining()) {
+                    bytesToSkip = header.getInt(0) >>> Byte.SIZE;
+                    if (header.get(TYPE_OFFSET) == HEADERS_FRAME_TYPE) {
+                        streams.add(header.getInt(STREAM_ID_OFFSET));
+                    }
+                    header.clear();
+                }
+            }
+            return streams;
+        }
+    }
 
     Http2Reader(Consumer<ServedRequest> onRequest) {
         this.onRequest = onRequest;
@@ -27,20 +58,16 @@ final class Http2Reader implements RequestReader {
 
     @Override
     public void read(ByteBuffer bytes, boolean isDrained) {
-        while (bytes.hasRemaining()) {
-            if (bytesToSkip > 0) {
-                int count = Math.min(bytesToSkip, bytes.remaining());
-                bytes.position(bytes.position() + count);
-                bytesToSkip -= count;
-            } else if (!frameHeader.put(bytes.get()).hasRemaining()) {
-                bytesToSkip = frameHeader.getInt(0) >>> Byte.SIZE;
-                if (frameHeader.get(TYPE_OFFSET) == HEADERS_FRAME_TYPE
-                        && frameHeader.getInt(STREAM_ID_OFFSET) > lastStreamId) {
-                    lastStreamId = frameHeader.getInt(STREAM_ID_OFFSET);
-                    onRequest.accept(ServedRequest.UNKNOWN);
-                }
-                frameHeader.clear();
+        for (int stream : requests.read(bytes)) {
+            if (stream > lastStreamId) {
+                lastStreamId = stream;
+                onRequest.accept(ServedRequest.UNKNOWN);
             }
         }
+    }
+
+    @Override
+    public Reply readReply(ByteBuffer bytes) {
+        return replies.read(bytes).isEmpty() ? Reply.NONE : Reply.SUCCESS;
     }
 }

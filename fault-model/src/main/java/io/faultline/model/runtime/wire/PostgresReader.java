@@ -50,6 +50,25 @@ final class PostgresReader implements RequestReader {
         encryptedReader.ifPresent(it -> it.onWrite(first));
     }
 
+    /// An error may follow other messages, such as `BindComplete`.
+    @Override
+    public Reply readReply(ByteBuffer bytes) {
+        if (encryptedReader.isPresent()) {
+            return Reply.SUCCESS;
+        }
+        var types = new StringBuilder();
+        try {
+            PostgresFrames.ofServer((type, _) -> types.append(type))
+                    .feed(
+                            bytes.array(),
+                            bytes.position(),
+                            Math.min(bytes.remaining(), ServedRequest.MAX_TEXT_BYTES));
+        } catch (IllegalArgumentException _) {
+            return Reply.SUCCESS; // The write continues a long message.
+        }
+        return types.indexOf("E") < 0 ? Reply.SUCCESS : Reply.ERROR;
+    }
+
     private void readMessage(char type, ByteBuffer body) {
         switch (type) {
             case 'Q' -> onRequest.accept(ServedRequest.ofSql(readCString(body)).inBatch(batch++));

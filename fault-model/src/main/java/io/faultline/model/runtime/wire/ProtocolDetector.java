@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 final class ProtocolDetector implements RequestReader {
 
     /// Enough for the length and the version in the first message of PostgreSQL.
-    private static final int DETECTION_BYTES = 8;
+    static final int DETECTION_BYTES = 8;
 
     private static final short POSTGRES_VERSION = 3;
     private static final short POSTGRES_ENCRYPTION_REQUEST = 1234;
@@ -43,6 +43,11 @@ final class ProtocolDetector implements RequestReader {
             chooseReader(true);
         }
         delegate.onWrite(first);
+    }
+
+    @Override
+    public Reply readReply(ByteBuffer bytes) {
+        return delegate.readReply(bytes);
     }
 
     private void chooseReader(boolean isDrained) {

@@ -16,6 +16,11 @@ public interface RequestReader {
         // Most protocols delimit their requests themselves.
     }
 
+    /// Classifies the bytes of a write, after [#onWrite].
+    default Reply readReply(ByteBuffer bytes) {
+        return Reply.SUCCESS;
+    }
+
     /// A reader that recognises the protocol by the first bytes.
     static RequestReader of(Consumer<ServedRequest> requests) {
         return new ProtocolDetector(requests);

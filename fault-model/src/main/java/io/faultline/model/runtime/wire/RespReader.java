@@ -25,6 +25,11 @@ final class RespReader implements RequestReader {
         }
     }
 
+    @Override
+    public Reply readReply(ByteBuffer bytes) {
+        return bytes.get() == '-' ? Reply.ERROR : Reply.SUCCESS;
+    }
+
     private void reportCommand(RespValues.Value command) {
         var text = String.join(" ", command.words());
         onRequest.accept(

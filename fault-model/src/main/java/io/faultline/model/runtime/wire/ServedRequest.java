@@ -7,21 +7,29 @@ package io.faultline.model.runtime.wire;
 /// @param kind the prefix of the text that requests with other arguments share
 /// @param batch for PostgreSQL, the number of earlier messages of the connection after which the
 ///   server sends a response; else 0
-public record ServedRequest(String text, String kind, int batch) {
+public record ServedRequest(Syntax syntax, String text, String kind, int batch) {
 
-    static final ServedRequest UNKNOWN = new ServedRequest("", "");
+    static final ServedRequest UNKNOWN = new ServedRequest(Syntax.UNKNOWN, "", "");
 
     /// How many bytes of a request are kept.
     static final int MAX_TEXT_BYTES = 512;
 
     private static final int MAX_KIND_LENGTH = 60;
 
-    public ServedRequest(String text, String kind) {
-        this(text, kind, 0);
+    /// The language of the text.
+    public enum Syntax {
+        HTTP,
+        SQL,
+        REDIS,
+        UNKNOWN
+    }
+
+    public ServedRequest(Syntax syntax, String text, String kind) {
+        this(syntax, text, kind, 0);
     }
 
     ServedRequest inBatch(int number) {
-        return new ServedRequest(text, kind, number);
+        return new ServedRequest(syntax, text, kind, number);
     }
 
     /// Its kind ends before the query, or before the first segment with a digit.
@@ -34,7 +42,7 @@ public record ServedRequest(String text, String kind, int batch) {
             }
             end++;
         }
-        return of(method + " " + target, method.length() + 1 + end);
+        return of(Syntax.HTTP, method + " " + target, method.length() + 1 + end);
     }
 
     /// As in `/v1/orders`.
@@ -49,7 +57,7 @@ public record ServedRequest(String text, String kind, int batch) {
         while (end < text.length() && !isStartOfSqlLiteral(text, end)) {
             end++;
         }
-        return of(text, end);
+        return of(Syntax.SQL, text, end);
     }
 
     private static boolean isStartOfSqlLiteral(String text, int index) {
@@ -63,12 +71,12 @@ public record ServedRequest(String text, String kind, int batch) {
     /// Its kind is the name of the command.
     static ServedRequest ofRedisCommand(String words) {
         int space = words.indexOf(' ');
-        return of(words, space < 0 ? words.length() : space);
+        return of(Syntax.REDIS, words, space < 0 ? words.length() : space);
     }
 
-    private static ServedRequest of(String text, int kindLength) {
+    private static ServedRequest of(Syntax syntax, String text, int kindLength) {
         return new ServedRequest(
-                text, text.substring(0, Math.min(kindLength, MAX_KIND_LENGTH)).strip());
+                syntax, text, text.substring(0, Math.min(kindLength, MAX_KIND_LENGTH)).strip());
     }
 
     /// How many characters a prefix covers, whatever their case; -1 if it does not match. A prefix

@@ -45,8 +45,12 @@ class RequestReaderTest {
 
         assertThat(requests)
                 .containsExactly(
-                        new ServedRequest("POST /v1/orders/17?x=1", "POST /v1/orders/"),
-                        new ServedRequest("GET /health?deep", "GET /health"));
+                        new ServedRequest(
+                                ServedRequest.Syntax.HTTP,
+                                "POST /v1/orders/17?x=1",
+                                "POST /v1/orders/"),
+                        new ServedRequest(
+                                ServedRequest.Syntax.HTTP, "GET /health?deep", "GET /health"));
     }
 
     @ParameterizedTest
@@ -97,7 +101,8 @@ class RequestReaderTest {
         reader.onWrite((byte) 1);
         feedInChunks("\11\0\0\0\3select 1", 4);
 
-        assertThat(requests).containsExactly(new ServedRequest("select 1", "select"));
+        assertThat(requests)
+                .containsExactly(new ServedRequest(ServedRequest.Syntax.SQL, "select 1", "select"));
     }
 
     @Test

@@ -1,0 +1,48 @@
+package io.faultline.model.fault;
+
+import io.faultline.model.Kind;
+import io.faultline.model.RegexLiteral;
+import io.faultline.model.World;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.CallObserved.CallAnswered;
+import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.model.runtime.net.NameService;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A fault that loses the request or the reply of one call. TCP retransmits a lost packet, so the
+/// connection is reset too, as a firewall or a failing proxy would do.
+public sealed interface CallFault extends Fault, ProgramFault permits LostRequest, LostReply {
+    Selector from();
+
+    Selector to();
+
+    Optional<String> call();
+
+    @Override
+    default Runnable inject(World world, Effect effect) {
+        var traffic = Traffic.of(List.of(), from(), to(), world, effect);
+        var name = call().map(RegexLiteral::predicateFor).orElse(_ -> true);
+        Class<?> event =
+                switch (this) {
+                    case LostRequest _ -> CallSent.class;
+                    case LostReply _ -> CallAnswered.class;
+                };
+        return NameService.of(world)
+                .observeCalls()
+                .loseOne(
+                        it ->
+                                event.isInstance(it)
+                                        && name.test(it.call())
+                                        && traffic.connects(
+                                                world.node(it.from()), world.node(it.to())),
+                        Kind.name(this),
+                        effect::take);
+    }
+
+    @Override
+    default List<PartitionId> targets(World world, Effect effect) {
+        return List.of();
+    }
+}

@@ -1,0 +1,119 @@
+package io.faultline.model.fault;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.NonEvent;
+import io.faultline.model.Turn;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+import java.util.function.BiPredicate;
+
+/// Lets the episodes of a run happen one at a time. An episode is a group of faults, which begins
+/// with its first fault, and only once the system has [recovered][RecoveryWatch] from the one
+/// before.
+@Entity
+public class Episodes {
+    /// For how long the next episode in order has precedence over those whose triggers come first.
+    private static final long PRECEDENCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
+
+    private final RecoveryWatch recovery;
+    private final long chaosEnd;
+    private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
+    private OptionalInt current = OptionalInt.empty();
+
+    /// When an episode could first have begun after the current one.
+    private OptionalLong readySince = OptionalLong.empty();
+
+    /// Decides when one fault of an episode may be injected.
+    public final class Gate {
+        private final int episode;
+        private final boolean isFirst;
+
+        private Gate(int episode, boolean isFirst) {
+            this.episode = episode;
+            this.isFirst = isFirst;
+        }
+
+        /// Whether the fault may be injected now. If so, its episode has begun.
+        public boolean tryEnter() {
+            return current.equals(OptionalInt.of(episode)) || isFirst && tryBegin(episode);
+        }
+
+        /// Runs an action as soon as the fault may be injected, but not before a time or after
+        /// chaos.
+        public void enterFrom(long time, Runnable action) {
+            if (time < chaosEnd) {
+                Kronos.after(
+                        Math.max(0, time - Kronos.currentTime()),
+                        Turn.FAULT.ofNobody(),
+                        () -> Episodes.this.poll(this, action));
+            }
+        }
+
+        /// The fault will end at this time.
+        public void lastsUntil(long time) {
+            recovery.awaitFrom(time);
+        }
+
+        @Override
+        public String toString() {
+            return "episode " + episode;
+        }
+    }
+
+    /// @param areReplicas whether two hosts run the same program
+    public Episodes(SimTime chaosStart, SimTime chaosEnd, BiPredicate<String, String> areReplicas) {
+        this.chaosEnd = chaosEnd.nanos();
+        recovery = new RecoveryWatch(chaosStart.nanos(), areReplicas);
+    }
+
+    /// Adds a fault to an episode.
+    @NonEvent
+    public Gate add(int episode) {
+        if (waiting.isEmpty()) {
+            recovery.start();
+        }
+        return new Gate(episode, waiting.add(episode));
+    }
+
+    public void poll(Gate gate, Runnable action) {
+        if (gate.tryEnter()) {
+            action.run();
+        } else {
+            gate.enterFrom(Kronos.currentTime() + POLL_NANOS, action);
+        }
+    }
+
+    private boolean tryBegin(int episode) {
+        long now = Kronos.currentTime();
+        if (!waiting.contains(episode) || !recovery.hasRecovered(now)) {
+            return false;
+        }
+        readySince = OptionalLong.of(readySince.orElse(now));
+        if (waiting.getFirst() != episode) {
+            if (now - readySince.getAsLong() < PRECEDENCE_NANOS) {
+                return false;
+            }
+            waiting.addLast(waiting.getFirst());
+        }
+        if (current.isEmpty()) {
+            recovery.endBaseline(now);
+        }
+        waiting.remove(episode);
+        current = OptionalInt.of(episode);
+        readySince = OptionalLong.empty();
+        return true;
+    }
+
+    @Override
+    public String toString() {
+        return "faults";
+    }
+}

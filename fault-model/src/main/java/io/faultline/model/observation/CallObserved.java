@@ -1,0 +1,37 @@
+package io.faultline.model.observation;
+
+import io.faultline.model.Definition;
+import io.faultline.model.cluster.NodeId;
+
+/// Trace events about the calls from one host to another over TCP. They are frequent, so they are
+/// recorded only if a fault or an expectation needs them.
+public sealed interface CallObserved extends Observed.OfPart {
+    /// The caller.
+    NodeId from();
+
+    /// The callee.
+    NodeId to();
+
+    /// The kind of call, such as `POST /orders/*/pay`.
+    String call();
+
+    Access access();
+
+    /// Whether a call asks for a change.
+    enum Access {
+        READ,
+        WRITE,
+        UNKNOWN
+    }
+
+    @Definition(
+            "a program has sent a request to another host, where it has not arrived yet. Recorded"
+                    + " only if a fault or an expectation concerns calls")
+    record CallSent(NodeId from, NodeId to, String call, Access access) implements CallObserved {}
+
+    @Definition(
+            "`to` has sent the reply to a call of `from`, where it has not arrived yet. Recorded"
+                    + " like `call-sent`")
+    record CallAnswered(NodeId from, NodeId to, String call, Access access, boolean error)
+            implements CallObserved {}
+}

@@ -1,0 +1,134 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.Trace;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.CallObserved;
+import io.faultline.model.runtime.wire.CallReader;
+import io.faultline.model.runtime.wire.HttpRoutes;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Records the calls between the hosts of a run, and lets faults lose their requests and replies.
+public final class CallLog {
+    /// A fault can still catch this many of the latest requests and replies.
+    private static final int MAX_RECENT = 64;
+
+    private final Trace trace = Simulation.current("a call log").trace();
+    private final Deque<Transmission> recent = new ArrayDeque<>();
+    private final List<Trap> traps = new ArrayList<>();
+
+    // These are looked up, never iterated.
+    private final Map<Flow, CallTracker> trackersByCaller = new HashMap<>();
+    private final Map<NodeId, HttpRoutes> routesByCallee = new HashMap<>();
+    private final Map<Content, List<Trace.Entry>> firstCalls = new HashMap<>();
+
+    /// Annotates a request or reply that a fault has lost.
+    public record Lost() {}
+
+    /// Annotates the first call with some bytes, if its caller sent the same bytes again.
+    ///
+    /// @param entry the trace index of the second request
+    public record Repeated(int entry) {}
+
+    private record Content(NodeId caller, String call, long checksum) {}
+
+    /// @param sequence the TCP sequence number of its first byte
+    private record Transmission(Trace.Entry entry, TcpConnection receiver, long sequence) {}
+
+    private record Trap(Predicate<CallObserved> matches, String fault, Runnable onLoss) {}
+
+    /// Loses the latest matching request or reply that is in transit, or else the next one.
+    ///
+    /// @param fault its kind
+    /// @return an action that stops waiting
+    public Runnable loseOne(Predicate<CallObserved> matches, String fault, Runnable onLoss) {
+        var trap = new Trap(matches, fault, onLoss);
+        for (var transmission : recent.reversed()) {
+            if (tryToLose(transmission, trap)) {
+                return () -> {};
+            }
+        }
+        traps.add(trap);
+        return () -> traps.remove(trap);
+    }
+
+    private boolean tryToLose(Transmission sent, Trap trap) {
+        if (!trap.matches.test((CallObserved) sent.entry.what())
+                || !sent.receiver.awaits(sent.sequence)) {
+            return false;
+        }
+        trap.onLoss.run();
+        new Annotation<>(sent.entry, new Lost()).attachTo(trace);
+        sent.receiver.resetBeforeDelivery(trap.fault);
+        return true;
+    }
+
+    CallTracker open(TcpConnection caller, NodeId from, NodeId to) {
+        var tracker =
+                new CallTracker(
+                        this,
+                        caller,
+                        from,
+                        to,
+                        new CallReader(
+                                caller.remote().port(),
+                                routesByCallee.computeIfAbsent(to, _ -> new HttpRoutes())));
+        trackersByCaller.put(caller.flow(), tracker);
+        return tracker;
+    }
+
+    Optional<CallTracker> accept(TcpConnection callee) {
+        var tracker =
+                Optional.ofNullable(
+                        trackersByCaller.get(new Flow(callee.remote(), callee.localAddress())));
+        tracker.ifPresent(it -> it.setCallee(callee));
+        return tracker;
+    }
+
+    void forget(Flow flow, CallTracker tracker) {
+        trackersByCaller.remove(flow, tracker);
+    }
+
+    Trace.Entry record(CallObserved call, TcpConnection receiver, long sequence) {
+        int index = trace.size();
+        Kronos.observe(call);
+        var sent = new Transmission(trace.get(index), receiver, sequence);
+        for (var trap : List.copyOf(traps)) {
+            if (tryToLose(sent, trap)) {
+                traps.remove(trap);
+                return sent.entry;
+            }
+        }
+        recent.add(sent);
+        if (recent.size() > MAX_RECENT) {
+            recent.remove();
+        }
+        return sent.entry;
+    }
+
+    /// Compares a complete request with the earlier ones.
+    ///
+    /// @param entries its request, and its reply if it has one
+    void recordContent(List<Trace.Entry> entries, long checksum) {
+        var call = (CallObserved) entries.getFirst().what();
+        int index = entries.getFirst().index();
+        var content = new Content(call.from(), call.call(), checksum);
+        var first = firstCalls.putIfAbsent(content, entries);
+        if (first != null) {
+            first.stream()
+                    .filter(it -> it.index() < index)
+                    .forEach(it -> new Annotation<>(it, new Repeated(index)).attachTo(trace));
+            firstCalls.put(content, List.of());
+        }
+    }
+}

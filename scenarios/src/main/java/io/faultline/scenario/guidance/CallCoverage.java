@@ -1,0 +1,148 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.guidance.EpisodeResults.Outcome;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
+import io.faultline.scenario.guidance.Trial.Action;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The kinds of call that a search has seen between programs, and the results of its trials.
+public final class CallCoverage {
+    private final Programs programs;
+    private final TrialFaults faults;
+
+    /// For each route between programs, those between their hosts.
+    private final Map<Route, Map<Route, SeenCall>> calls = new LinkedHashMap<>();
+
+    /// By the route between programs; looked up, never iterated.
+    private final Map<Trial, Tally> tallies = new HashMap<>();
+
+    /// The result of a trial over all runs.
+    public enum Status {
+        HELD,
+        VIOLATED,
+        INCONCLUSIVE,
+        NOT_TRIED
+    }
+
+    /// @param seed the first run that it violated
+    public record Cell(Action fault, Status status, Optional<Long> seed) {}
+
+    /// @param cells one for each fault that applies and that the swarm permits
+    public record Row(String from, String to, String call, List<Cell> cells) {}
+
+    /// The attempts of one trial.
+    static final class Tally {
+        private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
+        private Optional<Long> violatingSeed = Optional.empty();
+        private boolean hasLostData;
+
+        int count(Outcome outcome) {
+            return counts.getOrDefault(outcome, 0);
+        }
+
+        boolean hasLostData() {
+            return hasLostData;
+        }
+
+        private Status status() {
+            if (violatingSeed.isPresent()) {
+                return Status.VIOLATED;
+            }
+            if (count(Outcome.HELD) > 0) {
+                return Status.HELD;
+            }
+            return count(Outcome.UNDECIDED) > 0 ? Status.INCONCLUSIVE : Status.NOT_TRIED;
+        }
+    }
+
+    /// @param scenario has programs and a swarm
+    public CallCoverage(Scenario scenario) {
+        programs = (Programs) scenario.system();
+        faults = new TrialFaults(scenario);
+        // Backing services come last, so that no restart of an application hides how it took
+        // theirs.
+        faults.targets().stream()
+                .map(NodeId::name)
+                .filter(it -> programs.programOn(it).isPresent())
+                .sorted(Comparator.comparing(it -> programs.serviceKind(it).isPresent()))
+                .forEach(it ->
+                        add(new SeenCall(Route.of(it), Access.WRITE, 1, true, Optional.empty())));
+    }
+
+    private void add(SeenCall call) {
+        calls.computeIfAbsent(call.route().between(programs), _ -> new LinkedHashMap<>())
+                .merge(call.route(), call, SeenCall::plus);
+    }
+
+    /// @return whether the status of a trial has changed
+    public boolean add(long seed, EpisodeResults results) {
+        results.calls().forEach(this::add);
+        boolean hasChanged = false;
+        for (var attempt : results.attempts()) {
+            var tally = tallyOf(attempt.trial());
+            var before = tally.status();
+            tally.counts.merge(attempt.outcome(), 1, Integer::sum);
+            tally.hasLostData |= attempt.lostData();
+            if (attempt.outcome() == Outcome.VIOLATED && tally.violatingSeed.isEmpty()) {
+                tally.violatingSeed = Optional.of(seed);
+            }
+            hasChanged |= tally.status() != before;
+        }
+        return hasChanged;
+    }
+
+    Tally tallyOf(Trial trial) {
+        return tallies.computeIfAbsent(
+                new Trial(trial.action(), trial.route().between(programs)), _ -> new Tally());
+    }
+
+    /// The trials between programs that apply and are permitted.
+    List<Trial> trials() {
+        return calls.keySet().stream().flatMap(this::trialsOf).toList();
+    }
+
+    private Stream<Trial> trialsOf(Route route) {
+        return (route.call().isEmpty() ? List.of(Action.RESTART) : Action.atCalls())
+                .stream().map(it -> new Trial(it, route)).filter(it -> !sitesOf(it).isEmpty());
+    }
+
+    /// The pairs of hosts at which a trial between programs is possible, the busiest first.
+    List<SeenCall> sitesOf(Trial trial) {
+        return calls.get(trial.route()).values().stream()
+                .filter(it -> trial.action() != Action.CRASH_CALLEE || it.access() != Access.READ)
+                .filter(it -> faults.allows(new Trial(trial.action(), it.route())))
+                .sorted(Comparator.comparingInt(it -> -it.count()))
+                .toList();
+    }
+
+    /// By caller and callee. A row without a call has the restart of a program.
+    public List<Row> rows() {
+        return calls.keySet().stream()
+                .sorted(Comparator.comparing(Route::from).thenComparing(Route::to))
+                .map(route ->
+                        new Row(
+                                route.from(),
+                                route.to(),
+                                route.call(),
+                                trialsOf(route)
+                                        .map(it ->
+                                                new Cell(
+                                                        it.action(),
+                                                        tallyOf(it).status(),
+                                                        tallyOf(it).violatingSeed))
+                                        .toList()))
+                .toList();
+    }
+}

@@ -1,0 +1,40 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.model.observation.CallObserved.Access;
+
+import java.util.List;
+import java.util.Optional;
+
+/// What a run of episodes adds to the [CallCoverage] of its search.
+///
+/// @param failure describes the calls that were struck in its stored scenario, if that fails
+public record EpisodeResults(List<SeenCall> calls, List<Attempt> attempts, List<String> failure) {
+    /// @param count how often it was sent during chaos
+    /// @param isSteady whether it was sent during chaos before the first episode
+    /// @param provoker otherwise the trial after which it was first sent
+    public record SeenCall(
+            Route route, Access access, int count, boolean isSteady, Optional<Trial> provoker) {
+        SeenCall plus(SeenCall later) {
+            boolean steady = isSteady || later.isSteady;
+            return new SeenCall(
+                    route,
+                    access,
+                    (int) Math.min(Integer.MAX_VALUE, (long) count + later.count),
+                    steady,
+                    provoker.or(later::provoker).filter(_ -> !steady));
+        }
+    }
+
+    /// @param lostData whether a crash of the callee discarded unsynced data in that run
+    public record Attempt(Trial trial, Outcome outcome, boolean lostData) {}
+
+    /// What became of a planned trial.
+    public enum Outcome {
+        HELD,
+        VIOLATED,
+        /// Its run was inconclusive, or failed because of another episode.
+        UNDECIDED,
+        /// Its call did not come.
+        MISSED
+    }
+}

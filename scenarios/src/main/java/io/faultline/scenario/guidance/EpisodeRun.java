@@ -1,0 +1,166 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.report.Result;
+import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.guidance.EpisodeResults.Attempt;
+import io.faultline.scenario.guidance.EpisodeResults.Outcome;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Reads what became of the generated episodes of one run.
+public final class EpisodeRun {
+    /// Bounds the size of a record. The most frequent kinds are kept.
+    private static final int MAX_ROUTES = 1000;
+
+    private final Result result;
+    private final List<Episode> planned;
+
+    /// By the trace index of their first injections.
+    private final NavigableMap<Integer, Episode> begun = new TreeMap<>();
+
+    /// The injections of the trials that took effect; looked up, never iterated.
+    private final Map<Episode, FaultPeriod> injections = new HashMap<>();
+
+    public EpisodeRun(List<PlannedFault> faults, List<Episode> planned, Result result) {
+        this.result = result;
+        this.planned = planned;
+        for (var episode : planned) {
+            var positions =
+                    IntStream.range(0, faults.size())
+                            .filter(i ->
+                                    faults.get(i).episode().equals(Optional.of(episode.number())))
+                            .boxed()
+                            .toList();
+            injectionOf(positions.getFirst()).ifPresent(it -> begun.put(it.entry(), episode));
+            injectionOf(positions.getLast())
+                    .filter(FaultPeriod::tookEffect)
+                    .ifPresent(it -> injections.put(episode, it));
+        }
+    }
+
+    private Optional<FaultPeriod> injectionOf(int position) {
+        return result.timeline().injections().stream()
+                .filter(it -> it.injection().fault() == position)
+                .findFirst();
+    }
+
+    /// In the order in which they began.
+    public List<Episode> begun() {
+        return List.copyOf(begun.values());
+    }
+
+    /// The episode that most likely caused a violation: the one that struck the first operation of
+    /// an anomaly, or else the last before the witness.
+    public Optional<Episode> suspect(Judgement violation) {
+        return violation
+                .anomaly()
+                .flatMap(it -> it.calls().stream().min(Comparator.naturalOrder()))
+                .flatMap(call ->
+                        begun.values().stream()
+                                .filter(it ->
+                                        injections.containsKey(it)
+                                                && injections.get(it).to()
+                                                        >= result.trace().get(call).time().nanos())
+                                .findFirst())
+                .or(() ->
+                        Optional.ofNullable(
+                                        begun.floorEntry(
+                                                violation.witness().orElse(Integer.MAX_VALUE)))
+                                .map(Map.Entry::getValue))
+                .or(() -> begun.values().stream().findFirst());
+    }
+
+    /// Whether the trial of an episode took effect, and the end of chaos did not cut it short.
+    public boolean hasCompleted(Episode episode) {
+        return injections.containsKey(episode)
+                && injections.get(episode).to() < result.phases().quiet().nanos();
+    }
+
+    /// The trial that an episode stands for: its prelude, if that was its only fault.
+    public Optional<Trial> lastTrialOf(Episode episode) {
+        return injections.containsKey(episode) ? episode.trial() : episode.prelude();
+    }
+
+    /// Omits the trials for which only the time was lacking, so that they keep their priority.
+    ///
+    /// @param held the episodes that have completed in a clean run
+    public List<Attempt> attempts(Set<Episode> held, List<SeenCall> calls) {
+        var sent =
+                calls.stream()
+                        .filter(it -> it.count() > 0)
+                        .map(SeenCall::route)
+                        .collect(Collectors.toSet());
+        boolean hasProgressed =
+                planned.stream().anyMatch(it -> it.trial().isPresent() && hasCompleted(it));
+        var attempts = new ArrayList<Attempt>();
+        for (var episode : planned) {
+            episode.trial()
+                    .ifPresent(trial -> {
+                        if (held.contains(episode) || hasCompleted(episode)) {
+                            attempts.add(
+                                    new Attempt(
+                                            trial,
+                                            held.contains(episode)
+                                                    ? Outcome.HELD
+                                                    : Outcome.UNDECIDED,
+                                            hasLostData(trial.route().to())));
+                        } else if (!hasProgressed
+                                || begun.containsValue(episode)
+                                || episode.prelude().isEmpty()
+                                        && trial.action() != Trial.Action.RESTART
+                                        && !sent.contains(trial.route())) {
+                            attempts.add(new Attempt(trial, Outcome.MISSED, false));
+                        }
+                    });
+        }
+        return attempts;
+    }
+
+    private boolean hasLostData(String host) {
+        return result.diskLosses().stream()
+                .anyMatch(it -> it.host().equals(host) && !it.changes().isEmpty());
+    }
+
+    /// The kinds of call, in the order in which they were first sent.
+    public List<SeenCall> calls() {
+        var calls = new LinkedHashMap<Route, SeenCall>();
+        var phases = result.phases();
+        for (var entry : result.trace().only(CallSent.class)) {
+            var call = (CallSent) entry.what();
+            boolean isInChaos =
+                    !entry.time().isBefore(phases.chaos()) && entry.time().isBefore(phases.quiet());
+            var episode =
+                    Optional.ofNullable(begun.floorEntry(entry.index())).map(Map.Entry::getValue);
+            var seen =
+                    new SeenCall(
+                            Route.of(call),
+                            call.access(),
+                            isInChaos ? 1 : 0,
+                            isInChaos && episode.isEmpty(),
+                            episode.filter(_ -> isInChaos)
+                                    .flatMap(it -> it.prelude().or(it::trial)));
+            calls.merge(seen.route(), seen, SeenCall::plus);
+        }
+        var kept =
+                calls.values().stream()
+                        .sorted(Comparator.comparingInt(it -> -it.count()))
+                        .limit(MAX_ROUTES)
+                        .collect(Collectors.toSet());
+        return calls.values().stream().filter(kept::contains).toList();
+    }
+}

@@ -1,0 +1,25 @@
+package io.faultline.scenario.guidance;
+
+import java.util.List;
+
+/// One fault at one kind of call, or the restart of one service.
+public record Trial(Action action, Route route) {
+    /// In the order in which a search tries them.
+    public enum Action {
+        RESTART,
+        LOSE_REPLY,
+        LOSE_REQUEST,
+        KILL_CALLER,
+        PAUSE_CALLEE,
+        CRASH_CALLEE;
+
+        /// All but [#RESTART].
+        public static List<Action> atCalls() {
+            return List.of(values()).subList(1, values().length);
+        }
+
+        boolean restarts() {
+            return this == RESTART || this == KILL_CALLER || this == CRASH_CALLEE;
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.random.Constant;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.CallFault;
+import io.faultline.model.fault.ConnectionReset;
+import io.faultline.model.fault.Crash;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.Kill;
+import io.faultline.model.fault.LostReply;
+import io.faultline.model.fault.LostRequest;
+import io.faultline.model.fault.Pause;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.observation.CallObserved.CallAnswered;
+import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.model.observation.Observed;
+import io.faultline.scenario.After;
+import io.faultline.scenario.At;
+import io.faultline.scenario.FaultSampler;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.Schedule;
+import io.faultline.scenario.format.Pattern;
+import io.faultline.scenario.format.Span;
+import io.faultline.scenario.guidance.Trial.Action;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Turns trials into the faults of a scenario, within the limits of its swarm.
+final class TrialFaults {
+    private static final Duration MAX_BASELINE = Duration.ofSeconds(3);
+
+    /// Longer than common timeouts.
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+
+    private static final Duration MAX_DOWNTIME = Duration.ofMillis(300);
+    private static final Duration INSTANT = Duration.ofMillis(1);
+
+    /// None of these takes more than this part of chaos.
+    private static final int CHAOS_DIVISOR = 5;
+
+    private final List<NodeId> targets;
+    private final Set<String> kinds;
+    private final Duration chaos;
+
+    TrialFaults(Scenario scenario) {
+        var sampler = FaultSampler.of(scenario).orElseThrow();
+        targets = sampler.faultTargets();
+        chaos = scenario.phases().chaos();
+        kinds = new TreeSet<>(sampler.faultKinds());
+        if (kinds.contains(Kind.name(ConnectionReset.class))) {
+            kinds.addAll(List.of(Kind.name(LostReply.class), Kind.name(LostRequest.class)));
+            scenario.swarm().orElseThrow().without().forEach(kinds::remove);
+        }
+    }
+
+    List<NodeId> targets() {
+        return targets;
+    }
+
+    /// Whether the swarm permits its kind of fault on its hosts.
+    boolean allows(Trial trial) {
+        return faultOf(trial).isPresent();
+    }
+
+    private Optional<Fault> faultOf(Trial trial) {
+        var from = Selector.of(new NodeId(trial.route().from()));
+        var to = Selector.of(new NodeId(trial.route().to()));
+        var call = Optional.of(trial.route().call());
+        var either = targets.containsAll(from.nodes()) ? from : to;
+        return switch (trial.action()) {
+            case RESTART -> firstAllowed(to, new Kill(to), new Crash(List.of(), to));
+            case LOSE_REPLY -> firstAllowed(either, new LostReply(from, to, call));
+            case LOSE_REQUEST -> firstAllowed(either, new LostRequest(from, to, call));
+            case KILL_CALLER -> firstAllowed(from, new Kill(from), new Crash(List.of(), from));
+            case PAUSE_CALLEE -> firstAllowed(to, new Pause(to));
+            case CRASH_CALLEE -> firstAllowed(to, new Crash(List.of(), to));
+        };
+    }
+
+    private Optional<Fault> firstAllowed(Selector victim, Fault... faults) {
+        return Stream.of(faults)
+                .filter(it -> targets.containsAll(victim.nodes()) && kinds.contains(Kind.name(it)))
+                .findFirst();
+    }
+
+    /// The time before the first episode, in which the regular calls show.
+    Duration baseline() {
+        return capped(MAX_BASELINE);
+    }
+
+    Duration durationOf(Trial trial) {
+        if (trial.action().restarts()) {
+            return capped(MAX_DOWNTIME);
+        }
+        return trial.action() == Action.PAUSE_CALLEE ? capped(MAX_PAUSE) : INSTANT;
+    }
+
+    private Duration capped(Duration wanted) {
+        return Duration.ofMillis(Math.min(wanted.toMillis(), chaos.toMillis() / CHAOS_DIVISOR));
+    }
+
+    PlannedFault plan(Trial trial, int episode) {
+        var route = trial.route();
+        Class<? extends Observed> event =
+                trial.action() == Action.LOSE_REQUEST || trial.action() == Action.PAUSE_CALLEE
+                        ? CallSent.class
+                        : CallAnswered.class;
+        var schedule =
+                trial.action() == Action.RESTART
+                        ? new At(baseline())
+                        : new After(
+                                new Pattern<>(
+                                        event,
+                                        Map.of(
+                                                "from",
+                                                new NodeId(route.from()),
+                                                "to",
+                                                new NodeId(route.to()),
+                                                "call",
+                                                route.call())),
+                                Optional.empty(),
+                                new Constant(0));
+        return plan(schedule, durationOf(trial), episode, faultOf(trial).orElseThrow());
+    }
+
+    /// A brief fault that needs no particular call, because a run without an effective fault is
+    /// inconclusive.
+    Optional<PlannedFault> fallback(int episode) {
+        var host = Selector.of(targets.getFirst());
+        return firstAllowed(
+                        host,
+                        new Pause(host),
+                        new Kill(host),
+                        new Crash(List.of(), host),
+                        new LostReply(Selector.NOBODY, Selector.of(targets), Optional.empty()))
+                .map(it ->
+                        plan(
+                                new At(chaos.minus(baseline())),
+                                it instanceof CallFault ? baseline() : capped(MAX_DOWNTIME),
+                                episode,
+                                it));
+    }
+
+    private PlannedFault plan(Schedule schedule, Duration length, int episode, Fault fault) {
+        return new PlannedFault(
+                schedule,
+                Optional.of(new Constant(length.toNanos())),
+                Optional.empty(),
+                Optional.of(new Span(baseline(), chaos)).filter(_ -> schedule.repeats()),
+                Optional.empty(),
+                Optional.of(episode),
+                fault);
+    }
+}

@@ -1,0 +1,187 @@
+package io.faultline.scenario.search;
+
+import io.faultline.model.Kind;
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.html.Html;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.guidance.CallCoverage.Cell;
+import io.faultline.scenario.guidance.CallCoverage.Row;
+import io.faultline.scenario.guidance.CallCoverage.Status;
+import io.faultline.scenario.guidance.Trial.Action;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Shows which faults a search has tried at which calls, for the terminal and the HTML summary.
+public record TrialTable(List<Row> rows) {
+    private static final int MAX_TERMINAL_ROWS = 20;
+    private static final int COLUMN_WIDTH = 14;
+
+    private List<Row> calls() {
+        return rows.stream().filter(it -> !it.call().isEmpty()).toList();
+    }
+
+    private ServiceMap services() {
+        var callees = new TreeMap<String, SortedSet<String>>();
+        calls().forEach(it ->
+                callees.computeIfAbsent(it.from(), _ -> new TreeSet<>()).add(it.to()));
+        rows.forEach(it -> callees.putIfAbsent(it.to(), new TreeSet<>()));
+        return new ServiceMap(callees);
+    }
+
+    private String restarts() {
+        return rows.stream()
+                .filter(it -> it.call().isEmpty())
+                .flatMap(row ->
+                        row.cells().stream()
+                                .map(it ->
+                                        row.to()
+                                                + " "
+                                                + label(it.status())
+                                                + it.seed()
+                                                        .map(seed -> " (seed " + seed + ")")
+                                                        .orElse("")))
+                .collect(Collectors.joining(", "));
+    }
+
+    private String totals() {
+        var counts =
+                calls().stream()
+                        .flatMap(it -> it.cells().stream())
+                        .collect(
+                                Collectors.groupingBy(
+                                        Cell::status, TreeMap::new, Collectors.counting()));
+        return Quantity.count(calls().size(), "kind")
+                + "; faults at them: "
+                + (counts.isEmpty()
+                        ? "the swarm permits none"
+                        : counts.entrySet().stream()
+                                .map(it -> it.getValue() + " " + label(it.getKey()))
+                                .collect(Collectors.joining(", ")));
+    }
+
+    private static String label(Enum<?> value) {
+        return Kind.name(value).replace('-', ' ');
+    }
+
+    private static Optional<Cell> cellOf(Row row, Action fault) {
+        return row.cells().stream().filter(it -> it.fault() == fault).findFirst();
+    }
+
+    private static boolean has(Row row, Status status) {
+        return row.cells().stream().anyMatch(it -> it.status() == status);
+    }
+
+    /// Violations come first, and the calls that were not tried last.
+    private List<Row> byUrgency() {
+        return calls().stream()
+                .sorted(
+                        Comparator.comparing((Row it) -> !has(it, Status.VIOLATED))
+                                .thenComparing(it -> !has(it, Status.HELD)))
+                .toList();
+    }
+
+    List<String> terminalLines() {
+        var lines = new ArrayList<String>();
+        if (!restarts().isEmpty()) {
+            lines.add("restarts       " + restarts());
+        }
+        if (calls().isEmpty()) {
+            return lines;
+        }
+        lines.addAll(
+                List.of(
+                        "services       " + services().describe(),
+                        "calls          " + totals(),
+                        "",
+                        columns(TrialTable::label) + "call"));
+        byUrgency().stream()
+                .limit(MAX_TERMINAL_ROWS)
+                .forEach(row ->
+                        lines.add(
+                                columns(fault ->
+                                        cellOf(row, fault)
+                                                .map(it ->
+                                                        it.seed()
+                                                                .map(seed -> "✗ seed " + seed)
+                                                                .orElse(label(it.status())))
+                                                .orElse("-"))
+                                        + Printable.sanitize(
+                                                "%s → %s: %s"
+                                                        .formatted(
+                                                                row.from(),
+                                                                row.to(),
+                                                                row.call()))));
+        if (calls().size() > MAX_TERMINAL_ROWS) {
+            lines.add(
+                    "  and %s more in summary.html".formatted(calls().size() - MAX_TERMINAL_ROWS));
+        }
+        return lines;
+    }
+
+    private static String columns(Function<Action, String> text) {
+        return Action.atCalls().stream()
+                .map(text)
+                .map(it -> it + " ".repeat(Math.max(1, COLUMN_WIDTH - it.length())))
+                .collect(Collectors.joining("", "  ", ""));
+    }
+
+    /// @param hasFiles whether the scenarios of the failures have been written
+    void write(boolean hasFiles, Html html) {
+        if (calls().isEmpty() && restarts().isEmpty()) {
+            return;
+        }
+        CampaignHtml.writeSectionHeading("Services and calls", html);
+        html.appendRaw("<div class=\"card\">");
+        services().write(html);
+        if (!restarts().isEmpty()) {
+            html.write("<p>Restarts: %s.</p>", restarts());
+        }
+        if (!calls().isEmpty()) {
+            html.write("<p>Calls: %s.</p>", totals());
+            html.startTable("", byUrgency())
+                    .keyboardScrollable()
+                    .textColumns("Services", "Call")
+                    .textColumns(
+                            Action.atCalls().stream()
+                                    .map(it -> Html.capitalise(label(it)))
+                                    .toArray(String[]::new))
+                    .writeRows(row -> {
+                        html.write(
+                                "<td>%s → %s</td><td><code>%s</code></td>",
+                                row.from(), row.to(), Printable.sanitize(row.call()));
+                        Action.atCalls()
+                                .forEach(fault ->
+                                        html.appendCell(() ->
+                                                cellOf(row, fault)
+                                                        .ifPresentOrElse(
+                                                                it -> writeCell(it, hasFiles, html),
+                                                                () -> html.appendText("–"))));
+                    });
+            html.appendRaw(
+                    "<p class=\"note\">Held means that the scenario's checks held in a run with"
+                        + " that fault. A dash marks a fault that does not apply, or that the swarm"
+                        + " does not permit. Calls outside the chaos phase are not tried.</p>");
+        }
+        html.appendRaw("</div>\n");
+    }
+
+    private static void writeCell(Cell cell, boolean hasFiles, Html html) {
+        html.write(
+                "<span class=\"badge %s\">%s</span>",
+                Kind.name(cell.status()), label(cell.status()));
+        cell.seed()
+                .filter(_ -> hasFiles)
+                .ifPresent(it ->
+                        html.write(
+                                " <a href=\"%s\">seed&nbsp;%s</a>", GuidedScenarios.file(it), it));
+    }
+}

@@ -1,0 +1,138 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.Result;
+import io.faultline.report.sequence.StruckCall;
+import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.verdict.Answer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+
+/// Faults at the calls between hosts, alone and in episodes.
+class CallFaultsTest {
+    private static Result run(String onError, String latency, String faults) {
+        return InlineRuns.run(
+"""
+programs:
+  callee: { main: %1$s, arguments: [callee] }
+  caller: { main: %1$s, arguments: [%2$s] }
+topology: { network: { latency: %3$s } }
+phases: { chaos: 5s }
+faults: [%4$s]
+""",
+                CounterPrograms.class.getName(), onError, latency, faults);
+    }
+
+    private static List<String> printed(Result result) {
+        return result.trace().all(Printed.class).map(Printed::line).toList();
+    }
+
+    private static List<String> struckCalls(Result result) {
+        return StruckCall.describeAll(result.trace(), result.timeline());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0ms, at: 0s",
+        "5ms, at: 0s",
+        "0ms, after: { call-sent: {} }",
+        "5ms, after: { call-sent: {} }"
+    })
+    void aLostRequestNeverReachesTheCallee(String latency, String schedule) {
+        var result =
+                run("skip", latency, "{ %s, lost-request: { call: ADD } }".formatted(schedule));
+        assertThat(printed(result)).startsWith("ADD 2", "ok 2", "ADD 3");
+        assertThat(struckCalls(result)).containsExactly("caller lost the request 'ADD' on callee");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0ms, at: 0s",
+        "5ms, at: 0s",
+        "0ms, after: { call-answered: {} }",
+        "5ms, after: { call-answered: {} }"
+    })
+    void aRetryAfterALostReplyRepeatsTheWork(String latency, String schedule) {
+        var result =
+                run(
+                        "retry",
+                        latency,
+                        "{ %s, lost-reply: { from: [caller], to: [callee] } }".formatted(schedule));
+        assertThat(printed(result)).startsWith("ADD 1", "ADD 1", "ok 1", "ADD 2", "ok 2");
+        assertThat(struckCalls(result))
+                .containsExactly("caller lost the reply to 'ADD' on callee, and sent it again");
+    }
+
+    @Test
+    void aCallerThatIsKilledAtTheReplyNeverSeesIt() {
+        var result =
+                run(
+                        "retry",
+                        "0ms",
+                        "{ after: { call-answered: { access: write } }, for: 1s, kill: { nodes:"
+                                + " [caller] } }");
+        assertThat(printed(result)).startsWith("ADD 1", "ADD 1", "ok 1");
+        assertThat(struckCalls(result))
+                .singleElement()
+                .asString()
+                .startsWith("kill of caller after");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"call: AD", "to: [caller]"})
+    void aFaultThatMatchesNoCallIsInconclusiveAndListsTheCalls(String selection) {
+        var result = run("retry", "1ms", "{ at: 0s, lost-reply: { %s } }".formatted(selection));
+        assertThat(result.verdict().judgements())
+                .anyMatch(it ->
+                        it.answer() == Answer.INCONCLUSIVE
+                                && it.finding().contains("calls are 'ADD'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retry, 2", "hang, 1"})
+    void anEpisodeWaitsForTheRecoveryFromTheOneBefore(String onError, int injections) {
+        var result =
+                run(
+                        onError,
+                        "1ms",
+                        "{ at: 1s, for: 1s, episode: 1, lost-reply: {} }, { at: 1s, for: 1s,"
+                                + " episode: 2, kill: { nodes: [caller] } }");
+        assertThat(result.timeline().injections())
+                .hasSize(injections)
+                .filteredOn(it -> it.from() < 2e9)
+                .hasSize(1);
+    }
+
+    @Test
+    void anEpisodeWhoseTriggerNeverComesIsOvertaken() {
+        var result =
+                run(
+                        "retry",
+                        "1ms",
+                        "{ after: { call-sent: { call: DEL } }, for: 1s, episode: 1, lost-reply: {}"
+                            + " }, { at: 1s, for: 1s, episode: 2, pause: { nodes: [caller] } }");
+        assertThat(result.timeline().injections())
+                .map(FaultPeriod::from)
+                .containsExactly(2_000_000_000L);
+    }
+
+    @Test
+    void aLaterFaultOfAnEpisodeIsInjectedDuringItsRecovery() {
+        var result =
+                run(
+                        "retry",
+                        "1ms",
+                        "{ at: 1s, for: 1s, episode: 1, kill: { nodes: [caller] } }, { after: {"
+                                + " call-answered: {} }, for: 1ms, episode: 1, lost-reply: {} }");
+        assertThat(printed(result))
+                .startsWith("ADD 1", "ok 1")
+                .containsSequence("ADD 1", "ADD 1", "ok 1");
+    }
+}
