@@ -8,13 +8,8 @@ import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.fault.Budget;
-import io.faultline.model.fault.CallFault;
-import io.faultline.model.fault.Restart;
 import io.faultline.model.fault.Roles;
-import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.Observed;
-import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
-import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SystemCallObserved;
 import io.faultline.model.program.Program;
@@ -211,23 +206,7 @@ public record Scenario(
                 || patterns().anyMatch(it -> SystemCallObserved.class.isAssignableFrom(it.kind()));
     }
 
-    /// Whether its runs record the calls between hosts.
-    public boolean observesCalls() {
-        return faults.stream()
-                        .anyMatch(it -> it.fault() instanceof CallFault || it.episode().isPresent())
-                || patterns().anyMatch(it -> CallObserved.class.isAssignableFrom(it.kind()));
-    }
-
-    /// Whether a fault or an expectation depends on the health of programs.
-    public boolean observesHealth() {
-        return faults.stream().anyMatch(it -> it.fault() instanceof Restart)
-                || patterns()
-                        .anyMatch(it ->
-                                it.kind() == ProgramHealthy.class
-                                        || it.kind() == ProgramUnhealthy.class);
-    }
-
-    private Stream<Pattern<Observed>> patterns() {
+    Stream<Pattern<Observed>> patterns() {
         return Stream.of(
                         faults.stream()
                                 .map(PlannedFault::schedule)

@@ -197,7 +197,7 @@ final class InitCommand implements Callable<Integer> {
         return printNextSteps(
                 directory,
                 starter.write(directory),
-                Optional.of("--seeds 1.." + SUGGESTED_SEED_COUNT + (program ? " --guided" : "")));
+                Optional.of("--seeds 1.." + SUGGESTED_SEED_COUNT));
     }
 
     private static Path requireAbsent(Path file) {

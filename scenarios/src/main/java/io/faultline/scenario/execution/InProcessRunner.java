@@ -27,6 +27,7 @@ import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Alteration.Reroll;
+import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.ReplicaGroups;
 import io.faultline.scenario.Run;
@@ -320,7 +321,7 @@ public final class InProcessRunner implements SimulationRunner {
                                     scenario.seed(),
                                     roots,
                                     setups)
-                            .createProcesses(scenario.observesHealth()));
+                            .createProcesses(new NeededEvents(scenario).includeHealth()));
             parts.addAll(clients.clientProcesses(roots));
         }
         scenario.roles().ifPresent(parts::add);
@@ -350,7 +351,7 @@ public final class InProcessRunner implements SimulationRunner {
         if (!sizes.isEmpty()) {
             NameService.of(world).observeReceivedSizes(sizes);
         }
-        if (scenario.observesCalls()) {
+        if (new NeededEvents(scenario).includeCalls()) {
             NameService.of(world).observeCalls();
         }
         if (scenario.observesSystemCalls()) {

@@ -59,13 +59,11 @@ final class SqlShape {
     }
 
     boolean isWrite() {
-        if (!READS.contains(verb())) {
-            return true;
-        }
-        return IntStream.range(1, tokens.size())
-                .anyMatch(i ->
-                        CHANGES.contains(tokens.get(i).toUpperCase(Locale.ROOT))
-                                && List.of("(", ")", ";").contains(tokens.get(i - 1)));
+        return !READS.contains(verb())
+                || IntStream.range(1, tokens.size())
+                        .anyMatch(i ->
+                                CHANGES.contains(tokens.get(i).toUpperCase(Locale.ROOT))
+                                        && List.of("(", ")", ";").contains(tokens.get(i - 1)));
     }
 
     /// @return the position after the token

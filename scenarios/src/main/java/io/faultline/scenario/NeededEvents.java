@@ -1,0 +1,28 @@
+package io.faultline.scenario;
+
+import io.faultline.model.fault.CallFault;
+import io.faultline.model.fault.Restart;
+import io.faultline.model.observation.CallObserved;
+import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
+import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
+
+/// The costly events on which the faults and expectations of a scenario depend.
+public record NeededEvents(Scenario scenario) {
+    /// The calls between hosts.
+    public boolean includeCalls() {
+        return scenario.faults().stream()
+                        .anyMatch(it -> it.fault() instanceof CallFault || it.episode().isPresent())
+                || isNamed(CallObserved.class);
+    }
+
+    /// The results of health checks.
+    public boolean includeHealth() {
+        return scenario.faults().stream().anyMatch(it -> it.fault() instanceof Restart)
+                || isNamed(ProgramHealthy.class)
+                || isNamed(ProgramUnhealthy.class);
+    }
+
+    private boolean isNamed(Class<?> event) {
+        return scenario.patterns().anyMatch(it -> event.isAssignableFrom(it.kind()));
+    }
+}
