@@ -37,9 +37,8 @@ public final class EpisodePlanner {
     /// Shared among the trials whose crashes have discarded unsynced data.
     private static final int LOSSY_CRASHES = 64;
 
-    /// One in this many runs has random faults while regular writes are untried, and then one in
-    /// two.
-    private static final int RANDOM_RUN_PERIOD = 4;
+    /// Systematic and random runs take turns in cycles of this length.
+    private static final int CYCLE = 4;
 
     private final Scenario scenario;
     private final TrialFaults faults;
@@ -158,9 +157,7 @@ public final class EpisodePlanner {
     /// @param position the number of earlier runs
     public Optional<GuidedPlan> plan(long seed, int position) {
         // The first run finds the calls, even if the swarm permits no restart.
-        if (position > 0
-                && (queue.isEmpty()
-                        || position % (queue.peek().rank == 0 ? RANDOM_RUN_PERIOD : 2) == 1)) {
+        if (position > 0 && (queue.isEmpty() || !isSystematic(position % CYCLE))) {
             return Optional.empty();
         }
         var declared = FaultSampler.of(scenario).orElseThrow().explicitFaults(seed);
@@ -185,6 +182,15 @@ public final class EpisodePlanner {
         return generated.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new GuidedPlan(seed, false, declared, generated, episodes));
+    }
+
+    /// The less urgent the open trials are, the more runs have random faults.
+    private boolean isSystematic(int turn) {
+        return switch (queue.element().rank) {
+            case 0 -> turn != 1;
+            case 1 -> turn % 2 == 0;
+            default -> turn == 0;
+        };
     }
 
     /// Restarts come first in a run, so that they do not repair the damage of the other faults.

@@ -76,9 +76,12 @@ public final class GuidedRounds {
         record.guidance()
                 .flatMap(Guidance::episodes)
                 .ifPresent(results -> episodes.ifPresent(it -> it.record(record.seed(), results)));
+        if (!plan.episodes().isEmpty()) {
+            // In the corpus, its coverage would keep out the random runs, which can be mutated.
+            return;
+        }
         boolean isVaried =
-                plan.episodes().isEmpty()
-                        && record.signature().isClean()
+                record.signature().isClean()
                         && settings.equals(Optional.of(plan.toSettingOverrides()));
         record.guidance()
                 .flatMap(Guidance::feedback)
