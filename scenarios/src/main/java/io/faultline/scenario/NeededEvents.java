@@ -10,9 +10,13 @@ import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 public record NeededEvents(Scenario scenario) {
     /// The calls between hosts.
     public boolean includeCalls() {
-        return scenario.faults().stream()
-                        .anyMatch(it -> it.fault() instanceof CallFault || it.episode().isPresent())
+        return hasEpisodes()
+                || scenario.faults().stream().anyMatch(it -> it.fault() instanceof CallFault)
                 || isNamed(CallObserved.class);
+    }
+
+    public boolean hasEpisodes() {
+        return scenario.faults().stream().anyMatch(it -> it.episode().isPresent());
     }
 
     /// The results of health checks.

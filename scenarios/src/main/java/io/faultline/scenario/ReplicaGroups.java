@@ -6,8 +6,10 @@ import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /// Finds the hosts that are replicas of each other: those of one program, and those of programs
 /// that run the same service, main class or command with other arguments.
@@ -46,6 +48,23 @@ public final class ReplicaGroups {
                             .addAll(programs.expandName(name));
                 });
         return groups.values().stream().filter(it -> it.size() > 1).map(List::copyOf).toList();
+    }
+
+    /// A stricter test of two hosts: they also have the same arguments and environment.
+    public static BiPredicate<String, String> interchangeableHosts(Programs programs) {
+        var identities = new HashMap<String, List<?>>(); // looked up, never iterated
+        for (var name : programs.programs().keySet()) {
+            var settings = programs.resolvedSettings(name);
+            var identity =
+                    List.of(
+                            codeIdentity(settings, name),
+                            settings.command(),
+                            settings.arguments(),
+                            settings.environment());
+            programs.expandName(name).forEach(it -> identities.put(it, identity));
+        }
+        return (one, other) ->
+                identities.containsKey(one) && identities.get(one).equals(identities.get(other));
     }
 
     /// Two services without replicas are separate installations.

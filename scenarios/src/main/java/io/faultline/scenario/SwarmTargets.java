@@ -12,6 +12,7 @@ import io.faultline.model.fault.ConnectionBlackhole;
 import io.faultline.model.fault.ConnectionDelay;
 import io.faultline.model.fault.ConnectionReset;
 import io.faultline.model.fault.CoverUp;
+import io.faultline.model.fault.DelayedRequest;
 import io.faultline.model.fault.DiskCorruption;
 import io.faultline.model.fault.DiskError;
 import io.faultline.model.fault.DiskFull;
@@ -69,6 +70,7 @@ final class SwarmTargets {
                     ConnectionBlackhole.class,
                     ConnectionDelay.class,
                     ConnectionReset.class,
+                    DelayedRequest.class,
                     LostReply.class,
                     LostRequest.class,
                     Isolation.class,

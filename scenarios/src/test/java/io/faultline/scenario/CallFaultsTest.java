@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Result;
 import io.faultline.report.sequence.StruckCall;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Faults at the calls between hosts, alone and in episodes.
 class CallFaultsTest {
@@ -24,7 +26,7 @@ programs:
   callee: { main: %1$s, arguments: [callee] }
   caller: { main: %1$s, arguments: [%2$s] }
 topology: { network: { latency: %3$s } }
-phases: { chaos: 5s }
+phases: { chaos: 8s }
 faults: [%4$s]
 """,
                 CounterPrograms.class.getName(), onError, latency, faults);
@@ -86,6 +88,52 @@ faults: [%4$s]
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "0ms, at: 0s",
+        "5ms, at: 0s",
+        "0ms, after: { call-sent: {} }",
+        "5ms, after: { call-sent: {} }"
+    })
+    void aRetryOvertakesADelayedRequest(String latency, String schedule) {
+        var result =
+                run(
+                        "retry",
+                        latency,
+                        "{ %s, for: 3s, delayed-request: { call: ADD } }".formatted(schedule));
+
+        assertThat(printed(result))
+                .startsWith("ADD 1", "ok 1")
+                .containsSubsequence("ADD 5", "ADD 1")
+                .filteredOn("ADD 1"::equals)
+                .hasSize(2);
+        assertThat(struckCalls(result))
+                .containsExactly(
+                        "caller's request 'ADD' on callee was delayed; caller sent it again");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill", "crash"})
+    void aDelayedRequestDoesNotReachARestartedCallee(String fault) {
+        var result =
+                run(
+                        "skip",
+                        "1ms",
+                        "{ at: 0s, for: 3s, delayed-request: {} }, { at: 1s, for: 100ms, %s: { nodes: [callee] } }"
+                                .formatted(fault));
+
+        assertThat(printed(result)).contains("ADD 30").doesNotContain("ADD 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retry,", "hang, caller did not complete 'ADD' again"})
+    void aRegularCallThatNeverReturnsIsReported(String onError, String description) {
+        var result = run(onError, "1ms", "{ at: 1s, for: 1s, episode: 1, lost-reply: {} }");
+
+        assertThat(IncompleteRecovery.in(result.trace()).map(IncompleteRecovery::describe))
+                .isEqualTo(Optional.ofNullable(description));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"call: AD", "to: [caller]"})
     void aFaultThatMatchesNoCallIsInconclusiveAndListsTheCalls(String selection) {
         var result = run("retry", "1ms", "{ at: 0s, lost-reply: { %s } }".formatted(selection));
@@ -108,6 +156,25 @@ faults: [%4$s]
                 .hasSize(injections)
                 .filteredOn(it -> it.from() < 2e9)
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retry, 2", "hang, 1"})
+    void anEpisodeAlsoWaitsForARarePeriodicWrite(String onError, int injections) {
+        var result =
+                InlineRuns.run(
+"""
+programs:
+  callee: { main: %1$s, arguments: [callee] }
+  caller: { main: %1$s, arguments: [%2$s], properties: { interval: 2000 } }
+phases: { warmup: 5s, chaos: 10s }
+faults:
+  - { episode: 1, at: 2s, for: 2s, lost-reply: {} }
+  - { episode: 2, at: 2s, for: 1s, kill: { nodes: [caller] } }
+""",
+                        CounterPrograms.class.getName(), onError);
+
+        assertThat(result.timeline().injections()).hasSize(injections);
     }
 
     @Test

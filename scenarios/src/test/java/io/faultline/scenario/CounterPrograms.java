@@ -8,9 +8,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/// A caller that sends the commands `ADD 1`, `ADD 2` and so on, ten a second, and a callee that
-/// prints them. The argument is `callee`, or what the caller does after an error: `retry`, `skip`
-/// or `hang`.
+/// A caller that sends the commands `ADD 1`, `ADD 2` and so on, by default ten a second, and a
+/// callee that prints them. The argument is `callee`, or what the caller does after an error:
+/// `retry`, `skip` or `hang`.
 final class CounterPrograms {
     private static final int PORT = 7000;
 
@@ -25,6 +25,7 @@ final class CounterPrograms {
         while (true) {
             Thread.sleep(50); // virtual time
             try (var socket = new Socket("callee", PORT)) {
+                socket.setSoTimeout(2000);
                 call(socket);
             } catch (IOException _) {
                 next += "skip".equals(arguments[0]) ? 1 : 0;
@@ -39,25 +40,29 @@ final class CounterPrograms {
                     .write(("ADD " + next + "\r\n").getBytes(StandardCharsets.UTF_8));
             new DataInputStream(socket.getInputStream()).readByte();
             System.out.println("ok " + next++);
-            Thread.sleep(100); // virtual time
+            Thread.sleep(Integer.getInteger("interval", 100)); // virtual time
         }
     }
 
     private static void serve() throws IOException {
         var server = new ServerSocket(PORT);
         while (true) {
-            try (var socket = server.accept()) {
-                var in =
-                        new BufferedReader(
-                                new InputStreamReader(
-                                        socket.getInputStream(), StandardCharsets.UTF_8));
-                for (var line = in.readLine(); line != null; line = in.readLine()) {
-                    System.out.println(line);
-                    socket.getOutputStream().write('+');
-                }
-            } catch (IOException _) {
-                // The caller connects again.
+            var socket = server.accept();
+            new Thread(() -> serve(socket)).start();
+        }
+    }
+
+    private static void serve(Socket socket) {
+        try (socket) {
+            var in =
+                    new BufferedReader(
+                            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            for (var line = in.readLine(); line != null; line = in.readLine()) {
+                System.out.println(line);
+                socket.getOutputStream().write('+');
             }
+        } catch (IOException _) {
+            // The caller connects again.
         }
     }
 }

@@ -45,6 +45,7 @@ class ProgramFaultsTest {
                     connection-blackhole | nodes: [n1], port: 80
                     connection-delay     | nodes: [n1], extra: 1s
                     connection-reset     | nodes: [n1]
+                    delayed-request      | call: /^COMMIT/
                     dns-delay            | nodes: [n1], extra: 5s
                     dns-failure          | nodes: [n1]
                     idle-timeout         | nodes: [n1], idle: 30s
@@ -67,6 +68,7 @@ class ProgramFaultsTest {
                 "connection-blackhole",
                 "connection-delay",
                 "connection-reset",
+                "delayed-request",
                 "dns-delay",
                 "dns-failure",
                 "idle-timeout",

@@ -51,6 +51,11 @@ public sealed interface GuestReport {
     /// has not listed the first write at once.
     record WriteDeferred() implements OfAttempt {}
 
+    /// The client has found all of its acknowledged writes intact.
+    ///
+    /// @param number counts the simulator's requests
+    record AuditPassed(int number) implements OfAttempt {}
+
     /// @param call the number that the client gave the call
     record AttemptSent(String call, String server) implements OfAttempt {}
 

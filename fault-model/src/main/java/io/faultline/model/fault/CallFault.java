@@ -6,14 +6,16 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.model.runtime.net.CallLog;
 import io.faultline.model.runtime.net.NameService;
 
 import java.util.List;
 import java.util.Optional;
 
-/// A fault that loses the request or the reply of one call. TCP retransmits a lost packet, so the
-/// connection is reset too, as a firewall or a failing proxy would do.
-public sealed interface CallFault extends Fault, ProgramFault permits LostRequest, LostReply {
+/// A fault that loses or delays the request or the reply of one call. TCP retransmits a lost
+/// packet, so a loss resets the connection, as a firewall or a failing proxy would do.
+public sealed interface CallFault extends Fault, ProgramFault
+        permits DelayedRequest, LostRequest, LostReply {
     Selector from();
 
     Selector to();
@@ -26,12 +28,13 @@ public sealed interface CallFault extends Fault, ProgramFault permits LostReques
         var name = call().map(RegexLiteral::predicateFor).orElse(_ -> true);
         Class<?> event =
                 switch (this) {
-                    case LostRequest _ -> CallSent.class;
+                    case LostRequest _, DelayedRequest _ -> CallSent.class;
                     case LostReply _ -> CallAnswered.class;
                 };
         return NameService.of(world)
                 .observeCalls()
-                .loseOne(
+                .disruptOne(
+                        this instanceof DelayedRequest ? CallLog.Fate.DELAYED : CallLog.Fate.LOST,
                         it ->
                                 event.isInstance(it)
                                         && name.test(it.call())

@@ -1,6 +1,8 @@
 package io.faultline.model.fault;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
@@ -15,15 +17,23 @@ import java.util.function.BiPredicate;
 
 /// Lets the episodes of a run happen one at a time. An episode is a group of faults, which begins
 /// with its first fault, and only once the system has [recovered][RecoveryWatch] from the one
-/// before.
+/// before and has passed an [Audit]. Any fault may cause a restart, which would repair damage in
+/// memory.
 @Entity
 public class Episodes {
-    /// For how long the next episode in order has precedence over those whose triggers come first.
+    /// For how long the next episode in order has precedence over those whose triggers come first,
+    /// beyond the period of rare writes.
     private static final long PRECEDENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
 
+    /// With less of chaos left after an episode, the load may end before the recovery shows.
+    private static final long MIN_RECOVERY_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final RecoveryWatch recovery;
+    private final Audit audit;
+
+    private boolean isAuditDue;
     private final long chaosEnd;
     private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
     private OptionalInt current = OptionalInt.empty();
@@ -60,6 +70,10 @@ public class Episodes {
         /// The fault will end at this time.
         public void lastsUntil(long time) {
             recovery.awaitFrom(time);
+            if (!isAuditDue && !waiting.isEmpty()) {
+                isAuditDue = true;
+                scheduleAudit();
+            }
         }
 
         @Override
@@ -69,7 +83,12 @@ public class Episodes {
     }
 
     /// @param areReplicas whether two hosts run the same program
-    public Episodes(SimTime chaosStart, SimTime chaosEnd, BiPredicate<String, String> areReplicas) {
+    public Episodes(
+            SimTime chaosStart,
+            SimTime chaosEnd,
+            BiPredicate<String, String> areReplicas,
+            Audit audit) {
+        this.audit = audit;
         this.chaosEnd = chaosEnd.nanos();
         recovery = new RecoveryWatch(chaosStart.nanos(), areReplicas);
     }
@@ -79,7 +98,12 @@ public class Episodes {
     public Gate add(int episode) {
         if (waiting.isEmpty()) {
             recovery.start();
+            Kronos.after(
+                    chaosEnd - Kronos.currentTime(),
+                    Turn.FAULT.ofNobody(),
+                    () -> this.watchLastRecovery());
         }
+
         return new Gate(episode, waiting.add(episode));
     }
 
@@ -91,21 +115,49 @@ public class Episodes {
         }
     }
 
+    private void scheduleAudit() {
+        Kronos.after(POLL_NANOS, Turn.FAULT.ofNobody(), () -> this.auditOnceRecovered());
+    }
+
+    public void auditOnceRecovered() {
+        if (Kronos.currentTime() >= chaosEnd) {
+            return;
+        }
+        if (recovery.hasRecovered(Kronos.currentTime())) {
+            isAuditDue = false;
+            audit.request();
+        } else {
+            scheduleAudit();
+        }
+    }
+
+    /// From the end of chaos on, keeps the trace's [IncompleteRecovery] up to date.
+    public void watchLastRecovery() {
+        if (current.isPresent() && chaosEnd - recovery.settledAt() >= MIN_RECOVERY_NANOS) {
+            var trace = Simulation.current("an episode").trace();
+            new Annotation<>(trace.get(0), recovery.remainder(current.getAsInt())).attachTo(trace);
+            if (!recovery.hasRecovered(Kronos.currentTime())) {
+                Kronos.after(POLL_NANOS, Turn.FAULT.ofNobody(), () -> this.watchLastRecovery());
+            }
+        }
+    }
+
     private boolean tryBegin(int episode) {
         long now = Kronos.currentTime();
         if (!waiting.contains(episode) || !recovery.hasRecovered(now)) {
             return false;
         }
+        if (isAuditDue || !audit.hasPassed()) {
+            return false;
+        }
         readySince = OptionalLong.of(readySince.orElse(now));
         if (waiting.getFirst() != episode) {
-            if (now - readySince.getAsLong() < PRECEDENCE_NANOS) {
+            if (now - readySince.getAsLong() < PRECEDENCE_NANOS + recovery.longestPeriod()) {
                 return false;
             }
             waiting.addLast(waiting.getFirst());
         }
-        if (current.isEmpty()) {
-            recovery.endBaseline(now);
-        }
+        recovery.beginEpisode(now);
         waiting.remove(episode);
         current = OptionalInt.of(episode);
         readySince = OptionalLong.empty();

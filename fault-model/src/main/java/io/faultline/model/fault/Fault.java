@@ -23,6 +23,7 @@ public sealed interface Fault
                 ConnectionReset,
                 CoverUp,
                 Crash,
+                DelayedRequest,
                 DiskCorruption,
                 DiskError,
                 DiskFull,

@@ -3,15 +3,17 @@ package io.faultline.model.fault;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
-import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.IncompleteRecovery.Activity;
+import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
@@ -30,16 +32,17 @@ final class RecoveryWatch {
     private final BiPredicate<String, String> areReplicas;
     private final Map<Activity, LongSummaryStatistics> baseline = new LinkedHashMap<>();
 
-    // These are looked up, never iterated.
-    private final Set<Activity> missing = new HashSet<>();
-    private final Set<String> servers = new HashSet<>();
-    private final Set<String> startingServers = new HashSet<>();
+    /// Like `baseline`, but from the start of the run, for activities that are too rare for it.
+    private final Map<Activity, LongSummaryStatistics> periodic = new LinkedHashMap<>();
 
+    private final Set<Activity> awaited = new LinkedHashSet<>();
+    private final Set<Activity> missing = new LinkedHashSet<>();
+    private final Set<String> servers = new LinkedHashSet<>();
+    private final Set<String> startingServers = new LinkedHashSet<>();
+
+    private Optional<CallObserved> latestCall = Optional.empty();
     private boolean isLearning = true;
     private long settledAt;
-
-    /// @param write one kind of write; empty for any call. The callee may change with a failover
-    private record Activity(NodeId caller, Optional<String> write) {}
 
     RecoveryWatch(long chaosStart, BiPredicate<String, String> areReplicas) {
         this.chaosStart = chaosStart;
@@ -47,11 +50,14 @@ final class RecoveryWatch {
     }
 
     void start() {
-        Simulation.current("an episode").trace().only(PortOpened.class).forEach(this::read);
+        Simulation.current("an episode").trace().forEach(this::read);
         Kronos.onObservation(this::read);
     }
 
     private void read(Trace.Entry entry) {
+        if (entry.what() instanceof CallObserved it) {
+            latestCall = Optional.of(it);
+        }
         switch (entry.what()) {
             case PortOpened _ -> {
                 servers.add(entry.actor());
@@ -72,15 +78,43 @@ final class RecoveryWatch {
     }
 
     private void recordSuccess(Activity activity, long time) {
-        if (isLearning && time >= chaosStart) {
-            baseline.computeIfAbsent(activity, _ -> new LongSummaryStatistics()).accept(time);
+        if (isLearning) {
+            periodic.computeIfAbsent(activity, _ -> new LongSummaryStatistics()).accept(time);
+            if (time >= chaosStart) {
+                baseline.computeIfAbsent(activity, _ -> new LongSummaryStatistics()).accept(time);
+            }
         } else if (time >= settledAt) {
             missing.remove(activity);
+            if (!baseline.containsKey(activity) && !periodic.containsKey(activity)) {
+                // A replica has taken over, as after an election.
+                missing.removeIf(it ->
+                        it.write().equals(activity.write())
+                                && areReplicas.test(it.caller().name(), activity.caller().name()));
+            }
         }
     }
 
+    /// To wait for every rare write would leave time for few episodes. So one is awaited only if it
+    /// is the trigger, or if no frequent write shows that its caller works.
+    void beginEpisode(long now) {
+        if (isLearning) {
+            endBaseline(now);
+        }
+        var trigger = latestCall.map(it -> new Activity(it.from(), Optional.of(it.call())));
+        var writers =
+                baseline.keySet().stream()
+                        .filter(it -> it.write().isPresent())
+                        .map(Activity::caller)
+                        .toList();
+        awaited.clear();
+        awaited.addAll(baseline.keySet());
+        periodic.keySet().stream()
+                .filter(it -> trigger.equals(Optional.of(it)) || !writers.contains(it.caller()))
+                .forEach(awaited::add);
+    }
+
     /// Keeps the activities of both halves of the time so far. The others may belong to the start.
-    void endBaseline(long now) {
+    private void endBaseline(long now) {
         long middle = (chaosStart + now) / 2;
         isLearning = false;
         baseline.values()
@@ -88,14 +122,43 @@ final class RecoveryWatch {
                         it.getCount() < MIN_REGULAR_CALLS
                                 || it.getMin() > middle
                                 || it.getMax() < middle);
+        periodic.entrySet()
+                .removeIf(it -> it.getKey().write().isEmpty() || !isPeriodic(it.getValue(), now));
+    }
+
+    /// Whether it has recurred over a long time, and its next occurrence is not overdue.
+    private boolean isPeriodic(LongSummaryStatistics times, long now) {
+        long span = times.getMax() - times.getMin();
+        return times.getCount() >= MIN_REGULAR_CALLS
+                && span >= now - chaosStart
+                && now - times.getMax() <= 2 * span / times.getCount();
     }
 
     void awaitFrom(long faultEnd) {
         settledAt = Math.max(settledAt, faultEnd + SETTLING_NANOS);
-        missing.addAll(baseline.keySet());
+        missing.addAll(awaited);
     }
 
     boolean hasRecovered(long now) {
         return isLearning || now >= settledAt && missing.isEmpty() && startingServers.isEmpty();
+    }
+
+    long settledAt() {
+        return settledAt;
+    }
+
+    IncompleteRecovery remainder(int episode) {
+        return new IncompleteRecovery(episode, List.copyOf(missing), List.copyOf(startingServers));
+    }
+
+    /// The mean interval of the rarest write that the current episode awaits; 0 if all are
+    /// frequent.
+    long longestPeriod() {
+        return awaited.stream()
+                .filter(it -> !baseline.containsKey(it))
+                .map(periodic::get)
+                .mapToLong(it -> (it.getMax() - it.getMin()) / (it.getCount() - 1))
+                .max()
+                .orElse(0);
     }
 }

@@ -27,6 +27,9 @@ public final class RequestLog {
     /// The position of the pending attempt, by client and call; looked up, never iterated.
     private final Map<List<String>, Integer> pendingAttemptIndexes = new HashMap<>();
 
+    /// By client; looked up, never iterated.
+    private final Map<String, Integer> passedAudits = new HashMap<>();
+
     private final List<SqlTransaction> transactions = new ArrayList<>();
     private int statementCount;
     private boolean hasDeferredWrites;
@@ -43,6 +46,7 @@ public final class RequestLog {
         var now = new SimTime(Kronos.currentTime());
         switch (report) {
             case GuestReport.WriteDeferred _ -> hasDeferredWrites = true;
+            case GuestReport.AuditPassed(var number) -> passedAudits.put(client, number);
             case AttemptSent(var call, var server) -> {
                 pendingAttemptIndexes.put(List.of(client, call), attempts.size());
                 attempts.add(new RequestAttempt(client, call, server, now, Optional.empty()));
@@ -76,5 +80,10 @@ public final class RequestLog {
 
     public RecordedRequests snapshot(List<DependencyTraffic> dependencies) {
         return new RecordedRequests(attempts, transactions, hasDeferredWrites, dependencies);
+    }
+
+    /// The number of the last audit that a client has passed, or 0.
+    public int lastPassedAudit(String client) {
+        return passedAudits.getOrDefault(client, 0);
     }
 }

@@ -21,6 +21,8 @@ public sealed interface CallObserved extends Observed.OfPart {
     enum Access {
         READ,
         WRITE,
+        /// A write in a transaction, which takes effect only with the commit.
+        UNCOMMITTED,
         UNKNOWN
     }
 

@@ -2,6 +2,7 @@ package io.faultline.report.sequence;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
@@ -32,15 +33,18 @@ public final class CallDiagram {
 
     private final Trace trace;
     private final StruckCall struck;
-    private final Set<Integer> lost;
+
+    /// By trace index; looked up, never iterated.
+    private final Map<Integer, CallLog.Fate> fates;
 
     private CallDiagram(Trace trace, StruckCall struck) {
         this.trace = trace;
         this.struck = struck;
-        lost =
-                Annotation.in(trace, CallLog.Lost.class).stream()
-                        .map(it -> it.entry().index())
-                        .collect(Collectors.toSet());
+        fates =
+                Annotation.in(trace, CallLog.Disrupted.class).stream()
+                        .collect(
+                                Collectors.toMap(
+                                        it -> it.entry().index(), it -> it.value().fate()));
     }
 
     /// Writes nothing if no call was struck.
@@ -136,7 +140,7 @@ public final class CallDiagram {
     }
 
     private Optional<Step> stepOf(Trace.Entry entry) {
-        boolean isLost = lost.contains(entry.index());
+        boolean isLost = fates.get(entry.index()) == CallLog.Fate.LOST;
         return switch (entry.what()) {
             case CallSent it ->
                     Optional.of(
@@ -174,7 +178,9 @@ public final class CallDiagram {
                         step.lane(),
                         call instanceof CallAnswered ? step.label() + " to " : "",
                         call.call(),
-                        step.type() == Step.Type.DROP ? " (lost)" : "",
+                        fates.containsKey(step.index())
+                                ? " (" + Kind.name(fates.get(step.index())) + ")"
+                                : "",
                         struck.retry().equals(Optional.of(step.index())) ? " (sent again)" : "");
     }
 }

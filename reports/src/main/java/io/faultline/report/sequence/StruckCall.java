@@ -3,8 +3,7 @@ package io.faultline.report.sequence;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
-import io.faultline.model.fault.LostReply;
-import io.faultline.model.fault.LostRequest;
+import io.faultline.model.fault.CallFault;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
@@ -21,45 +20,49 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A call whose request or reply was lost, or at which another fault was aimed.
+/// A call whose request or reply was lost or delayed, or at which another fault was aimed.
 ///
 /// @param entry its request or reply
-/// @param fault the aimed fault; empty for a loss
+/// @param sentence what happened, such as `api lost the reply to POST payments/charges, and sent it
+///   again`
 /// @param retry the trace index at which the caller sent the same bytes again
-public record StruckCall(Trace.Entry entry, Optional<FaultPeriod> fault, Optional<Integer> retry) {
+public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> retry) {
+
     private static final int MAX_DESCRIBED = 3;
-    private static final Set<String> LOSSES =
-            Set.of(Kind.name(LostRequest.class), Kind.name(LostReply.class));
+    private static final Set<String> CALL_FAULTS =
+            Stream.of(CallFault.class.getPermittedSubclasses())
+                    .map(Kind::name)
+                    .collect(Collectors.toUnmodifiableSet());
 
     /// Those of a run, in order.
     static List<StruckCall> in(Trace trace, RunTimeline timeline) {
         if (!trace.has(CallSent.class)) {
             return List.of();
         }
-        var faults = new TreeMap<Integer, Optional<FaultPeriod>>();
-        for (var fault : timeline.injections()) {
-            int cause = trace.get(fault.entry()).cause();
-            if (fault.tookEffect()
-                    && !LOSSES.contains(fault.kind())
-                    && cause >= 0
-                    && trace.get(cause).what() instanceof CallObserved) {
-                faults.putIfAbsent(cause, Optional.of(fault));
-            }
-        }
-        Annotation.in(trace, CallLog.Lost.class)
-                .forEach(it -> faults.put(it.entry().index(), Optional.empty()));
         var retries =
                 Annotation.in(trace, CallLog.Repeated.class).stream()
                         .collect(
                                 Collectors.toMap(
                                         it -> it.entry().index(), it -> it.value().entry()));
-        return faults.entrySet().stream()
-                .map(it ->
-                        new StruckCall(
-                                trace.get(it.getKey()),
-                                it.getValue(),
-                                Optional.ofNullable(retries.get(it.getKey()))))
-                .toList();
+        var struck = new TreeMap<Integer, StruckCall>();
+        for (var fault : timeline.injections()) {
+            int cause = trace.get(fault.entry()).cause();
+            if (fault.tookEffect()
+                    && !CALL_FAULTS.contains(fault.kind())
+                    && cause >= 0
+                    && trace.get(cause).what() instanceof CallObserved) {
+                struck.putIfAbsent(
+                        cause,
+                        of(trace.get(cause), fault, Optional.ofNullable(retries.get(cause))));
+            }
+        }
+        for (var it : Annotation.in(trace, CallLog.Disrupted.class)) {
+            int index = it.entry().index();
+            struck.put(
+                    index,
+                    of(it.entry(), it.value().fate(), Optional.ofNullable(retries.get(index))));
+        }
+        return List.copyOf(struck.values());
     }
 
     /// A sentence for each of the last few of a run.
@@ -80,38 +83,52 @@ public record StruckCall(Trace.Entry entry, Optional<FaultPeriod> fault, Optiona
         return (CallObserved) entry.what();
     }
 
-    /// For example `api lost the reply to POST payments/charges, and sent it again`.
-    String sentence() {
-        var call = call();
-        boolean isReply = call instanceof CallAnswered;
-        int path = call.call().indexOf(' ') + 1;
-        var name =
-                call.call().startsWith("/", path)
-                        ? call.call().substring(0, path) + call.to() + call.call().substring(path)
-                        : "'%s' on %s".formatted(call.call(), call.to());
-        var event =
-                fault.map(it ->
-                                "%s%s after %s"
-                                        .formatted(
-                                                it.kind(),
-                                                it.hosts().isEmpty()
-                                                        ? ""
-                                                        : " of " + String.join(", ", it.hosts()),
-                                                isReply
-                                                        ? "%s's call %s was answered"
-                                                                .formatted(call.from(), name)
-                                                        : call.from() + " sent " + name))
-                        .orElse(
-                                "%s lost the %s %s"
-                                        .formatted(
-                                                call.from(),
-                                                isReply ? "reply to" : "request",
-                                                name));
-        return Printable.sanitize(
-                event
-                        + retry.map(_ ->
-                                        (fault.isPresent() ? "; " + call.from() : ", and")
-                                                + " sent it again")
-                                .orElse(""));
+    private static StruckCall of(Trace.Entry entry, FaultPeriod fault, Optional<Integer> retry) {
+        var call = (CallObserved) entry.what();
+        return new StruckCall(
+                entry,
+                "%s%s after %s%s"
+                        .formatted(
+                                fault.kind(),
+                                fault.hosts().isEmpty()
+                                        ? ""
+                                        : " of " + String.join(", ", fault.hosts()),
+                                call instanceof CallAnswered
+                                        ? "%s's call %s was answered"
+                                                .formatted(call.from(), nameOf(call))
+                                        : call.from() + " sent " + nameOf(call),
+                                retry.isPresent() ? "; " + call.from() + " sent it again" : ""),
+                retry);
+    }
+
+    private static StruckCall of(Trace.Entry entry, CallLog.Fate fate, Optional<Integer> retry) {
+        var call = (CallObserved) entry.what();
+        var sentence =
+                switch (fate) {
+                    case LOST ->
+                            "%s lost the %s %s%s"
+                                    .formatted(
+                                            call.from(),
+                                            call instanceof CallAnswered ? "reply to" : "request",
+                                            nameOf(call),
+                                            retry.isPresent() ? ", and sent it again" : "");
+                    case DELAYED ->
+                            "%s's request %s was delayed%s"
+                                    .formatted(
+                                            call.from(),
+                                            nameOf(call),
+                                            retry.isPresent()
+                                                    ? "; " + call.from() + " sent it again"
+                                                    : "");
+                };
+        return new StruckCall(entry, sentence, retry);
+    }
+
+    /// The callee stands before a path, as in a URL.
+    private static String nameOf(CallObserved call) {
+        var words = Printable.sanitize(call.call()).split(" ", 2);
+        return words.length > 1 && words[1].startsWith("/")
+                ? words[0] + " " + call.to() + words[1]
+                : "'%s' on %s".formatted(String.join(" ", words), call.to());
     }
 }

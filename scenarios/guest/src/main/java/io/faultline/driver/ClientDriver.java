@@ -118,6 +118,9 @@ public final class ClientDriver {
         if (!driver.isRestart) {
             driver.awaitService();
         }
+        if (driver.settings.optionalText("audit").isPresent()) {
+            driver.startAudits();
+        }
         if (driver.settings.optionalText("arrivals").isPresent()) {
             driver.sendOpenLoop();
         } else {
@@ -136,6 +139,15 @@ public final class ClientDriver {
             }
             Thread.sleep(POLL_INTERVAL);
         }
+    }
+
+    private void startAudits() {
+        var audit =
+                new SetAudit(
+                        settings.spaceSeparatedValues("audit").stream()
+                                .map(SetAudit.Damage::valueOf)
+                                .toList());
+        startThread("audit", () -> ((SetMix) workload).serve(audit));
     }
 
     /// Starts new sessions, because the first ones may still be trying their last writes.

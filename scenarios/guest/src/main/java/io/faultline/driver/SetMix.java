@@ -26,6 +26,7 @@ final class SetMix implements OperationMix {
     /// Present if the service assigns the ids.
     private final Optional<ServiceIds> serviceAssignedIds;
 
+    private Optional<SetAudit> audit = Optional.empty();
     private Map<String, String> warmUpWrite = Map.of();
 
     /// Whether the response to a look-up contained the id during the warm-up.
@@ -156,6 +157,9 @@ final class SetMix implements OperationMix {
     public void runNextOperation(ClientSession session)
             throws RequestException, InterruptedException {
         var values = addUniqueId(session);
+        if (audit.isPresent()) {
+            audit.get().onAcknowledged(values.get(ID));
+        }
         if (readOperation.isPresent()) {
             session.call(
                     "contains " + ids.clientName() + " " + values.get(ID),
@@ -163,6 +167,24 @@ final class SetMix implements OperationMix {
                     values,
                     response -> Boolean.toString(containsWrittenId(values, response)));
         }
+    }
+
+    /// Returns at the end of chaos.
+    void serve(SetAudit audits) throws InterruptedException {
+        audit = Optional.of(audits);
+        if (!warmUpWrite.isEmpty()) {
+            audits.onAcknowledged(warmUpWrite.get(ID));
+        }
+        audits.serve(() -> {
+            var lists = new ArrayList<List<String>>();
+            for (var place :
+                    Stream.concat(Stream.of(listOperation), copyOperation.stream()).toList()) {
+                for (var server : place.servers()) {
+                    lists.add(List.of(ownIds(place, place.send(server, Map.of())).split(" ")));
+                }
+            }
+            return lists;
+        });
     }
 
     @Override

@@ -65,13 +65,22 @@ final class EpisodeReducer {
         tried.add(Set.copyOf(original.episodes()));
         boolean isViolation = original.record.get().isViolation();
         var needed = isViolation ? findNeededEpisodes() : List.<Episode>of();
+        if (needed.size() == 1 && needed.getFirst().trial().isEmpty()) {
+            // The fallback would fail the next run of these trials too.
+            recordIfClean(
+                    runner.apply(
+                            taskWith(
+                                    original.episodes().stream()
+                                            .filter(it -> it.trial().isPresent())
+                                            .toList())));
+        }
         var whole = read(original);
         var calls = whole.calls();
         var attempts = new ArrayList<>(whole.attempts(held, calls));
         var reduced = read(smallest);
         needed.forEach(episode ->
                 reduced.lastTrialOf(episode)
-                        .ifPresent(it -> attempts.add(new Attempt(it, Outcome.VIOLATED, false))));
+                        .ifPresent(it -> attempts.add(new Attempt(it, Outcome.VIOLATED))));
         var result = smallest.run.orElseThrow().result();
         var results =
                 new EpisodeResults(

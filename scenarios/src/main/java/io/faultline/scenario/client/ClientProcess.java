@@ -1,6 +1,7 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.ClientDriver;
+import io.faultline.driver.SetAudit;
 import io.faultline.model.Backoff;
 import io.faultline.model.Full;
 import io.faultline.model.Part;
@@ -41,6 +42,7 @@ public final class ClientProcess {
     /// @param verify the duration of the phase in which the client reads the final state
     /// @param load how the request rate varies during chaos; empty for a steady rate
     /// @param probes whether each session continues after chaos until one of its writes succeeds
+    /// @param audited what it looks for between episodes
     public static Part of(
             String name,
             int index,
@@ -49,7 +51,8 @@ public final class ClientProcess {
             Path directory,
             Duration verify,
             Optional<LoadProfile> load,
-            boolean probes) {
+            boolean probes,
+            List<SetAudit.Damage> audited) {
         var process = new ClientProcess();
         process.addArguments("name", name);
         process.addArguments("index", index);
@@ -62,6 +65,9 @@ public final class ClientProcess {
             process.addArguments("load", profile.toPacingText(0));
             classPath.add(BundledClasses.clientClassPath());
         });
+        if (!audited.isEmpty()) {
+            process.addArguments("audit", audited);
+        }
         if (probes) {
             process.addArguments("probes", true);
         }

@@ -6,7 +6,11 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.Part;
 import io.faultline.model.World;
+import io.faultline.model.fault.Episodes;
+import io.faultline.model.history.RequestLog;
+import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.ReplicaGroups;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.ClientProcess;
 import io.faultline.scenario.client.ClientServers;
@@ -31,6 +35,7 @@ final class ClientPhases {
 
     private final Simulation simulation;
     private final List<Path> clientDirectories = new ArrayList<>();
+    private final ClientAudits audits;
     private Scenario scenario;
     private Consumer<Scenario> faultScheduler = _ -> {};
     private RunPhase phase = RunPhase.WARMUP;
@@ -44,6 +49,7 @@ final class ClientPhases {
     ClientPhases(Scenario scenario, Simulation simulation) {
         this.scenario = scenario;
         this.simulation = simulation;
+        audits = new ClientAudits(scenario);
         nextPhaseAt = scenario.clients().map(_ -> scenario.phases().start());
     }
 
@@ -72,7 +78,8 @@ final class ClientPhases {
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,
-                                                    probes));
+                                                    probes,
+                                                    audits.enrol(name, client, directory)));
                                 }));
         return parts;
     }
@@ -86,6 +93,23 @@ final class ClientPhases {
         } else {
             plan.accept(scenario);
         }
+    }
+
+    /// Orders the episodes of the run, once the length of its warm-up is known; empty if it has
+    /// none.
+    Optional<Episodes> createEpisodes() {
+        if (!(scenario.system() instanceof Programs programs)
+                || !new NeededEvents(scenario).hasEpisodes()) {
+            return Optional.empty();
+        }
+
+        var phases = scenario.phases();
+        return Optional.of(
+                new Episodes(
+                        phases.start(),
+                        phases.at(phases.chaos()),
+                        ReplicaGroups.interchangeableHosts(programs),
+                        audits.answeredIn(RequestLog.of(world))));
     }
 
     /// Runs to the end, or until the clients miss their deadline to become ready.

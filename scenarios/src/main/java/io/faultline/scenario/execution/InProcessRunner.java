@@ -365,7 +365,8 @@ public final class InProcessRunner implements SimulationRunner {
         clients.attachTo(
                 world,
                 asRun -> {
-                    scheduleFaultsAndScript(asRun, world, alteration, rerolls);
+                    scheduleFaultsAndScript(
+                            asRun, world, alteration, rerolls, clients.createEpisodes());
                     if (asRun.phases().end().isAfter(scenario.phases().end())) {
                         ProcessSpec.scheduleFinalHangCheck(world, asRun.phases().end().nanos());
                     }
@@ -376,20 +377,14 @@ public final class InProcessRunner implements SimulationRunner {
 
     /// Schedules the faults and the script, at the start of the run or of its chaos phase.
     private static void scheduleFaultsAndScript(
-            Scenario scenario, World world, Alteration alteration, List<Reroll> rerolls) {
+            Scenario scenario,
+            World world,
+            Alteration alteration,
+            List<Reroll> rerolls,
+            Optional<Episodes> episodes) {
         var phases = scenario.phases();
         var faults = new FaultPlan(world, scenario.budget());
-        var episodes =
-                Optional.of(scenario)
-                        .filter(it ->
-                                it.faults().stream().anyMatch(fault -> fault.episode().isPresent()))
-                        .map(it -> (Programs) it.system())
-                        .map(it ->
-                                new Episodes(
-                                        phases.start(),
-                                        phases.at(phases.chaos()),
-                                        (one, other) ->
-                                                it.programOn(one).equals(it.programOn(other))));
+
         for (int i = 0; i < scenario.faults().size(); i++) {
             var planned = scenario.faults().get(i);
             var fault = faults.next(planned.fault());

@@ -32,12 +32,15 @@ public final class CallCoverage {
     public enum Status {
         HELD,
         VIOLATED,
+        /// No check failed, but the system did not recover.
+        STALLED,
         INCONCLUSIVE,
         NOT_TRIED
     }
 
-    /// @param seed the first run that it violated
-    public record Cell(Action fault, Status status, Optional<Long> seed) {}
+    /// @param seed the first run that it violated, or else stalled
+    /// @param stall what did not work again, if it has only stalled
+    public record Cell(Action fault, Status status, Optional<Long> seed, Optional<String> stall) {}
 
     /// @param cells one for each fault that applies and that the swarm permits
     public record Row(String from, String to, String call, List<Cell> cells) {}
@@ -46,6 +49,7 @@ public final class CallCoverage {
     static final class Tally {
         private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
         private Optional<Long> violatingSeed = Optional.empty();
+        private Optional<Cell> firstStall = Optional.empty();
         private boolean hasLostData;
 
         int count(Outcome outcome) {
@@ -60,10 +64,24 @@ public final class CallCoverage {
             if (violatingSeed.isPresent()) {
                 return Status.VIOLATED;
             }
+            if (firstStall.isPresent()) {
+                return Status.STALLED;
+            }
             if (count(Outcome.HELD) > 0) {
                 return Status.HELD;
             }
             return count(Outcome.UNDECIDED) > 0 ? Status.INCONCLUSIVE : Status.NOT_TRIED;
+        }
+
+        /// Whether it is known to break the system.
+        boolean isHarmful() {
+            return violatingSeed.isPresent() || firstStall.isPresent();
+        }
+
+        private Cell toCell(Action fault) {
+            return firstStall
+                    .filter(_ -> violatingSeed.isEmpty())
+                    .orElse(new Cell(fault, status(), violatingSeed, Optional.empty()));
         }
     }
 
@@ -98,6 +116,17 @@ public final class CallCoverage {
             if (attempt.outcome() == Outcome.VIOLATED && tally.violatingSeed.isEmpty()) {
                 tally.violatingSeed = Optional.of(seed);
             }
+            if (attempt.outcome() == Outcome.HELD
+                    && attempt.stall().isPresent()
+                    && tally.firstStall.isEmpty()) {
+                tally.firstStall =
+                        Optional.of(
+                                new Cell(
+                                        attempt.trial().action(),
+                                        Status.STALLED,
+                                        Optional.of(seed),
+                                        attempt.stall()));
+            }
             hasChanged |= tally.status() != before;
         }
         return hasChanged;
@@ -114,14 +143,17 @@ public final class CallCoverage {
     }
 
     private Stream<Trial> trialsOf(Route route) {
-        return (route.call().isEmpty() ? List.of(Action.RESTART) : Action.atCalls())
+        return (route.hasCall() ? Action.atCalls() : List.of(Action.RESTART))
                 .stream().map(it -> new Trial(it, route)).filter(it -> !sitesOf(it).isEmpty());
     }
 
     /// The pairs of hosts at which a trial between programs is possible, the busiest first.
     List<SeenCall> sitesOf(Trial trial) {
         return calls.get(trial.route()).values().stream()
-                .filter(it -> trial.action() != Action.CRASH_CALLEE || it.access() != Access.READ)
+                .filter(it ->
+                        trial.action() != Action.CRASH_CALLEE
+                                || it.access() == Access.WRITE
+                                || it.access() == Access.UNKNOWN)
                 .filter(it -> faults.allows(new Trial(trial.action(), it.route())))
                 .sorted(Comparator.comparingInt(it -> -it.count()))
                 .toList();
@@ -137,11 +169,7 @@ public final class CallCoverage {
                                 route.to(),
                                 route.call(),
                                 trialsOf(route)
-                                        .map(it ->
-                                                new Cell(
-                                                        it.action(),
-                                                        tallyOf(it).status(),
-                                                        tallyOf(it).violatingSeed))
+                                        .map(it -> tallyOf(it).toCell(it.action()))
                                         .toList()))
                 .toList();
     }

@@ -37,9 +37,6 @@ public final class EpisodePlanner {
     /// Shared among the trials whose crashes have discarded unsynced data.
     private static final int LOSSY_CRASHES = 64;
 
-    /// Systematic and random runs take turns in cycles of this length.
-    private static final int CYCLE = 4;
-
     private final Scenario scenario;
     private final TrialFaults faults;
     private final CallCoverage coverage;
@@ -52,13 +49,15 @@ public final class EpisodePlanner {
     /// @param position among the calls between the same programs, so that each pair has an early
     ///   turn
     /// @param isCertain whether its call is so regular that the run needs no fallback
+    /// @param isUnlikely whether its call is neither regular nor provoked
     private record Candidate(
             Optional<Trial> prelude,
             Trial trial,
             int rank,
             int attempt,
             int position,
-            boolean isCertain) {
+            boolean isCertain,
+            boolean isUnlikely) {
         Stream<Trial> trials() {
             return Stream.concat(prelude.stream(), Stream.of(trial));
         }
@@ -89,7 +88,7 @@ public final class EpisodePlanner {
             int misses = tally.count(Outcome.MISSED);
             int undecided = tally.count(Outcome.UNDECIDED);
             if (sites.isEmpty()
-                    || tally.count(Outcome.VIOLATED) > 0
+                    || tally.isHarmful()
                     || misses >= MAX_MISSES + held
                     || undecided >= MAX_UNDECIDED + held) {
                 continue;
@@ -109,10 +108,7 @@ public final class EpisodePlanner {
                 // A rare call may only seem to need its provoker.
                 var prelude =
                         site.provoker()
-                                .filter(it ->
-                                        misses != 1
-                                                && coverage.tallyOf(it).count(Outcome.VIOLATED)
-                                                        == 0);
+                                .filter(it -> misses != 1 && !coverage.tallyOf(it).isHarmful());
                 candidates.add(
                         new Candidate(
                                 prelude,
@@ -123,7 +119,8 @@ public final class EpisodePlanner {
                                 site.isSteady()
                                         && sites.size() == 1
                                         && misses == 0
-                                        && site.count() >= MIN_REGULAR_CALLS));
+                                        && site.count() >= MIN_REGULAR_CALLS,
+                                !site.isSteady() && prelude.isEmpty()));
             }
         }
         candidates.sort(
@@ -157,7 +154,7 @@ public final class EpisodePlanner {
     /// @param position the number of earlier runs
     public Optional<GuidedPlan> plan(long seed, int position) {
         // The first run finds the calls, even if the swarm permits no restart.
-        if (position > 0 && (queue.isEmpty() || !isSystematic(position % CYCLE))) {
+        if (position > 0 && (queue.isEmpty() || !isSystematic(position))) {
             return Optional.empty();
         }
         var declared = FaultSampler.of(scenario).orElseThrow().explicitFaults(seed);
@@ -185,30 +182,35 @@ public final class EpisodePlanner {
     }
 
     /// The less urgent the open trials are, the more runs have random faults.
-    private boolean isSystematic(int turn) {
+    private boolean isSystematic(int position) {
         return switch (queue.element().rank) {
-            case 0 -> turn != 1;
-            case 1 -> turn % 2 == 0;
-            default -> turn == 0;
+            case 0 -> position % 4 != 1;
+            case 1 -> position % 2 == 0;
+            case 2 -> position % 4 == 0;
+            default -> position % 8 == 0;
         };
     }
 
     /// Restarts come first in a run, so that they do not repair the damage of the other faults.
+    /// Unlikely calls come last and get no time, so that no episode waits for them.
     private List<Candidate> takeBatch() {
         var batch = new ArrayList<Candidate>();
         var left = scenario.phases().chaos().minus(faults.baseline());
         while (!queue.isEmpty() && left.isPositive() && batch.size() < MAX_EPISODES) {
             batch.add(queue.remove());
-            left =
-                    left.minus(
-                            batch.getLast()
-                                    .trials()
-                                    .map(faults::durationOf)
-                                    .reduce(RECOVERY_TIME, Duration::plus));
+            if (!batch.getLast().isUnlikely) {
+                left =
+                        left.minus(
+                                batch.getLast()
+                                        .trials()
+                                        .map(faults::durationOf)
+                                        .reduce(RECOVERY_TIME, Duration::plus));
+            }
         }
         batch.sort(
-                Comparator.comparing(
-                        it -> it.trials().noneMatch(trial -> trial.action().restarts())));
+                Comparator.comparing(Candidate::isUnlikely)
+                        .thenComparing(
+                                it -> it.trials().noneMatch(trial -> trial.action().restarts())));
         return batch;
     }
 }

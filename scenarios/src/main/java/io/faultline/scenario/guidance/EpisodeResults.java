@@ -18,15 +18,21 @@ public record EpisodeResults(List<SeenCall> calls, List<Attempt> attempts, List<
             boolean steady = isSteady || later.isSteady;
             return new SeenCall(
                     route,
-                    access,
+                    later.access == Access.WRITE ? later.access : access,
                     (int) Math.min(Integer.MAX_VALUE, (long) count + later.count),
                     steady,
                     provoker.or(later::provoker).filter(_ -> !steady));
         }
     }
 
-    /// @param lostData whether a crash of the callee discarded unsynced data in that run
-    public record Attempt(Trial trial, Outcome outcome, boolean lostData) {}
+    /// @param lostData whether its crash discarded unsynced data
+    /// @param stall what did not work again afterwards
+    public record Attempt(Trial trial, Outcome outcome, boolean lostData, Optional<String> stall) {
+
+        public Attempt(Trial trial, Outcome outcome) {
+            this(trial, outcome, false, Optional.empty());
+        }
+    }
 
     /// What became of a planned trial.
     public enum Outcome {

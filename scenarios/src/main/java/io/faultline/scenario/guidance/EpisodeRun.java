@@ -1,5 +1,6 @@
 package io.faultline.scenario.guidance;
 
+import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.report.Result;
 import io.faultline.report.timeline.FaultPeriod;
@@ -65,7 +66,7 @@ public final class EpisodeRun {
     }
 
     /// The episode that most likely caused a violation: the one that struck the first operation of
-    /// an anomaly, or else the last before the witness.
+    /// an anomaly, or else the last trial before the witness.
     public Optional<Episode> suspect(Judgement violation) {
         return violation
                 .anomaly()
@@ -78,10 +79,13 @@ public final class EpisodeRun {
                                                         >= result.trace().get(call).time().nanos())
                                 .findFirst())
                 .or(() ->
-                        Optional.ofNullable(
-                                        begun.floorEntry(
-                                                violation.witness().orElse(Integer.MAX_VALUE)))
-                                .map(Map.Entry::getValue))
+                        begun
+                                .headMap(violation.witness().orElse(Integer.MAX_VALUE), true)
+                                .reversed()
+                                .values()
+                                .stream()
+                                .filter(it -> it.trial().isPresent())
+                                .findFirst())
                 .or(() -> begun.values().stream().findFirst());
     }
 
@@ -107,6 +111,7 @@ public final class EpisodeRun {
                         .collect(Collectors.toSet());
         boolean hasProgressed =
                 planned.stream().anyMatch(it -> it.trial().isPresent() && hasCompleted(it));
+        var stall = IncompleteRecovery.in(result.trace());
         var attempts = new ArrayList<Attempt>();
         for (var episode : planned) {
             episode.trial()
@@ -118,22 +123,29 @@ public final class EpisodeRun {
                                             held.contains(episode)
                                                     ? Outcome.HELD
                                                     : Outcome.UNDECIDED,
-                                            hasLostData(trial.route().to())));
+                                            hasLostData(episode),
+                                            stall.filter(it -> it.episode() == episode.number())
+                                                    .map(IncompleteRecovery::describe)));
                         } else if (!hasProgressed
                                 || begun.containsValue(episode)
                                 || episode.prelude().isEmpty()
                                         && trial.action() != Trial.Action.RESTART
                                         && !sent.contains(trial.route())) {
-                            attempts.add(new Attempt(trial, Outcome.MISSED, false));
+                            attempts.add(new Attempt(trial, Outcome.MISSED));
                         }
                     });
         }
         return attempts;
     }
 
-    private boolean hasLostData(String host) {
-        return result.diskLosses().stream()
-                .anyMatch(it -> it.host().equals(host) && !it.changes().isEmpty());
+    private boolean hasLostData(Episode episode) {
+        var fault = injections.get(episode);
+        return fault != null
+                && result.diskLosses().stream()
+                        .anyMatch(it ->
+                                fault.from() <= it.time().nanos()
+                                        && it.time().nanos() <= fault.to()
+                                        && !it.changes().isEmpty());
     }
 
     /// The kinds of call, in the order in which they were first sent.

@@ -20,4 +20,8 @@ public record Route(String from, String to, String call) {
         return new Route(
                 programs.programOn(from).orElse(from), programs.programOn(to).orElse(to), call);
     }
+
+    boolean hasCall() {
+        return !call.isEmpty();
+    }
 }

@@ -10,7 +10,7 @@ public record Trial(Action action, Route route) {
         LOSE_REPLY,
         LOSE_REQUEST,
         KILL_CALLER,
-        PAUSE_CALLEE,
+        DELAY_CALL,
         CRASH_CALLEE;
 
         /// All but [#RESTART].

@@ -4,8 +4,10 @@ import io.faultline.kernel.random.Constant;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.CallFault;
+import io.faultline.model.fault.ConnectionDelay;
 import io.faultline.model.fault.ConnectionReset;
 import io.faultline.model.fault.Crash;
+import io.faultline.model.fault.DelayedRequest;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.fault.LostReply;
@@ -38,7 +40,7 @@ final class TrialFaults {
     private static final Duration MAX_BASELINE = Duration.ofSeconds(3);
 
     /// Longer than common timeouts.
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(3);
 
     private static final Duration MAX_DOWNTIME = Duration.ofMillis(300);
     private static final Duration INSTANT = Duration.ofMillis(1);
@@ -57,8 +59,11 @@ final class TrialFaults {
         kinds = new TreeSet<>(sampler.faultKinds());
         if (kinds.contains(Kind.name(ConnectionReset.class))) {
             kinds.addAll(List.of(Kind.name(LostReply.class), Kind.name(LostRequest.class)));
-            scenario.swarm().orElseThrow().without().forEach(kinds::remove);
         }
+        if (kinds.contains(Kind.name(ConnectionDelay.class))) {
+            kinds.add(Kind.name(DelayedRequest.class));
+        }
+        scenario.swarm().orElseThrow().without().forEach(kinds::remove);
     }
 
     List<NodeId> targets() {
@@ -80,7 +85,9 @@ final class TrialFaults {
             case LOSE_REPLY -> firstAllowed(either, new LostReply(from, to, call));
             case LOSE_REQUEST -> firstAllowed(either, new LostRequest(from, to, call));
             case KILL_CALLER -> firstAllowed(from, new Kill(from), new Crash(List.of(), from));
-            case PAUSE_CALLEE -> firstAllowed(to, new Pause(to));
+            case DELAY_CALL ->
+                    firstAllowed(either, new DelayedRequest(from, to, call))
+                            .or(() -> firstAllowed(to, new Pause(to)));
             case CRASH_CALLEE -> firstAllowed(to, new Crash(List.of(), to));
         };
     }
@@ -100,7 +107,7 @@ final class TrialFaults {
         if (trial.action().restarts()) {
             return capped(MAX_DOWNTIME);
         }
-        return trial.action() == Action.PAUSE_CALLEE ? capped(MAX_PAUSE) : INSTANT;
+        return trial.action() == Action.DELAY_CALL ? capped(MAX_DELAY) : INSTANT;
     }
 
     private Duration capped(Duration wanted) {
@@ -110,7 +117,7 @@ final class TrialFaults {
     PlannedFault plan(Trial trial, int episode) {
         var route = trial.route();
         Class<? extends Observed> event =
-                trial.action() == Action.LOSE_REQUEST || trial.action() == Action.PAUSE_CALLEE
+                trial.action() == Action.LOSE_REQUEST || trial.action() == Action.DELAY_CALL
                         ? CallSent.class
                         : CallAnswered.class;
         var schedule =
@@ -140,7 +147,9 @@ final class TrialFaults {
                         new Pause(host),
                         new Kill(host),
                         new Crash(List.of(), host),
-                        new LostReply(Selector.NOBODY, Selector.of(targets), Optional.empty()))
+                        new LostReply(Selector.NOBODY, Selector.of(targets), Optional.empty()),
+                        new LostRequest(Selector.NOBODY, Selector.of(targets), Optional.empty()),
+                        new DelayedRequest(Selector.NOBODY, Selector.of(targets), Optional.empty()))
                 .map(it ->
                         plan(
                                 new At(chaos.minus(baseline())),

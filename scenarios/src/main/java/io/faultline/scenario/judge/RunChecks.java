@@ -1,7 +1,9 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.sequence.StruckCall;
+import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
@@ -80,6 +82,15 @@ public final class RunChecks {
             notes.addAll(new LaunchNotes(programs, run.trace()).notes());
             StruckCall.describeAll(run.trace(), run.timeline())
                     .forEach(it -> notes.add(new Note("calls", it)));
+            IncompleteRecovery.in(run.trace())
+                    .ifPresent(it ->
+                            notes.add(
+                                    new Note(
+                                            "episodes",
+                                            "the system did not recover from episode %s: %s"
+                                                    .formatted(
+                                                            it.episode(),
+                                                            Printable.sanitize(it.describe())))));
             notes.addAll(OrchestrationNotes.of(programs, run));
             notes.addAll(UnreachedAddresses.staleAddressNotes(run));
             notes.addAll(ComposeNotes.of(programs, run));

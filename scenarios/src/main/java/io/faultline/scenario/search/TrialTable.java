@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 /// Shows which faults a search has tried at which calls, for the terminal and the HTML summary.
 public record TrialTable(List<Row> rows) {
     private static final int MAX_TERMINAL_ROWS = 20;
+    private static final int MAX_TERMINAL_STALLS = 3;
     private static final int COLUMN_WIDTH = 14;
 
     private List<Row> calls() {
@@ -50,6 +51,35 @@ public record TrialTable(List<Row> rows) {
                                                         .map(seed -> " (seed " + seed + ")")
                                                         .orElse("")))
                 .collect(Collectors.joining(", "));
+    }
+
+    private List<String> stalls() {
+        return rows.stream()
+                .flatMap(row ->
+                        row.cells().stream()
+                                .flatMap(cell ->
+                                        cell.stall().stream()
+                                                .map(it ->
+                                                        "seed %s, after %s: %s"
+                                                                .formatted(
+                                                                        cell.seed().orElseThrow(),
+                                                                        cell.fault()
+                                                                                        == Action
+                                                                                                .RESTART
+                                                                                ? "the restart of "
+                                                                                        + row.to()
+                                                                                : "'%s' at %s's %s"
+                                                                                        .formatted(
+                                                                                                label(
+                                                                                                        cell
+                                                                                                                .fault()),
+                                                                                                row
+                                                                                                        .from(),
+                                                                                                row
+                                                                                                        .call()),
+                                                                        it))))
+                .map(Printable::sanitize)
+                .toList();
     }
 
     private String totals() {
@@ -85,6 +115,7 @@ public record TrialTable(List<Row> rows) {
         return calls().stream()
                 .sorted(
                         Comparator.comparing((Row it) -> !has(it, Status.VIOLATED))
+                                .thenComparing(it -> !has(it, Status.STALLED))
                                 .thenComparing(it -> !has(it, Status.HELD)))
                 .toList();
     }
@@ -94,6 +125,9 @@ public record TrialTable(List<Row> rows) {
         if (!restarts().isEmpty()) {
             lines.add("restarts       " + restarts());
         }
+        stalls().stream()
+                .limit(MAX_TERMINAL_STALLS)
+                .forEach(it -> lines.add("stalled        " + it));
         if (calls().isEmpty()) {
             return lines;
         }
@@ -111,6 +145,9 @@ public record TrialTable(List<Row> rows) {
                                         cellOf(row, fault)
                                                 .map(it ->
                                                         it.seed()
+                                                                .filter(_ ->
+                                                                        it.status()
+                                                                                == Status.VIOLATED)
                                                                 .map(seed -> "✗ seed " + seed)
                                                                 .orElse(label(it.status())))
                                                 .orElse("-"))
@@ -145,6 +182,7 @@ public record TrialTable(List<Row> rows) {
         if (!restarts().isEmpty()) {
             html.write("<p>Restarts: %s.</p>", restarts());
         }
+        stalls().forEach(it -> html.write("<p>Stalled in %s.</p>", it));
         if (!calls().isEmpty()) {
             html.write("<p>Calls: %s.</p>", totals());
             html.startTable("", byUrgency())
@@ -168,7 +206,8 @@ public record TrialTable(List<Row> rows) {
                     });
             html.appendRaw(
                     "<p class=\"note\">Held means that the scenario's checks held in a run with"
-                        + " that fault. A dash marks a fault that does not apply, or that the swarm"
+                        + " that fault, and stalled that they held although the system did not"
+                        + " recover. A dash marks a fault that does not apply, or that the swarm"
                         + " does not permit. Calls outside the chaos phase are not tried.</p>");
         }
         html.appendRaw("</div>\n");
@@ -177,9 +216,10 @@ public record TrialTable(List<Row> rows) {
     private static void writeCell(Cell cell, boolean hasFiles, Html html) {
         html.write(
                 "<span class=\"badge %s\">%s</span>",
-                Kind.name(cell.status()), label(cell.status()));
+                Kind.name(cell.status() == Status.STALLED ? Status.INCONCLUSIVE : cell.status()),
+                label(cell.status()));
         cell.seed()
-                .filter(_ -> hasFiles)
+                .filter(_ -> hasFiles && cell.status() == Status.VIOLATED)
                 .ifPresent(it ->
                         html.write(
                                 " <a href=\"%s\">seed&nbsp;%s</a>", GuidedScenarios.file(it), it));

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Records the calls between the hosts of a run, and lets faults lose their requests and replies.
+/// Records the calls between the hosts of a run, and lets faults lose or delay them.
 public final class CallLog {
     /// A fault can still catch this many of the latest requests and replies.
     private static final int MAX_RECENT = 64;
@@ -32,8 +32,14 @@ public final class CallLog {
     private final Map<NodeId, HttpRoutes> routesByCallee = new HashMap<>();
     private final Map<Content, List<Trace.Entry>> firstCalls = new HashMap<>();
 
-    /// Annotates a request or reply that a fault has lost.
-    public record Lost() {}
+    /// What a fault does to a request or a reply.
+    public enum Fate {
+        LOST,
+        DELAYED
+    }
+
+    /// Annotates a request or reply that a fault has struck.
+    public record Disrupted(Fate fate) {}
 
     /// Annotates the first call with some bytes, if its caller sent the same bytes again.
     ///
@@ -45,32 +51,45 @@ public final class CallLog {
     /// @param sequence the TCP sequence number of its first byte
     private record Transmission(Trace.Entry entry, TcpConnection receiver, long sequence) {}
 
-    private record Trap(Predicate<CallObserved> matches, String fault, Runnable onLoss) {}
+    /// @param held the end whose incoming segments it holds back, once it has struck
+    private record Trap(
+            Fate fate,
+            Predicate<CallObserved> matches,
+            String fault,
+            Runnable onEffect,
+            List<TcpConnection> held) {}
 
-    /// Loses the latest matching request or reply that is in transit, or else the next one.
+    /// Strikes the latest matching request or reply that is in transit, or else the next one.
     ///
     /// @param fault its kind
-    /// @return an action that stops waiting
-    public Runnable loseOne(Predicate<CallObserved> matches, String fault, Runnable onLoss) {
-        var trap = new Trap(matches, fault, onLoss);
-        for (var transmission : recent.reversed()) {
-            if (tryToLose(transmission, trap)) {
-                return () -> {};
-            }
-        }
-        traps.add(trap);
-        return () -> traps.remove(trap);
+    /// @return an action that stops waiting, and ends a delay
+    public Runnable disruptOne(
+            Fate fate, Predicate<CallObserved> matches, String fault, Runnable onEffect) {
+        var trap = new Trap(fate, matches, fault, onEffect, new ArrayList<>());
+        recent.reversed().stream()
+                .filter(it -> catches(trap, it))
+                .findFirst()
+                .ifPresentOrElse(it -> disrupt(it, trap), () -> traps.add(trap));
+        return () -> {
+            traps.remove(trap);
+            trap.held.forEach(TcpConnection::endHold);
+        };
     }
 
-    private boolean tryToLose(Transmission sent, Trap trap) {
-        if (!trap.matches.test((CallObserved) sent.entry.what())
-                || !sent.receiver.awaits(sent.sequence)) {
-            return false;
+    private static boolean catches(Trap trap, Transmission sent) {
+        return trap.matches.test((CallObserved) sent.entry.what())
+                && sent.receiver.awaits(sent.sequence);
+    }
+
+    private void disrupt(Transmission sent, Trap trap) {
+        trap.onEffect.run();
+        new Annotation<>(sent.entry, new Disrupted(trap.fate)).attachTo(trace);
+        if (trap.fate == Fate.LOST) {
+            sent.receiver.resetBeforeDelivery(trap.fault);
+        } else {
+            sent.receiver.holdSegments(trap.fault);
+            trap.held.add(sent.receiver);
         }
-        trap.onLoss.run();
-        new Annotation<>(sent.entry, new Lost()).attachTo(trace);
-        sent.receiver.resetBeforeDelivery(trap.fault);
-        return true;
     }
 
     CallTracker open(TcpConnection caller, NodeId from, NodeId to) {
@@ -104,8 +123,9 @@ public final class CallLog {
         Kronos.observe(call);
         var sent = new Transmission(trace.get(index), receiver, sequence);
         for (var trap : List.copyOf(traps)) {
-            if (tryToLose(sent, trap)) {
+            if (catches(trap, sent)) {
                 traps.remove(trap);
+                disrupt(sent, trap);
                 return sent.entry;
             }
         }

@@ -266,6 +266,20 @@ public class NetworkStack implements Endpoint, Sockets {
         Kronos.after(0, Turn.FAULT.ofNobody(), () -> this.reset(connection));
     }
 
+    void scheduleRelease(TcpConnection connection) {
+        Kronos.after(0, Turn.FAULT.ofNobody(), () -> this.release(connection));
+    }
+
+    /// Delivers the segments that a fault has held back.
+    @Event
+    void release(TcpConnection connection) {
+        for (var segment : connection.takeHeldSegments()) {
+            if (has(connection)) {
+                connection.receive(segment);
+            }
+        }
+    }
+
     /// Resets both ends of a connection, even during its handshake.
     @Event
     void reset(TcpConnection connection) {

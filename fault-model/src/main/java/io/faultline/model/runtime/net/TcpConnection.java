@@ -15,6 +15,8 @@ import io.faultline.model.network.SocketMessage.Course;
 import io.faultline.model.network.SocketMessage.Flag;
 import io.faultline.model.network.SocketMessage.Segment;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The state machine of one end of a simulated TCP connection (RFC 9293): handshake, delayed
@@ -72,6 +74,9 @@ final class TcpConnection implements PortTable.Holder {
 
     /// Present if the run records calls, and the other end is on another host.
     private Optional<CallTracker> calls = Optional.empty();
+
+    /// The incoming segments that a fault holds back; null if none does.
+    private List<Segment> heldSegments;
 
     private boolean isOrphan;
     private boolean isActiveCloser;
@@ -342,9 +347,13 @@ final class TcpConnection implements PortTable.Holder {
         receiveReset();
     }
 
-    /// Whether a byte has not arrived yet, and a program could still read it.
+    /// Whether a byte is on its way, and a program could still read it.
     boolean awaits(long sequence) {
-        return stack.has(this) && !isClosed() && !isOrphan && receiver.nextSequence() <= sequence;
+        return stack.has(this)
+                && !isClosed()
+                && !isOrphan
+                && heldSegments == null
+                && receiver.nextSequence() <= sequence;
     }
 
     /// Aborts the connection before another segment arrives.
@@ -355,9 +364,29 @@ final class TcpConnection implements PortTable.Holder {
         stack.scheduleReset(this);
     }
 
+    /// Delays all incoming segments until [#endHold].
+    void holdSegments(String fault) {
+        stack.flows().recordDisruptedFlow(flow(), fault);
+        heldSegments = new ArrayList<>();
+    }
+
+    void endHold() {
+        stack.scheduleRelease(this);
+    }
+
+    List<Segment> takeHeldSegments() {
+        var held = heldSegments;
+        heldSegments = null;
+        return held;
+    }
+
     // Incoming segments.
 
     void receive(Segment segment) {
+        if (heldSegments != null) {
+            heldSegments.add(segment);
+            return;
+        }
         if (state == State.OVER) {
             return;
         }

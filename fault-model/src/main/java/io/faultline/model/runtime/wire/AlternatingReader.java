@@ -16,7 +16,9 @@ final class AlternatingReader implements RequestReader {
 
     private final Consumer<ServedRequest> onRequest;
     private final ByteBuffer requestPrefix = ByteBuffer.allocate(ServedRequest.MAX_TEXT_BYTES);
+    private final MySqlStatements statements = new MySqlStatements();
     private boolean isRequestReported;
+    private boolean isSql;
 
     AlternatingReader(Consumer<ServedRequest> onRequest) {
         this.onRequest = onRequest;
@@ -25,6 +27,12 @@ final class AlternatingReader implements RequestReader {
     @Override
     public void read(ByteBuffer bytes, boolean isDrained) {
         if (!isRequestReported) {
+            if (requestPrefix.position() == 0 && bytes.hasRemaining()) {
+                statements.skipCloses(bytes);
+                if (!bytes.hasRemaining()) {
+                    return;
+                }
+            }
             requestPrefix.put(
                     bytes.slice(
                             bytes.position(),
@@ -43,11 +51,19 @@ final class AlternatingReader implements RequestReader {
         isRequestReported = false;
     }
 
+    @Override
+    public Reply readReply(ByteBuffer bytes) {
+        var reply = statements.readReply(bytes);
+        return isSql ? reply : Reply.SUCCESS;
+    }
+
     private void reportRequest() {
-        onRequest.accept(
-                parseRequest(
-                        new String(
-                                requestPrefix.array(), 0, requestPrefix.position(), ISO_8859_1)));
+        var request =
+                statements
+                        .readRequest(requestPrefix.flip())
+                        .orElseGet(() -> parseRequest(ISO_8859_1.decode(requestPrefix).toString()));
+        isSql = request.syntax() == ServedRequest.Syntax.SQL;
+        onRequest.accept(request);
         requestPrefix.clear();
         isRequestReported = true;
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /// Names the calls that one host sends over one connection, without their values.
 public final class CallReader {
-    private static final int MAX_NAME_LENGTH = 80;
+    private static final int MAX_NAME_LENGTH = 240;
 
     /// Later calls of an unknown protocol share a name.
     private static final int MAX_POSITION = 4;
@@ -22,8 +22,8 @@ public final class CallReader {
                     "AUTH CLIENT CLUSTER COMMAND DISCARD EXEC EXISTS GET HELLO HEXISTS HGET HGETALL HKEYS HLEN HMGET INFO KEYS LINDEX LLEN LRANGE MGET MULTI PING PSUBSCRIBE PTTL QUIT REPLCONF ROLE SCAN SCARD SELECT SENTINEL SISMEMBER SMEMBERS SUBSCRIBE TTL TYPE UNSUBSCRIBE UNWATCH WATCH XLEN XRANGE XREAD ZCARD ZRANGE ZRANGEBYSCORE ZREVRANGEBYSCORE ZSCORE"
                             .split(" "));
     private static final Set<String> COMMITS = Set.of("COMMIT", "END", "EXEC");
-    private static final Set<String> TRANSACTION_BOUNDARIES =
-            Set.of("BEGIN", "START", "ROLLBACK", "MULTI", "DISCARD");
+    private static final Set<String> BEGINS = Set.of("BEGIN", "START", "MULTI");
+    private static final Set<String> ABORTS = Set.of("ROLLBACK", "DISCARD");
 
     private final int port;
     private final HttpRoutes routes;
@@ -32,6 +32,7 @@ public final class CallReader {
     private long requestBytes;
     private boolean mayBeKnownProtocol;
     private int position;
+    private boolean isInTransaction;
     private Optional<String> firstWriteOfTransaction = Optional.empty();
 
     /// A kind of call.
@@ -70,7 +71,7 @@ public final class CallReader {
             var shape = new SqlShape(request.text());
             return shape.toString().isEmpty()
                     ? new Call("empty query", Access.READ)
-                    : inTransaction(shape.verb(), shape.toString(), shape.isWrite());
+                    : inTransaction(shape.transactionVerb(), shape.toString(), shape.isWrite());
         }
         var words = request.text().split(" ", 2);
         var verb = words[0].toUpperCase(Locale.ROOT);
@@ -94,14 +95,15 @@ public final class CallReader {
         var call =
                 firstWriteOfTransaction
                         .filter(_ -> COMMITS.contains(verb))
-                        .map(it -> new Call(verb + " after " + it, Access.WRITE))
-                        .orElse(new Call(name, isWrite ? Access.WRITE : Access.READ));
-        if (COMMITS.contains(verb) || TRANSACTION_BOUNDARIES.contains(verb)) {
+                        .map(it -> new Call(verb + " after " + it, Access.WRITE));
+        if (BEGINS.contains(verb) || COMMITS.contains(verb) || ABORTS.contains(verb)) {
             firstWriteOfTransaction = Optional.empty();
+            isInTransaction = BEGINS.contains(verb);
         } else if (isWrite && firstWriteOfTransaction.isEmpty()) {
             firstWriteOfTransaction = Optional.of(name);
         }
-        return call;
+        var write = isInTransaction ? Access.UNCOMMITTED : Access.WRITE;
+        return call.orElse(new Call(name, isWrite ? write : Access.READ));
     }
 
     private static String shorten(String name) {

@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 /// alternate.
 final class PostgresReader implements RequestReader {
 
+    /// Enough for the lists of columns that ORMs put before the table.
+    private static final int MAX_STATEMENT_BYTES = 4096;
+
     private final Consumer<ServedRequest> onRequest;
     private final PostgresFrames frames;
 
@@ -100,9 +103,6 @@ final class PostgresReader implements RequestReader {
             length++;
         }
         return new String(
-                body.array(),
-                from,
-                Math.min(length, ServedRequest.MAX_TEXT_BYTES),
-                StandardCharsets.UTF_8);
+                body.array(), from, Math.min(length, MAX_STATEMENT_BYTES), StandardCharsets.UTF_8);
     }
 }

@@ -5,6 +5,6 @@ public enum Reply {
     /// It answers none of them, like `100 Continue`.
     NONE,
     SUCCESS,
-    /// An HTTP status from 500 on, or an error of PostgreSQL or Redis.
+    /// An HTTP status from 500 on, or an error of PostgreSQL, MySQL or Redis.
     ERROR
 }

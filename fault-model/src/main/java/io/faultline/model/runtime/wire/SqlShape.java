@@ -54,8 +54,19 @@ final class SqlShape {
     }
 
     /// The first word in upper case; empty for an empty statement.
-    String verb() {
+    private String verb() {
         return tokens.isEmpty() ? "" : tokens.getFirst();
+    }
+
+    /// The verb that decides whether a transaction is open afterwards. A query may have several
+    /// statements, and a rollback to a savepoint ends no transaction.
+    String transactionVerb() {
+        if (tokens.stream().anyMatch("COMMIT"::equalsIgnoreCase)) {
+            return "COMMIT";
+        }
+        return "ROLLBACK".equals(verb()) && tokens.stream().anyMatch("TO"::equalsIgnoreCase)
+                ? "SAVEPOINT"
+                : verb();
     }
 
     boolean isWrite() {
@@ -124,8 +135,12 @@ final class SqlShape {
         }
     }
 
-    /// A list of values counts as one, and so does a string with a doubled quote.
+    /// A list of values counts as one, and so does a negative number or a string with a doubled
+    /// quote.
     private void addValue() {
+        if (endsWith("=", "-") || endsWith(",", "-") || endsWith("(", "-")) {
+            tokens.removeLast();
+        }
         if (endsWith(VALUE, ",")) {
             tokens.removeLast();
         } else if (!endsWith(VALUE)) {

@@ -85,6 +85,35 @@ select 'cut off                                           | SELECT ?            
         assertThat(query("commit")).isEqualTo(new Call("COMMIT", Access.READ));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "select 1, UNCOMMITTED",
+        "rollback to savepoint a, UNCOMMITTED",
+        "rollback, WRITE",
+        "commit, WRITE",
+        "select 1; commit, WRITE"
+    })
+    void aWriteIsUncommittedWhileItsTransactionIsOpen(String earlier, Access access) {
+        startPostgres();
+        List.of("begin", earlier).forEach(this::query);
+
+        assertThat(query("delete from a where n = -1"))
+                .isEqualTo(new Call("DELETE FROM a WHERE n = ?", access));
+    }
+
+    @Test
+    void aPreparedMySqlStatementIsNamedUntilItIsClosed() {
+        var execute = "\12\0\0\0\27\7\0\0\0\0\1\0\0\0";
+        reply("\1\0\0\0\12");
+        send("\16\0\0\0\26delete from a");
+        reply("\14\0\0\1\0\7\0\0\0\0\0\0\0\0\0\0");
+
+        assertThat(send(execute)).containsExactly(new Call("DELETE FROM a", Access.WRITE));
+        assertThat(reply("\11\0\0\1\377\1\4#HY000")).isEqualTo(Reply.ERROR);
+        assertThat(send("\5\0\0\0\31\7\0\0\0")).isEmpty();
+        assertThat(send(execute)).map(Call::access).containsExactly(Access.UNKNOWN);
+    }
+
     @Test
     void redisCommandsAreRecognisedInAnyPieces() {
         assertThat(send("*2\r\n")).isEmpty();

@@ -1,0 +1,50 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.verdict.Answer;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A restart in a later episode cannot hide damage that is only in memory.
+class EpisodeAuditTest {
+
+    @ParameterizedTest
+    @CsvSource({"skip, at-least-once, VIOLATED, 1", "work, exactly-once, HELD, 2"})
+    void aRestartWaitsUntilAllWritesAreListed(
+            String cache, String check, Answer answer, int episodes) {
+        assertOutcome(cache, check, answer, episodes);
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @CsvSource({"exactly-once, VIOLATED, 1", "at-least-once, HELD, 2"})
+    void aDuplicateDelaysARestartOnlyIfACheckForbidsIt(String check, Answer answer, int episodes) {
+        assertOutcome("repeat", check, answer, episodes);
+    }
+
+    private static void assertOutcome(String cache, String check, Answer answer, int episodes) {
+        var result =
+                InlineRuns.run(
+"""
+programs:
+  store: { main: %s, arguments: [%s] }
+clients:
+  client:
+    http: { hosts: store, port: 80, timeout: 3s, retries: 0 }
+    write: { post: /, body: $id }
+    list: { get: / }
+phases: { chaos: 6s, quiet: 2s, verify: 1s }
+faults:
+  - { episode: 1, at: 1s, for: 1200ms, pause: { nodes: [store] } }
+  - { episode: 2, at: 1s, for: 100ms, kill: { nodes: [store] } }
+expect: { always: [%s] }
+""",
+                        CachingStore.class.getName(), cache, check);
+
+        assertThat(result.timeline().injections()).as("%s", result.verdict()).hasSize(episodes);
+        assertThat(result.verdict().answer()).isEqualTo(answer);
+    }
+}

@@ -1,0 +1,154 @@
+package io.faultline.scenario.guidance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.Kind;
+import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.guidance.EpisodeResults.Attempt;
+import io.faultline.scenario.guidance.EpisodeResults.Outcome;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
+import io.faultline.scenario.guidance.Trial.Action;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The order in which a guided search tries faults at calls, and when it stops.
+class EpisodePlannerTest {
+
+    private static final Route INSERT = new Route("api", "db", "INSERT");
+    private static final Route COMMIT = new Route("api", "db", "COMMIT");
+    private static final Trial RESTART = new Trial(Action.RESTART, Route.of("api"));
+
+    private static EpisodePlanner planner(String kinds, SeenCall... calls) {
+        var text =
+"""
+apiVersion: faultline/v2
+name: it
+programs: { api: { main: Api }, db: { main: Db } }
+phases: { chaos: 60s }
+swarm: { kinds: [%s] }
+"""
+                        .formatted(kinds);
+        var planner =
+                new EpisodePlanner(
+                        new ScenarioParser(Judge.VOCABULARY)
+                                .parse(new Source("it.yaml", text), Map.of()));
+        planner.record(1, new EpisodeResults(List.of(calls), List.of(), List.of()));
+        return planner;
+    }
+
+    private static SeenCall regular(Route route, Access access) {
+        return new SeenCall(route, access, 100, true, Optional.empty());
+    }
+
+    private static Optional<GuidedPlan> nextPlan(EpisodePlanner planner, Attempt... attempts) {
+        planner.record(2, new EpisodeResults(List.of(), List.of(attempts), List.of()));
+        planner.beginRound();
+        return planner.plan(3, 8);
+    }
+
+    private static List<Episode> nextEpisodes(EpisodePlanner planner, Attempt... attempts) {
+        return nextPlan(planner, attempts).stream()
+                .flatMap(it -> it.episodes().stream())
+                .filter(it -> it.trial().isPresent())
+                .toList();
+    }
+
+    private static List<Trial> nextTrials(EpisodePlanner planner, Attempt... attempts) {
+        return nextEpisodes(planner, attempts).stream().flatMap(it -> it.trial().stream()).toList();
+    }
+
+    @Test
+    void aCommitIsTriedBeforeTheStatementsOfItsTransaction() {
+        var planner =
+                planner(
+                        "connection-reset",
+                        regular(INSERT, Access.UNCOMMITTED),
+                        regular(COMMIT, Access.WRITE));
+
+        assertThat(nextTrials(planner))
+                .map(Trial::route)
+                .containsExactly(COMMIT, COMMIT, INSERT, INSERT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HELD, false", "VIOLATED, false", "UNDECIDED, true", "MISSED, true"})
+    void onlyATrialWithoutAResultIsRepeated(Outcome outcome, boolean isRepeated) {
+        var trial = new Trial(Action.LOSE_REPLY, COMMIT);
+
+        assertThat(
+                        nextTrials(
+                                        planner("lost-reply", regular(COMMIT, Access.WRITE)),
+                                        new Attempt(trial, outcome))
+                                .contains(trial))
+                .isEqualTo(isRepeated);
+    }
+
+    @Test
+    void aCallThatNeverComesIsGivenUp() {
+        var missed = new Attempt(new Trial(Action.LOSE_REPLY, COMMIT), Outcome.MISSED);
+
+        assertThat(
+                        nextPlan(
+                                planner("lost-reply", regular(COMMIT, Access.WRITE)),
+                                missed,
+                                missed,
+                                missed))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCrashIsRepeatedManyTimesOnlyIfItDiscardsData(boolean lostData) {
+        var crash = new Trial(Action.CRASH_CALLEE, COMMIT);
+        var held = new Attempt(crash, Outcome.HELD, lostData, Optional.empty());
+
+        assertThat(
+                        nextTrials(
+                                        planner("crash", regular(COMMIT, Access.WRITE)),
+                                        held,
+                                        held,
+                                        held)
+                                .contains(crash))
+                .isEqualTo(lostData);
+    }
+
+    @Test
+    void aCallOfARecoveryIsProvokedUnlessThatStallsTheSystem() {
+        var planner =
+                planner("kill", new SeenCall(INSERT, Access.WRITE, 1, false, Optional.of(RESTART)));
+        var trial = Optional.of(new Trial(Action.KILL_CALLER, INSERT));
+
+        assertThat(nextEpisodes(planner))
+                .filteredOn(Episode::trial, trial)
+                .map(Episode::prelude)
+                .containsExactly(Optional.of(RESTART));
+        assertThat(
+                        nextEpisodes(
+                                planner,
+                                new Attempt(RESTART, Outcome.HELD, false, Optional.of("no port"))))
+                .filteredOn(Episode::trial, trial)
+                .map(Episode::prelude)
+                .containsExactly(Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pause, pause", "'pause, connection-delay', delayed-request"})
+    void aCallIsDelayedInAWayThatTheSwarmPermits(String kinds, String fault) {
+        assertThat(
+                        nextPlan(planner(kinds, regular(COMMIT, Access.WRITE)))
+                                .orElseThrow()
+                                .generatedFaults())
+                .map(it -> Kind.name(it.fault()))
+                .containsExactly(fault);
+    }
+}
