@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 
 /// Finds the hosts that are replicas of each other: those of one program, and those of programs
 /// that run the same service, main class or command with other arguments.
@@ -50,21 +50,33 @@ public final class ReplicaGroups {
         return groups.values().stream().filter(it -> it.size() > 1).map(List::copyOf).toList();
     }
 
-    /// A stricter test of two hosts: they also have the same arguments and environment.
-    public static BiPredicate<String, String> interchangeableHosts(Programs programs) {
-        var identities = new HashMap<String, List<?>>(); // looked up, never iterated
+    /// Maps a host to the name of its program. Programs that run the same code with the same
+    /// settings, apart from their files, have one name, such as `zk1/zk2`. Any other host keeps its
+    /// name.
+    public static UnaryOperator<String> serviceNames(Programs programs) {
+        var groups = new LinkedHashMap<List<?>, List<String>>();
         for (var name : programs.programs().keySet()) {
-            var settings = programs.resolvedSettings(name);
+            var it = programs.resolvedSettings(name);
             var identity =
                     List.of(
-                            codeIdentity(settings, name),
-                            settings.command(),
-                            settings.arguments(),
-                            settings.environment());
-            programs.expandName(name).forEach(it -> identities.put(it, identity));
+                            codeIdentity(it, name),
+                            it.command(),
+                            it.arguments(),
+                            it.environment(),
+                            it.properties(),
+                            it.classPath(),
+                            it.directory(),
+                            it.workingDir(),
+                            it.volumes());
+            groups.computeIfAbsent(identity, _ -> new ArrayList<>()).add(name);
         }
-        return (one, other) ->
-                identities.containsKey(one) && identities.get(one).equals(identities.get(other));
+        var names = new HashMap<String, String>(); // looked up, never iterated
+        for (var group : groups.values()) {
+            var name = String.join("/", group);
+            group.forEach(
+                    program -> programs.expandName(program).forEach(it -> names.put(it, name)));
+        }
+        return host -> names.getOrDefault(host, host);
     }
 
     /// Two services without replicas are separate installations.

@@ -2,8 +2,11 @@ package io.faultline.scenario.campaign;
 
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
+import io.faultline.model.fault.LostReply;
+import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.Result;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
@@ -12,6 +15,9 @@ import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.Alteration;
+import io.faultline.scenario.At;
+import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
@@ -23,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -51,22 +58,33 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     ///
     /// @param timeout the limit on the real time of a run
     /// @param watcher receives the run without faults when it begins
+    /// @param callReader if present, the run records its calls, and it receives the result
     /// @return empty if nothing is wrong
     public static Optional<BaselineFailure> detect(
             Scenario scenario,
             LocalEngine engine,
             Optional<Duration> timeout,
-            Consumer<SimulationHandle> watcher) {
+            Consumer<SimulationHandle> watcher,
+            Optional<Consumer<Result>> callReader) {
         var calm = withoutFaults(scenario);
-        return runBaseline(calm, engine, timeout, watcher)
-                .flatMap(run ->
-                        findSafetyViolation(scenario, run)
-                                .map(it -> new BaselineFailure(calm, describeResult(it), true))
-                                .or(() ->
-                                        findBlockingProblem(scenario, run, engine, timeout)
-                                                .map(it ->
-                                                        new BaselineFailure(
-                                                                calm, describeResult(it), false))));
+        var baseline =
+                callReader.isPresent()
+                        ? runBaseline(
+                                withCallFault(calm),
+                                Alteration.without(Set.of(0)),
+                                engine,
+                                timeout,
+                                watcher)
+                        : runBaseline(calm, Alteration.NONE, engine, timeout, watcher);
+        callReader.ifPresent(it -> baseline.map(Run::result).ifPresent(it));
+        return baseline.flatMap(run ->
+                findSafetyViolation(scenario, run)
+                        .map(it -> new BaselineFailure(calm, describeResult(it), true))
+                        .or(() ->
+                                findBlockingProblem(scenario, run, engine, timeout)
+                                        .map(it ->
+                                                new BaselineFailure(
+                                                        calm, describeResult(it), false))));
     }
 
     /// The same scenario without faults and thresholds.
@@ -79,6 +97,18 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                 Optional.empty(),
                 "thresholds",
                 Map.of());
+    }
+
+    /// A run records calls if its scenario has such a fault, even if the fault is left out.
+    private static Scenario withCallFault(Scenario calm) {
+        return RecordCopier.in(
+                calm,
+                "faults",
+                List.of(
+                        new PlannedFault(
+                                new At(Duration.ZERO),
+                                new LostReply(
+                                        Selector.NOBODY, Selector.NOBODY, Optional.empty()))));
     }
 
     /// Adds a note to a single run if one of its safety violations also occurs without faults.
@@ -161,6 +191,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                 .filter(obstacle ->
                         runBaseline(
                                         scenario.withSeed(scenario.seed() + 1),
+                                        Alteration.NONE,
                                         engine,
                                         timeout,
                                         _ -> {})
@@ -202,6 +233,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     /// these, with a seed.
     private static Optional<Run> runBaseline(
             Scenario scenario,
+            Alteration alteration,
             LocalEngine engine,
             Optional<Duration> timeout,
             Consumer<SimulationHandle> watcher) {
@@ -221,7 +253,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                 };
         try (var _ = limit.orElse(null)) {
             SimulationRunner.of(scenario).expectManyRuns();
-            return engine.run(scenario, new Run.Options("", "").watchedBy(both))
+            return engine.run(scenario, new Run.Options("", "").altered(alteration).watchedBy(both))
                     .filter(run -> run.failure().isEmpty() && !Signature.of(run).isProvisional())
                     .filter(run -> run.result().outcome().ending() != Outcome.Ending.INTERRUPTED);
         } catch (ScenarioException e) {

@@ -114,8 +114,9 @@ final class EpisodeReducer {
                 parts *= 2;
             }
         }
-        // The failure may need no episode at all.
-        reproduces(List.of());
+        if (held.isEmpty()) {
+            reproduces(List.of()); // The failure may need no episode at all.
+        }
         return read(smallest).begun();
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.model.Probability;
+import io.faultline.report.Result;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
@@ -20,6 +21,8 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
+import io.faultline.scenario.guidance.EpisodeRun;
 import io.faultline.scenario.guidance.GuidedPlanner;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.search.FirstFailureReports;
@@ -44,6 +47,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,6 +55,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// `faultline search`: one scenario, many seeds.
@@ -200,9 +205,9 @@ final class SearchCommand implements Callable<Integer> {
                 var log =
                         shards.openLog(campaigns, folder, plan.storedDescription(Version.text()))) {
             remarkOnOthers(plan, folder, log);
-            var baseline = baseline(plan, here, folder.path());
+            var search = prepareSearch(plan, here, folder.path());
             var files = new GuidedScenarios(written, folder.path());
-            return search(new Search(plan, baseline), engine, here, folder, log, files);
+            return search(search, engine, here, folder, log, files);
         }
     }
 
@@ -243,17 +248,25 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     /// Runs programs without faults, and writes that scenario if it fails.
-    private Optional<BaselineFailure> baseline(Search.Plan plan, LocalEngine here, Path results)
+    private Search prepareSearch(Search.Plan plan, LocalEngine here, Path results)
             throws IOException {
         var file = results.resolve(BaselineFailure.SCENARIO_FILE);
         var baseline = Optional.<BaselineFailure>empty();
+        var calls = new ArrayList<SeenCall>();
+        Consumer<Result> callReader =
+                it -> calls.addAll(new EpisodeRun(List.of(), List.of(), it).calls());
         if (BaselineFailure.appliesTo(plan.scenario())) {
             progress.printHint("running once without faults");
             try (var reporter =
                     new StartupReporter(it -> progress.printHint(Printable.sanitize(it)))) {
                 baseline =
                         BaselineFailure.detect(
-                                plan.scenario(), here, plan.timeout(), reporter::watch);
+                                plan.scenario(),
+                                here,
+                                plan.timeout(),
+                                reporter::watch,
+                                Optional.of(callReader)
+                                        .filter(_ -> plan.strategy() == Strategy.EPISODES));
             }
         }
         if (baseline.isPresent()) {
@@ -262,7 +275,7 @@ final class SearchCommand implements Callable<Integer> {
         } else {
             Files.deleteIfExists(file);
         }
-        return baseline;
+        return new Search(plan, baseline, calls);
     }
 
     /// @param engine makes the runs

@@ -103,12 +103,13 @@ final class ClientPhases {
             return Optional.empty();
         }
 
+        var services = ReplicaGroups.serviceNames(programs);
         var phases = scenario.phases();
         return Optional.of(
                 new Episodes(
                         phases.start(),
                         phases.at(phases.chaos()),
-                        ReplicaGroups.interchangeableHosts(programs),
+                        (one, other) -> services.apply(one).equals(services.apply(other)),
                         audits.answeredIn(RequestLog.of(world))));
     }
 

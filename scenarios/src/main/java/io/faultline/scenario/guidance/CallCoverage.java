@@ -3,6 +3,7 @@ package io.faultline.scenario.guidance;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.ReplicaGroups;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.guidance.EpisodeResults.Outcome;
 import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
@@ -15,11 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The kinds of call that a search has seen between programs, and the results of its trials.
 public final class CallCoverage {
-    private final Programs programs;
+    private final UnaryOperator<String> services;
     private final TrialFaults faults;
 
     /// For each route between programs, those between their hosts.
@@ -86,8 +88,10 @@ public final class CallCoverage {
     }
 
     /// @param scenario has programs and a swarm
-    public CallCoverage(Scenario scenario) {
-        programs = (Programs) scenario.system();
+    /// @param baselineCalls those of its run without faults
+    public CallCoverage(Scenario scenario, List<SeenCall> baselineCalls) {
+        var programs = (Programs) scenario.system();
+        services = ReplicaGroups.serviceNames(programs);
         faults = new TrialFaults(scenario);
         // Backing services come last, so that no restart of an application hides how it took
         // theirs.
@@ -97,10 +101,11 @@ public final class CallCoverage {
                 .sorted(Comparator.comparing(it -> programs.serviceKind(it).isPresent()))
                 .forEach(it ->
                         add(new SeenCall(Route.of(it), Access.WRITE, 1, true, Optional.empty())));
+        baselineCalls.forEach(this::add);
     }
 
     private void add(SeenCall call) {
-        calls.computeIfAbsent(call.route().between(programs), _ -> new LinkedHashMap<>())
+        calls.computeIfAbsent(call.route().between(services), _ -> new LinkedHashMap<>())
                 .merge(call.route(), call, SeenCall::plus);
     }
 
@@ -134,7 +139,7 @@ public final class CallCoverage {
 
     Tally tallyOf(Trial trial) {
         return tallies.computeIfAbsent(
-                new Trial(trial.action(), trial.route().between(programs)), _ -> new Tally());
+                new Trial(trial.action(), trial.route().between(services)), _ -> new Tally());
     }
 
     /// The trials between programs that apply and are permitted.

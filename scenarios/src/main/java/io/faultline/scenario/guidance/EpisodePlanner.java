@@ -1,7 +1,6 @@
 package io.faultline.scenario.guidance;
 
 import io.faultline.model.observation.CallObserved.Access;
-import io.faultline.scenario.At;
 import io.faultline.scenario.FaultSampler;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
@@ -28,7 +27,6 @@ public final class EpisodePlanner {
     private static final int MAX_EPISODES = 32;
     private static final int MAX_MISSES = 3;
     private static final int MAX_UNDECIDED = 5;
-    private static final int MIN_REGULAR_CALLS = 20;
 
     /// For a name that stands for different calls or hosts, and for a crash, whose losses are
     /// random.
@@ -48,7 +46,6 @@ public final class EpisodePlanner {
     /// @param attempt the number of earlier attempts
     /// @param position among the calls between the same programs, so that each pair has an early
     ///   turn
-    /// @param isCertain whether its call is so regular that the run needs no fallback
     /// @param isUnlikely whether its call is neither regular nor provoked
     private record Candidate(
             Optional<Trial> prelude,
@@ -56,17 +53,17 @@ public final class EpisodePlanner {
             int rank,
             int attempt,
             int position,
-            boolean isCertain,
             boolean isUnlikely) {
         Stream<Trial> trials() {
             return Stream.concat(prelude.stream(), Stream.of(trial));
         }
     }
 
-    public EpisodePlanner(Scenario scenario) {
+    /// @param baselineCalls those of the run without faults
+    public EpisodePlanner(Scenario scenario, List<SeenCall> baselineCalls) {
         this.scenario = scenario;
         faults = new TrialFaults(scenario);
-        coverage = new CallCoverage(scenario);
+        coverage = new CallCoverage(scenario, baselineCalls);
     }
 
     public void record(long seed, EpisodeResults results) {
@@ -116,10 +113,6 @@ public final class EpisodePlanner {
                                 rankOf(site) + Math.min(attempt, 2),
                                 attempt,
                                 position,
-                                site.isSteady()
-                                        && sites.size() == 1
-                                        && misses == 0
-                                        && site.count() >= MIN_REGULAR_CALLS,
                                 !site.isSteady() && prelude.isEmpty()));
             }
         }
@@ -153,8 +146,7 @@ public final class EpisodePlanner {
     ///
     /// @param position the number of earlier runs
     public Optional<GuidedPlan> plan(long seed, int position) {
-        // The first run finds the calls, even if the swarm permits no restart.
-        if (position > 0 && (queue.isEmpty() || !isSystematic(position))) {
+        if (queue.isEmpty() || !isSystematic(position)) {
             return Optional.empty();
         }
         var declared = FaultSampler.of(scenario).orElseThrow().explicitFaults(seed);
@@ -167,8 +159,8 @@ public final class EpisodePlanner {
             episodes.add(new Episode(number, candidate.prelude, Optional.of(candidate.trial)));
             candidate.trials().forEach(it -> generated.add(faults.plan(it, number)));
         }
-        if (batch.stream().noneMatch(Candidate::isCertain)
-                && generated.stream().noneMatch(it -> it.schedule() instanceof At)) {
+        if (batch.stream()
+                .noneMatch(it -> it.trial.action() == Action.RESTART && it.attempt == 0)) {
             int number = first + episodes.size();
             faults.fallback(number)
                     .ifPresent(it -> {
@@ -176,9 +168,7 @@ public final class EpisodePlanner {
                         episodes.add(new Episode(number, Optional.empty(), Optional.empty()));
                     });
         }
-        return generated.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new GuidedPlan(seed, false, declared, generated, episodes));
+        return Optional.of(new GuidedPlan(seed, false, declared, generated, episodes));
     }
 
     /// The less urgent the open trials are, the more runs have random faults.
@@ -196,7 +186,12 @@ public final class EpisodePlanner {
     private List<Candidate> takeBatch() {
         var batch = new ArrayList<Candidate>();
         var left = scenario.phases().chaos().minus(faults.baseline());
-        while (!queue.isEmpty() && left.isPositive() && batch.size() < MAX_EPISODES) {
+        // Much less urgent trials would only postpone the next runs.
+        int maxRank = queue.element().rank + 1;
+        while (!queue.isEmpty()
+                && queue.element().rank <= maxRank
+                && left.isPositive()
+                && batch.size() < MAX_EPISODES) {
             batch.add(queue.remove());
             if (!batch.getLast().isUnlikely) {
                 left =

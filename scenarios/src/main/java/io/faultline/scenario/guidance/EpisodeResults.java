@@ -10,7 +10,8 @@ import java.util.Optional;
 /// @param failure describes the calls that were struck in its stored scenario, if that fails
 public record EpisodeResults(List<SeenCall> calls, List<Attempt> attempts, List<String> failure) {
     /// @param count how often it was sent during chaos
-    /// @param isSteady whether it was sent during chaos before the first episode
+    /// @param isSteady whether it was sent during chaos before the first episode, and more often
+    ///   than episodes explain
     /// @param provoker otherwise the trial after which it was first sent
     public record SeenCall(
             Route route, Access access, int count, boolean isSteady, Optional<Trial> provoker) {

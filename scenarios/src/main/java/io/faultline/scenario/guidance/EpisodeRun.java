@@ -13,6 +13,7 @@ import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
 public final class EpisodeRun {
     /// Bounds the size of a record. The most frequent kinds are kept.
     private static final int MAX_ROUTES = 1000;
+
+    /// A start or a recovery may repeat a handshake this often.
+    private static final int CALLS_PER_START = 2;
 
     private final Result result;
     private final List<Episode> planned;
@@ -151,6 +155,7 @@ public final class EpisodeRun {
     /// The kinds of call, in the order in which they were first sent.
     public List<SeenCall> calls() {
         var calls = new LinkedHashMap<Route, SeenCall>();
+        var early = new HashSet<Route>(); // looked up, never iterated
         var phases = result.phases();
         for (var entry : result.trace().only(CallSent.class)) {
             var call = (CallSent) entry.what();
@@ -163,11 +168,18 @@ public final class EpisodeRun {
                             Route.of(call),
                             call.access(),
                             isInChaos ? 1 : 0,
-                            isInChaos && episode.isEmpty(),
+                            false,
                             episode.filter(_ -> isInChaos)
                                     .flatMap(it -> it.prelude().or(it::trial)));
             calls.merge(seen.route(), seen, SeenCall::plus);
+            if (isInChaos && episode.isEmpty()) {
+                early.add(seen.route());
+            }
         }
+        calls.replaceAll((route, it) ->
+                early.contains(route) && it.count() > CALLS_PER_START * (begun.size() + 1)
+                        ? new SeenCall(route, it.access(), it.count(), true, Optional.empty())
+                        : it);
         var kept =
                 calls.values().stream()
                         .sorted(Comparator.comparingInt(it -> -it.count()))

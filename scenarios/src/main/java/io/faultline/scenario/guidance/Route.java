@@ -1,7 +1,8 @@
 package io.faultline.scenario.guidance;
 
 import io.faultline.model.observation.CallObserved;
-import io.faultline.scenario.Programs;
+
+import java.util.function.UnaryOperator;
 
 /// A kind of call between two hosts, or between two programs.
 ///
@@ -16,9 +17,8 @@ public record Route(String from, String to, String call) {
     }
 
     /// The same for all replicas of its two hosts.
-    Route between(Programs programs) {
-        return new Route(
-                programs.programOn(from).orElse(from), programs.programOn(to).orElse(to), call);
+    Route between(UnaryOperator<String> services) {
+        return new Route(services.apply(from), services.apply(to), call);
     }
 
     boolean hasCall() {

@@ -4,12 +4,14 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.guidance.EpisodePlanner;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
 import io.faultline.scenario.guidance.GuidedPlan;
 import io.faultline.scenario.guidance.GuidedPlanner;
 
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -33,11 +35,13 @@ public final class GuidedRounds {
     private final Iterator<Long> remainingSeeds;
     private final SequencedMap<Long, GuidedPlan> currentRound = new LinkedHashMap<>();
     private final boolean hasEpisodes;
+    private final List<SeenCall> baselineCalls;
     private GuidedPlanner planner;
     private Optional<EpisodePlanner> episodes = Optional.empty();
     private int plannedRuns = SEEDS_PER_CORPUS;
 
-    GuidedRounds(Search.Plan plan) {
+    GuidedRounds(Search.Plan plan, List<SeenCall> baselineCalls) {
+        this.baselineCalls = baselineCalls;
         scenario = plan.scenario();
         remainingSeeds = plan.seeds().iterator();
         hasEpisodes = plan.strategy() == Strategy.EPISODES;
@@ -47,7 +51,10 @@ public final class GuidedRounds {
     SequencedMap<Long, GuidedPlan> planNextRound() {
         if (plannedRuns == SEEDS_PER_CORPUS) {
             planner = new GuidedPlanner(scenario);
-            episodes = Optional.of(scenario).filter(_ -> hasEpisodes).map(EpisodePlanner::new);
+            episodes =
+                    Optional.of(scenario)
+                            .filter(_ -> hasEpisodes)
+                            .map(it -> new EpisodePlanner(it, baselineCalls));
             plannedRuns = 0;
         }
         currentRound.clear();

@@ -12,6 +12,7 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
 import io.faultline.scenario.guidance.CallCoverage;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
 import io.faultline.scenario.guidance.GuidedPlan;
 
 import java.nio.file.Path;
@@ -82,19 +83,21 @@ public final class Search implements Planner {
     }
 
     /// @param baselineFailure the failure of a run without faults, if any
-    public Search(Plan plan, Optional<BaselineFailure> baselineFailure) {
+    /// @param baselineCalls the calls of that run, for a search with episodes
+    public Search(
+            Plan plan, Optional<BaselineFailure> baselineFailure, List<SeenCall> baselineCalls) {
         this.plan = plan;
         this.baselineFailure = baselineFailure;
         this.scenarioText = ScenarioWriter.write(plan.scenario());
         this.guidedRounds =
                 Optional.of(plan)
                         .filter(it -> it.strategy() != Strategy.RANDOM)
-                        .map(GuidedRounds::new);
+                        .map(it -> new GuidedRounds(it, baselineCalls));
         guidedResults =
                 new GuidedResults.Collector(
                         Optional.of(plan.scenario())
                                 .filter(_ -> plan.strategy() == Strategy.EPISODES)
-                                .map(CallCoverage::new));
+                                .map(it -> new CallCoverage(it, baselineCalls)));
     }
 
     public Plan plan() {

@@ -166,7 +166,7 @@ class CampaignTest {
                             interrupted.incrementAndGet();
                         }
                     };
-            var search = new Search(Lossy.plan("1..60"), Optional.empty());
+            var search = new Search(Lossy.plan("1..60"), Optional.empty(), List.of());
             begun.add(new Campaign(search, log, engine, Optional.empty()));
             assertThat(begun.getFirst().run()).isEqualTo(Ending.INTERRUPTED);
             assertThat(interrupted).hasValue(1);
@@ -182,7 +182,7 @@ class CampaignTest {
 
     private String searchHeadline(String seeds, int runs) throws IOException {
         var plan = Lossy.plan(seeds);
-        var search = new Search(plan, Optional.empty());
+        var search = new Search(plan, Optional.empty(), List.of());
         var ending = run(search, "headline" + runs, new Lazy(runs));
         var report = new SearchReport(search, ending, "test");
         assertThat(report.json()).contains("\"passed\": false");

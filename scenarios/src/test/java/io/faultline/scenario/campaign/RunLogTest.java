@@ -77,7 +77,7 @@ class RunLogTest {
                     public void interrupt() {}
                 };
         try (var log = RunLog.open(file)) {
-            var search = new Search(Lossy.plan("1..4"), Optional.empty());
+            var search = new Search(Lossy.plan("1..4"), Optional.empty(), List.of());
             var ending = new Campaign(search, log, none, Optional.empty()).run();
             assertThat(ending).isEqualTo(Campaign.Ending.ALL);
             assertThat(search.summary().runCount()).isEqualTo(4);
@@ -141,7 +141,7 @@ class RunLogTest {
     private static String search(Path file, String seeds) throws IOException {
         try (var log = RunLog.open(file)) {
             var plan = Lossy.plan(seeds);
-            var search = new Search(plan, Optional.empty());
+            var search = new Search(plan, Optional.empty(), List.of());
             var ending = new Campaign(search, log, new LocalEngine(1), Optional.empty()).run();
             return new SearchReport(search, ending, "test").json();
         }

@@ -38,12 +38,9 @@ phases: { chaos: 60s }
 swarm: { kinds: [%s] }
 """
                         .formatted(kinds);
-        var planner =
-                new EpisodePlanner(
-                        new ScenarioParser(Judge.VOCABULARY)
-                                .parse(new Source("it.yaml", text), Map.of()));
-        planner.record(1, new EpisodeResults(List.of(calls), List.of(), List.of()));
-        return planner;
+        return new EpisodePlanner(
+                new ScenarioParser(Judge.VOCABULARY).parse(new Source("it.yaml", text), Map.of()),
+                List.of(calls));
     }
 
     private static SeenCall regular(Route route, Access access) {
@@ -112,14 +109,13 @@ swarm: { kinds: [%s] }
         var crash = new Trial(Action.CRASH_CALLEE, COMMIT);
         var held = new Attempt(crash, Outcome.HELD, lostData, Optional.empty());
 
-        assertThat(
-                        nextTrials(
-                                        planner("crash", regular(COMMIT, Access.WRITE)),
-                                        held,
-                                        held,
-                                        held)
-                                .contains(crash))
-                .isEqualTo(lostData);
+        var planner = planner("crash", regular(COMMIT, Access.WRITE));
+        var first =
+                nextTrials(planner, held, held, held).stream()
+                        .map(it -> new Attempt(it, Outcome.HELD))
+                        .toArray(Attempt[]::new);
+
+        assertThat(nextTrials(planner, first).contains(crash)).isEqualTo(lostData);
     }
 
     @Test
@@ -128,7 +124,12 @@ swarm: { kinds: [%s] }
                 planner("kill", new SeenCall(INSERT, Access.WRITE, 1, false, Optional.of(RESTART)));
         var trial = Optional.of(new Trial(Action.KILL_CALLER, INSERT));
 
-        assertThat(nextEpisodes(planner))
+        assertThat(
+                        nextEpisodes(
+                                planner,
+                                new Attempt(RESTART, Outcome.HELD),
+                                new Attempt(
+                                        new Trial(Action.RESTART, Route.of("db")), Outcome.HELD)))
                 .filteredOn(Episode::trial, trial)
                 .map(Episode::prelude)
                 .containsExactly(Optional.of(RESTART));
@@ -149,6 +150,6 @@ swarm: { kinds: [%s] }
                                 .orElseThrow()
                                 .generatedFaults())
                 .map(it -> Kind.name(it.fault()))
-                .containsExactly(fault);
+                .startsWith(fault);
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ class FirstFailureReportsTest {
         var engine = new LocalEngine(threads);
         var timelines = new FirstFailureReports(place, "test");
         engine.showTo(timelines::writeIfFirstFailure);
-        var search = new Search(Lossy.plan("1..40"), Optional.empty());
+        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
         try (var log = RunLog.open(folder.resolve(threads + ".ndjson"))) {
             var ending = new Campaign(search, log, engine, Optional.empty()).run();
             var report = new SearchReport(search, ending, "test");
@@ -62,7 +63,7 @@ class FirstFailureReportsTest {
     void aFailureThatWasWrittenButNotCountedSurvivesAnInterrupt() throws IOException {
         var engine = new LocalEngine(1);
         var timelines = new FirstFailureReports(folder, "test");
-        var search = new Search(Lossy.plan("1..40"), Optional.empty());
+        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
         try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
             var campaign = new Campaign(search, log, engine, Optional.empty());
             var failures = new ArrayList<Long>();

@@ -163,7 +163,7 @@ class SearchPageTest {
                         Optional.empty(),
                         Strategy.RANDOM);
         try (var log = RunLog.open(folder.resolve(fileCount++ + ".ndjson"))) {
-            var search = new Search(plan, Optional.empty());
+            var search = new Search(plan, Optional.empty(), List.of());
             var ending =
                     new Campaign(search, log, new LocalEngine(threads), Optional.empty()).run();
             return new SearchReport(search, ending, "test");
