@@ -21,14 +21,14 @@ import java.util.Optional;
 class CallFaultsTest {
     private static Result run(String onError, String latency, String faults) {
         return InlineRuns.run(
-"""
-programs:
-  callee: { main: %1$s, arguments: [callee] }
-  caller: { main: %1$s, arguments: [%2$s] }
-topology: { network: { latency: %3$s } }
-phases: { chaos: 8s }
-faults: [%4$s]
-""",
+                """
+                programs:
+                  callee: { main: %1$s, arguments: [callee] }
+                  caller: { main: %1$s, arguments: [%2$s] }
+                topology: { network: { latency: %3$s } }
+                phases: { chaos: 8s }
+                faults: [%4$s]
+                """,
                 CounterPrograms.class.getName(), onError, latency, faults);
     }
 
@@ -163,15 +163,15 @@ faults: [%4$s]
     void anEpisodeAlsoWaitsForARarePeriodicWrite(String onError, int injections) {
         var result =
                 InlineRuns.run(
-"""
-programs:
-  callee: { main: %1$s, arguments: [callee] }
-  caller: { main: %1$s, arguments: [%2$s], properties: { interval: 2000 } }
-phases: { warmup: 5s, chaos: 10s }
-faults:
-  - { episode: 1, at: 2s, for: 2s, lost-reply: {} }
-  - { episode: 2, at: 2s, for: 1s, kill: { nodes: [caller] } }
-""",
+                        """
+                        programs:
+                          callee: { main: %1$s, arguments: [callee] }
+                          caller: { main: %1$s, arguments: [%2$s], properties: { interval: 2000 } }
+                        phases: { warmup: 5s, chaos: 10s }
+                        faults:
+                          - { episode: 1, at: 2s, for: 2s, lost-reply: {} }
+                          - { episode: 2, at: 2s, for: 1s, kill: { nodes: [caller] } }
+                        """,
                         CounterPrograms.class.getName(), onError);
 
         assertThat(result.timeline().injections()).hasSize(injections);

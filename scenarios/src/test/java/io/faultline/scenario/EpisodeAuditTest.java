@@ -28,20 +28,20 @@ class EpisodeAuditTest {
     private static void assertOutcome(String cache, String check, Answer answer, int episodes) {
         var result =
                 InlineRuns.run(
-"""
-programs:
-  store: { main: %s, arguments: [%s] }
-clients:
-  client:
-    http: { hosts: store, port: 80, timeout: 3s, retries: 0 }
-    write: { post: /, body: $id }
-    list: { get: / }
-phases: { chaos: 6s, quiet: 2s, verify: 1s }
-faults:
-  - { episode: 1, at: 1s, for: 1200ms, pause: { nodes: [store] } }
-  - { episode: 2, at: 1s, for: 100ms, kill: { nodes: [store] } }
-expect: { always: [%s] }
-""",
+                        """
+                        programs:
+                          store: { main: %s, arguments: [%s] }
+                        clients:
+                          client:
+                            http: { hosts: store, port: 80, timeout: 3s, retries: 0 }
+                            write: { post: /, body: $id }
+                            list: { get: / }
+                        phases: { chaos: 6s, quiet: 2s, verify: 1s }
+                        faults:
+                          - { episode: 1, at: 1s, for: 1200ms, pause: { nodes: [store] } }
+                          - { episode: 2, at: 1s, for: 100ms, kill: { nodes: [store] } }
+                        expect: { always: [%s] }
+                        """,
                         CachingStore.class.getName(), cache, check);
 
         assertThat(result.timeline().injections()).as("%s", result.verdict()).hasSize(episodes);

@@ -144,10 +144,11 @@ public class Episodes {
 
     private boolean tryBegin(int episode) {
         long now = Kronos.currentTime();
-        if (!waiting.contains(episode) || !recovery.hasRecovered(now)) {
-            return false;
-        }
-        if (isAuditDue || !audit.hasPassed()) {
+        if (!waiting.contains(episode)
+                || !recovery.hasRecovered(now)
+                || isAuditDue
+                || !audit.hasPassed()) {
+
             return false;
         }
         readySince = OptionalLong.of(readySince.orElse(now));

@@ -26,7 +26,7 @@ final class SetMix implements OperationMix {
     /// Present if the service assigns the ids.
     private final Optional<ServiceIds> serviceAssignedIds;
 
-    private Optional<SetAudit> audit = Optional.empty();
+    private volatile Optional<SetAudit> audit = Optional.empty();
     private Map<String, String> warmUpWrite = Map.of();
 
     /// Whether the response to a look-up contained the id during the warm-up.

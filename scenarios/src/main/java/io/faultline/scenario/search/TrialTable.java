@@ -55,31 +55,24 @@ public record TrialTable(List<Row> rows) {
 
     private List<String> stalls() {
         return rows.stream()
-                .flatMap(row ->
-                        row.cells().stream()
-                                .flatMap(cell ->
-                                        cell.stall().stream()
-                                                .map(it ->
-                                                        "seed %s, after %s: %s"
-                                                                .formatted(
-                                                                        cell.seed().orElseThrow(),
-                                                                        cell.fault()
-                                                                                        == Action
-                                                                                                .RESTART
-                                                                                ? "the restart of "
-                                                                                        + row.to()
-                                                                                : "'%s' at %s's %s"
-                                                                                        .formatted(
-                                                                                                label(
-                                                                                                        cell
-                                                                                                                .fault()),
-                                                                                                row
-                                                                                                        .from(),
-                                                                                                row
-                                                                                                        .call()),
-                                                                        it))))
-                .map(Printable::sanitize)
+                .flatMap(row -> row.cells().stream().flatMap(it -> describeStall(row, it).stream()))
                 .toList();
+    }
+
+    private static Optional<String> describeStall(Row row, Cell cell) {
+        var trial =
+                cell.fault() == Action.RESTART
+                        ? "the restart of " + row.to()
+                        : "'%s' at %s's %s".formatted(label(cell.fault()), row.from(), row.call());
+        return cell.stall()
+                .map(it -> "seed %s, after %s: %s".formatted(cell.seed().orElseThrow(), trial, it))
+                .map(Printable::sanitize);
+    }
+
+    private static String terminalLabel(Cell cell) {
+        return cell.status() == Status.VIOLATED
+                ? "✗ seed " + cell.seed().orElseThrow()
+                : label(cell.status());
     }
 
     private String totals() {
@@ -143,13 +136,7 @@ public record TrialTable(List<Row> rows) {
                         lines.add(
                                 columns(fault ->
                                         cellOf(row, fault)
-                                                .map(it ->
-                                                        it.seed()
-                                                                .filter(_ ->
-                                                                        it.status()
-                                                                                == Status.VIOLATED)
-                                                                .map(seed -> "✗ seed " + seed)
-                                                                .orElse(label(it.status())))
+                                                .map(TrialTable::terminalLabel)
                                                 .orElse("-"))
                                         + Printable.sanitize(
                                                 "%s → %s: %s"

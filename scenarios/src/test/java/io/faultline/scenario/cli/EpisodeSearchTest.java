@@ -46,6 +46,19 @@ class EpisodeSearchTest {
     }
 
     @Test
+    void theFirstRunStrikesTheCallsOfTheRunWithoutFaults() throws IOException {
+        search(
+                "--seeds=1..1",
+                "--jobs=1",
+                "--set=fixed=true",
+                "--set=swarm.kinds=[delayed-request]",
+                "--set=phases.chaos=5s",
+                "--out=" + folder);
+
+        assertThat(cellsOf("POST /orders")).map(Cell::status).containsExactly(Status.HELD);
+    }
+
+    @Test
     @Tag("extended")
     void aFailureIsReducedToItsEpisodeAndReproducesFromItsDirectory() throws IOException {
         var search =

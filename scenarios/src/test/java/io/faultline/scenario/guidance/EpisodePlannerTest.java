@@ -30,13 +30,13 @@ class EpisodePlannerTest {
 
     private static EpisodePlanner planner(String kinds, SeenCall... calls) {
         var text =
-"""
-apiVersion: faultline/v2
-name: it
-programs: { api: { main: Api }, db: { main: Db } }
-phases: { chaos: 60s }
-swarm: { kinds: [%s] }
-"""
+                """
+                apiVersion: faultline/v2
+                name: it
+                programs: { api: { main: Api }, db: { main: Db } }
+                phases: { chaos: 60s }
+                swarm: { kinds: [%s] }
+                """
                         .formatted(kinds);
         return new EpisodePlanner(
                 new ScenarioParser(Judge.VOCABULARY).parse(new Source("it.yaml", text), Map.of()),

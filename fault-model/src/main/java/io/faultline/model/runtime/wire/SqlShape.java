@@ -61,7 +61,10 @@ final class SqlShape {
     /// The verb that decides whether a transaction is open afterwards. A query may have several
     /// statements, and a rollback to a savepoint ends no transaction.
     String transactionVerb() {
-        if (tokens.stream().anyMatch("COMMIT"::equalsIgnoreCase)) {
+        if (IntStream.range(1, tokens.size())
+                .anyMatch(i ->
+                        ";".equals(tokens.get(i - 1))
+                                && "COMMIT".equalsIgnoreCase(tokens.get(i)))) {
             return "COMMIT";
         }
         return "ROLLBACK".equals(verb()) && tokens.stream().anyMatch("TO"::equalsIgnoreCase)

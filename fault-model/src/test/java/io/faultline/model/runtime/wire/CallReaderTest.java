@@ -87,7 +87,7 @@ select 'cut off                                           | SELECT ?            
 
     @ParameterizedTest
     @CsvSource({
-        "select 1, UNCOMMITTED",
+        "select commit from builds, UNCOMMITTED",
         "rollback to savepoint a, UNCOMMITTED",
         "rollback, WRITE",
         "commit, WRITE",
