@@ -101,8 +101,7 @@ class GuidedSearchTest {
                 .containsOnlyKeys("runs", "features");
         var record =
                 Fields.read(Files.readAllLines(folder.resolve("guided/runs.ndjson")).getFirst());
-        assertThat(record.fields("guidance").values())
-                .containsOnlyKeys("settings", "feedback", "episodes");
+        assertThat(record.fields("guidance").values()).containsOnlyKeys("settings", "feedback");
         assertThat(folder.resolve("guided/summary.html")).content().contains("Features covered");
         assertThat(Cli.run("run", file, "--out", pathOf("run")).code()).isOne();
         assertThat(readJson("run/result.json").text("fingerprint"))
@@ -133,7 +132,7 @@ class GuidedSearchTest {
     @Tag("slow")
     @Tag("programs")
     void theSummaryDoesNotDependOnJobsInterruptionsOrShards() throws IOException {
-        var search = "--guided --seeds=1..280 ";
+        var search = "--guided --seeds=1..280 --set=swarm.kinds=[pause,kill] ";
         search(search + "--jobs=1 --out @one");
 
         search(search + "--jobs=2 --out @two");
@@ -180,13 +179,13 @@ class GuidedSearchTest {
 
     @Test
     void aSearchThatWasBegunWithoutEpisodesResumesWithoutThem() throws IOException {
-        search("--guided --seeds=1..1 --jobs=1 --out @out");
+        search("--guided --seeds=1..1 --jobs=1 --set=swarm.kinds=[kill] --out @out");
         var plan = folder.resolve("out/scenario.resolved.yaml");
         var runs = folder.resolve("out/runs.ndjson");
         assertThat(runs).content().contains("episode: 1");
         Files.writeString(plan, Files.readString(plan).replace(", with episodes", ""));
         Files.writeString(runs, "");
-        search("--guided --seeds=1..2 --jobs=1 --resume @out");
+        search("--guided --seeds=1..2 --jobs=1 --set=swarm.kinds=[kill] --resume @out");
         assertThat(runs).content().hasLineCount(2).doesNotContain("episode");
     }
 }
