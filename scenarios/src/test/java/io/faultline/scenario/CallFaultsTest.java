@@ -8,12 +8,15 @@ import io.faultline.report.Result;
 import io.faultline.report.sequence.StruckCall;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.service.ServiceKind;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -175,6 +178,49 @@ class CallFaultsTest {
                         CounterPrograms.class.getName(), onError);
 
         assertThat(result.timeline().injections()).hasSize(injections);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 2", "0, 1"})
+    void aReplicaReplacesAStuckCallerOnlyIfItWasIdleBefore(int delayMillis, int injections) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          callee: { main: %1$s, arguments: [callee] }
+                          caller: { main: %1$s, arguments: [hang], replicas: 2, properties: { caller2.delay: %2$s } }
+                        phases: { chaos: 6s }
+                        faults:
+                          - { episode: 1, at: 1s, for: 1s, lost-reply: { from: [caller1] } }
+                          - { episode: 2, at: 1s, for: 1s, kill: { nodes: [caller1] } }
+                        """,
+                        CounterPrograms.class.getName(), delayMillis);
+
+        assertThat(result.timeline().injections()).hasSize(injections);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("servers")
+    void aStatementThatMariaDbHasPreparedIsStruckByItsName() {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          db: { service: mariadb, server: { init: '%1$s/mariadb.sql' } }
+                          client:
+                            main: '%1$s/SqlWrites.java'
+                            libraries: ["%2$s"]
+                            arguments: [6, "jdbc:mariadb://db/shop?useServerPrepStmts=true"]
+                        phases: { warmup: 4s, chaos: 2s }
+                        faults: [{ at: 0s, lost-reply: { call: INSERT INTO ids } }]
+                        """,
+                        Path.of("src/test/resources/services/servers").toAbsolutePath(),
+                        ServiceKind.MARIADB.jdbcDriverCoordinates().orElseThrow());
+
+        assertThat(struckCalls(result))
+                .as("%s", result.verdict())
+                .containsExactly("client lost the reply to 'INSERT INTO ids' on db");
     }
 
     @Test

@@ -4,13 +4,14 @@ import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /// A caller that sends the commands `ADD 1`, `ADD 2` and so on, by default ten a second, and a
 /// callee that prints them. The argument is `callee`, or what the caller does after an error:
-/// `retry`, `skip` or `hang`.
+/// `retry`, `count` and retry, `skip` or `hang`.
 final class CounterPrograms {
     private static final int PORT = 7000;
 
@@ -22,12 +23,19 @@ final class CounterPrograms {
         if ("callee".equals(arguments[0])) {
             serve();
         }
+        var host = InetAddress.getLocalHost().getHostName();
+        Thread.sleep(Integer.getInteger(host + ".delay", 0)); // virtual time
+        int errors = 0;
         while (true) {
             Thread.sleep(50); // virtual time
             try (var socket = new Socket("callee", PORT)) {
                 socket.setSoTimeout(2000);
                 call(socket);
             } catch (IOException _) {
+                if ("count".equals(arguments[0])) {
+                    errors++;
+                    System.out.println("error " + errors);
+                }
                 next += "skip".equals(arguments[0]) ? 1 : 0;
                 Thread.sleep("hang".equals(arguments[0]) ? 1_000_000 : 1); // virtual time
             }

@@ -25,6 +25,38 @@ class EpisodeAuditTest {
         assertOutcome("repeat", check, answer, episodes);
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @Tag("servers")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    redis   | redis: { hosts: db }                   | command: [SADD, ids, $id]           | command: [SMEMBERS, ids]
+                    kafka   | kafka: { hosts: db }                   | topic: ids                          | topic: ids
+                    mongodb | mongodb: { hosts: db, database: shop } | collection: ids, json: { ref: $id } | collection: ids, ids: $.ref
+                    """)
+    void anIntactServerPassesTheAudit(
+            String service, String connection, String write, String list) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          db: { service: %s }
+                        clients:
+                          client: { %s, write: { %s }, list: { %s } }
+                        phases: { chaos: 6s, quiet: 3s, verify: 3s }
+                        faults:
+                          - { episode: 1, at: 1s, for: 300ms, pause: { nodes: [db] } }
+                          - { episode: 2, at: 1s, for: 300ms, pause: { nodes: [db] } }
+                        expect: { always: [exactly-once] }
+                        """,
+                        service, connection, write, list);
+
+        assertThat(result.timeline().injections()).as("%s", result.verdict()).hasSize(2);
+        assertThat(result.verdict().answer()).isEqualTo(Answer.HELD);
+    }
+
     private static void assertOutcome(String cache, String check, Answer answer, int episodes) {
         var result =
                 InlineRuns.run(

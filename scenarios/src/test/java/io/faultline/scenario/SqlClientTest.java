@@ -91,6 +91,21 @@ class SqlClientTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 2", "2, 1"})
+    void theNextEpisodeBeginsOnlyIfNoRowIsDuplicated(int copies, int episodes) throws IOException {
+        var pause = "{ episode: %s, at: 1s, for: 100ms, pause: { nodes: [db] } }";
+        var run =
+                run(
+                        "postgres",
+                        "",
+                        INSERT + ", ('$id')".repeat(copies - 1),
+                        SELECT,
+                        pause.formatted(1) + ", " + pause.formatted(2));
+
+        assertThat(run.result().timeline().injections()).as(run::summary).hasSize(episodes);
+    }
+
+    @ParameterizedTest
     @CsvSource({"postgres", "mariadb"})
     void aRejectedStatementHasNoEffectAndATimedOutOneHasAnUnknownOutcome(String service)
             throws IOException {

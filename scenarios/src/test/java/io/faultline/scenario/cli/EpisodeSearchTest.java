@@ -6,6 +6,7 @@ import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.guidance.CallCoverage.Cell;
 import io.faultline.scenario.guidance.CallCoverage.Row;
 import io.faultline.scenario.guidance.CallCoverage.Status;
+import io.faultline.scenario.guidance.Trial.Action;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,60 @@ class EpisodeSearchTest {
                 "--set=expect.observed=[{ port-opened: {}, count: 0 }]",
                 "--out=" + folder);
         assertThat(cellsOf("POST /charges")).map(Cell::status).containsExactly(Status.INCONCLUSIVE);
+    }
+
+    @Test
+    @Tag("extended")
+    void aFailureOfTheFallbackFaultDoesNotKeepTheTrialsFromHolding() throws IOException {
+        var search =
+                search(
+                        "--seeds=1..1",
+                        "--jobs=1",
+                        "--set=fixed=true",
+                        "--set=swarm.kinds=[pause, delayed-request]",
+                        "--set=expect.observed=[{ node-paused: {}, count: 0 }]",
+                        "--out=" + folder);
+
+        assertThat(search.code()).as(search.out()).isOne();
+        assertThat(cellsOf("POST /charges")).map(Cell::status).containsExactly(Status.HELD);
+    }
+
+    @Test
+    @Tag("extended")
+    void aFailureThatNeedsTwoEpisodesKeepsBothAndNoOther(@TempDir Path inputs) throws IOException {
+        var scenario =
+                Files.writeString(
+                        inputs.resolve("counter.yaml"),
+                        """
+                        apiVersion: faultline/v2
+                        name: counter
+                        programs:
+                          callee: { main: io.faultline.scenario.CounterPrograms, arguments: [callee] }
+                          caller: { main: io.faultline.scenario.CounterPrograms, arguments: [count] }
+                        phases: { chaos: 8s }
+                        swarm: { kinds: [lost-reply, lost-request, delayed-request] }
+                        expect: { observed: [{ printed: { line: error 2 }, count: 0 }] }
+                        """);
+        var search =
+                Cli.run(
+                        "search",
+                        scenario.toString(),
+                        "--guided",
+                        "--seeds=1..1",
+                        "--jobs=1",
+                        "--recheck=0%",
+                        "--out=" + folder);
+
+        assertThat(search.code()).as(search.err()).isOne();
+        assertThat(cellsOf("ADD"))
+                .filteredOn(it -> it.status() == Status.VIOLATED)
+                .map(Cell::fault)
+                .containsExactly(Action.LOSE_REPLY, Action.LOSE_REQUEST);
+        assertThat(folder.resolve("failures/seed-1/scenario.yaml"))
+                .content()
+                .containsOnlyOnce("lost-reply:")
+                .containsOnlyOnce("lost-request:")
+                .doesNotContain("delayed-request:");
     }
 
     @Test
