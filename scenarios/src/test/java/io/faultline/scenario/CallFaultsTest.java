@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.fault.IncompleteRecovery;
+import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Result;
 import io.faultline.report.sequence.StruckCall;
@@ -12,10 +13,13 @@ import io.faultline.scenario.service.ServiceKind;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -202,12 +206,24 @@ class CallFaultsTest {
     @Test
     @Tag("slow")
     @Tag("servers")
-    void aStatementThatMariaDbHasPreparedIsStruckByItsName() {
+    void aStatementThatMariaDbHasPreparedIsStruckByItsName(@TempDir Path directory)
+            throws IOException {
+        var fixtures = Path.of("src/test/resources/services/servers").toAbsolutePath();
+        // The trigger rejects every insert that does not arrive as COM_STMT_EXECUTE.
+        var init =
+                Files.writeString(
+                        directory.resolve("init.sql"),
+                        Files.readString(fixtures.resolve("mariadb.sql"))
+                                + """
+                                CREATE TRIGGER shop.prepared_only BEFORE INSERT ON shop.ids FOR EACH ROW
+                                SET NEW.id = (SELECT NEW.id FROM information_schema.PROCESSLIST p
+                                              WHERE p.ID = CONNECTION_ID() AND p.COMMAND = 'Execute');
+                                """);
         var result =
                 InlineRuns.run(
                         """
                         programs:
-                          db: { service: mariadb, server: { init: '%1$s/mariadb.sql' } }
+                          db: { service: mariadb, server: { init: '%3$s' } }
                           client:
                             main: '%1$s/SqlWrites.java'
                             libraries: ["%2$s"]
@@ -215,8 +231,13 @@ class CallFaultsTest {
                         phases: { warmup: 4s, chaos: 2s }
                         faults: [{ at: 0s, lost-reply: { call: INSERT INTO ids } }]
                         """,
-                        Path.of("src/test/resources/services/servers").toAbsolutePath(),
-                        ServiceKind.MARIADB.jdbcDriverCoordinates().orElseThrow());
+                        fixtures, ServiceKind.MARIADB.jdbcDriverCoordinates().orElseThrow(), init);
+
+        assertThat(result.trace().only(CallAnswered.class))
+                .map(it -> (CallAnswered) it.what())
+                .filteredOn(it -> it.call().equals("INSERT INTO ids"))
+                .isNotEmpty()
+                .noneMatch(CallAnswered::error);
 
         assertThat(struckCalls(result))
                 .as("%s", result.verdict())

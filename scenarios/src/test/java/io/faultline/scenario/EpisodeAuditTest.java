@@ -36,25 +36,32 @@ class EpisodeAuditTest {
                     kafka   | kafka: { hosts: db }                   | topic: ids                          | topic: ids
                     mongodb | mongodb: { hosts: db, database: shop } | collection: ids, json: { ref: $id } | collection: ids, ids: $.ref
                     """)
-    void anIntactServerPassesTheAudit(
+    void aServerPassesTheAuditOnlyIfItKeepsItsData(
             String service, String connection, String write, String list) {
-        var result =
-                InlineRuns.run(
-                        """
-                        programs:
-                          db: { service: %s }
-                        clients:
-                          client: { %s, write: { %s }, list: { %s } }
-                        phases: { chaos: 6s, quiet: 3s, verify: 3s }
-                        faults:
-                          - { episode: 1, at: 1s, for: 300ms, pause: { nodes: [db] } }
-                          - { episode: 2, at: 1s, for: 300ms, pause: { nodes: [db] } }
-                        expect: { always: [exactly-once] }
-                        """,
-                        service, connection, write, list);
+        var scenario =
+                """
+                programs:
+                  db: { service: %s }
+                clients:
+                  client: { %s, write: { %s }, list: { %s } }
+                phases: { chaos: 12s, quiet: 3s, verify: 3s }
+                faults:
+                  - { episode: 1, at: 1s, for: 300ms, %s: { nodes: [db] } }
+                  - { episode: 2, at: 1s, for: 300ms, pause: { nodes: [db] } }
+                expect: { always: [%s] }
+                """;
+        var intact =
+                InlineRuns.run(scenario, service, connection, write, list, "pause", "exactly-once");
+        var wiped =
+                InlineRuns.run(scenario, service, connection, write, list, "wipe", "exactly-once");
+        var mayLose =
+                InlineRuns.run(scenario, service, connection, write, list, "wipe", "at-most-once");
 
-        assertThat(result.timeline().injections()).as("%s", result.verdict()).hasSize(2);
-        assertThat(result.verdict().answer()).isEqualTo(Answer.HELD);
+        assertThat(intact.timeline().injections()).as("%s", intact.verdict()).hasSize(2);
+        assertThat(intact.verdict().answer()).isEqualTo(Answer.HELD);
+        assertThat(wiped.timeline().injections()).as("%s", wiped.verdict()).hasSize(1);
+        assertThat(wiped.verdict().answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(mayLose.timeline().injections()).as("%s", mayLose.verdict()).hasSize(2);
     }
 
     private static void assertOutcome(String cache, String check, Answer answer, int episodes) {
