@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import io.faultline.jdk.Platform.Stall;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import java.util.Optional;
 ///
 /// A loop in a program's own code is preempted, so only a call into the JDK or a recursion can be
 /// endless. A step that loads classes is making progress, however long Faultline takes to
-/// instrument them.
+/// instrument them. A thread that waits for the garbage collector is not blocked.
 final class StepWatchdog {
 
     /// The processor time that a step may use without loading a class, in nanoseconds. The first
@@ -25,7 +26,11 @@ final class StepWatchdog {
 
     private static final int SAMPLES_UNTIL_ABANDONED = 10;
 
+    /// With this much garbage collection between two samples, a thread may not have had a turn.
+    private static final long LONG_COLLECTION_MILLIS = 500;
+
     private long loadedClassCount = -1;
+    private long lastCollectionMillis;
     private long lastProcessorTime;
     private long usedCpuNanos;
     private int idleSamples;
@@ -34,13 +39,21 @@ final class StepWatchdog {
     Optional<Stall> checkForStall(long thread) {
         return checkForStall(
                 ManagementFactory.getThreadMXBean().getThreadCpuTime(thread),
-                ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
+                ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount(),
+                ManagementFactory.getGarbageCollectorMXBeans().stream()
+                        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                        .sum());
     }
 
     /// @param processorTime that of the thread, in nanoseconds; negative while it runs the
     ///   simulator's own code under the id of the program's thread
     /// @param loaded the number of classes that the JVM has loaded
-    Optional<Stall> checkForStall(long processorTime, long loaded) {
+    /// @param collectionMillis the time that the JVM has spent on garbage collection
+    Optional<Stall> checkForStall(long processorTime, long loaded, long collectionMillis) {
+        if (collectionMillis - lastCollectionMillis >= LONG_COLLECTION_MILLIS) {
+            idleSamples = 0;
+        }
+        lastCollectionMillis = collectionMillis;
         if (loaded != loadedClassCount) {
             loadedClassCount = loaded;
             usedCpuNanos = 0;
