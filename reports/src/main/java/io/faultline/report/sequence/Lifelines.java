@@ -16,6 +16,7 @@ final class Lifelines {
     private static final int TOTAL_WIDTH = 560;
     private static final int MAX_LANE_WIDTH = 130;
     private static final int CHARACTER_WIDTH = 6;
+    private static final int CAPITAL_WIDTH = 8;
     private static final int ARROW_Y = 22;
     private static final List<Integer> ROLE_COLOURS = List.of(7, 1, 3, 5, 4, 8);
 
@@ -123,9 +124,21 @@ final class Lifelines {
     }
 
     private static void text(int x, int y, String text, int room, Html html) {
-        html.write(
-                "<text x=\"%s\" y=\"%s\">%s</text>",
-                x, y, SequenceDiagram.shorten(text, room / CHARACTER_WIDTH));
+        html.write("<text x=\"%s\" y=\"%s\">%s</text>", x, y, shortenToWidth(text, room));
+    }
+
+    /// Capitals are wider, and SQL has many of them.
+    static String shortenToWidth(String text, int pixels) {
+        int length = 0;
+        int left = pixels;
+        while (length < text.length()) {
+            left -= Character.isUpperCase(text.charAt(length)) ? CAPITAL_WIDTH : CHARACTER_WIDTH;
+            if (left < 0) {
+                break;
+            }
+            length++;
+        }
+        return SequenceDiagram.shorten(text, Math.max(1, length));
     }
 
     private int centre(String lane) {
