@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 /// Runs a command on the real Linux, in surroundings like those of a simulated host: as an ordinary
 /// user, with a minimal environment, and in its own copy of a directory.
 final class RealLinux {
+
+    /// Like the user of a simulated host, user 1 has an entry in `/etc/passwd`, as `daemon`.
     private static final String ENTER_NAMESPACE_SCRIPT =
 """
 echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6
 ip link set lo up
-exec unshare --user --map-user=999 --map-group=999 "$@"
+exec unshare --user --map-user=1 --map-group=1 "$@"
 """;
 
     private RealLinux() {}
