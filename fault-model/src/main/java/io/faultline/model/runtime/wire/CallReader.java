@@ -36,7 +36,13 @@ public final class CallReader {
     private Optional<String> firstWriteOfTransaction = Optional.empty();
 
     /// A kind of call.
-    public record Call(String name, Access access) {}
+    ///
+    /// @param httpMethod empty for any other protocol than HTTP/1
+    public record Call(String name, Access access, Optional<String> httpMethod) {
+        Call(String name, Access access) {
+            this(name, access, Optional.empty());
+        }
+    }
 
     /// @param port the server's
     public CallReader(int port, HttpRoutes routes) {
@@ -55,7 +61,7 @@ public final class CallReader {
                 buffer, !mayBeKnownProtocol || requestBytes >= ProtocolDetector.DETECTION_BYTES);
         return requests.stream()
                 .map(this::name)
-                .map(it -> new Call(shorten(it.name), it.access))
+                .map(it -> new Call(shorten(it.name), it.access, it.httpMethod))
                 .toList();
     }
 
@@ -86,7 +92,8 @@ public final class CallReader {
         return request.syntax() == ServedRequest.Syntax.HTTP
                 ? new Call(
                         verb + " " + routes.routeOf(words[1]),
-                        HTTP_READS.contains(verb) ? Access.READ : Access.WRITE)
+                        HTTP_READS.contains(verb) ? Access.READ : Access.WRITE,
+                        Optional.of(verb))
                 : inTransaction(verb, verb, !REDIS_READS.contains(verb));
     }
 

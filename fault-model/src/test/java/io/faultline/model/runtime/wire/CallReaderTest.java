@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Calls are named without their values.
@@ -41,7 +42,8 @@ class CallReaderTest {
         "GET /, GET /, READ"
     })
     void anHttpCallIsItsMethodAndRoute(String request, String name, Access access) {
-        assertThat(send(request + " HTTP/1.1\r\n\r\n")).containsExactly(new Call(name, access));
+        assertThat(send(request + " HTTP/1.1\r\n\r\n"))
+                .containsExactly(new Call(name, access, Optional.of(request.split(" ")[0])));
     }
 
     @Test
