@@ -3,6 +3,7 @@ package io.faultline.report;
 import io.faultline.kernel.Hashed;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.ClientTraffic;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.Observed.OwnObservation;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
@@ -40,6 +41,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
             case Printed(var line, _) when line.isBlank() || MINOR_LOG_LINE.matcher(line).find() ->
                     Optional.empty();
             case Printed printed -> Optional.of(fromToString(printed));
+            case ClientTraffic _ -> Optional.empty();
             case OwnObservation own -> Optional.of(fromToString(own));
             case Observed observed ->
                     SentenceTemplate.of(observed.getClass())

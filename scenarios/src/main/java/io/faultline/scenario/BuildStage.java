@@ -101,7 +101,7 @@ final class BuildStage {
                 checkJavaAgents(code, programs.launchSpec(code.name()));
             }
         }
-        clients.map(Clients::clients)
+        clients.map(Clients::byName)
                 .orElse(Map.of())
                 .forEach((name, client) ->
                         resolveLibraries(

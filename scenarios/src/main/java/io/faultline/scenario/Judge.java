@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.ClientReadiness;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Awaiting;
@@ -43,6 +44,7 @@ import io.faultline.scenario.judge.UndecidedChecks;
 import io.faultline.scenario.program.ImageProgram;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -218,7 +220,6 @@ public record Judge(Scenario scenario) {
         var hosts = system.expandName();
         var expect = scenario.expect();
         var clients = scenario.clients().map(Clients::clients).orElse(Map.of());
-        var phases = scenario.phases().parts();
         return new ProgramSetup(
                 system.replicaGroups(),
                 scenario.entities()
@@ -231,14 +232,7 @@ public record Judge(Scenario scenario) {
                                                 .isPresent())
                         .collect(Collectors.toSet()),
                 hosts.stream().filter(system::restartsProgramOn).collect(Collectors.toSet()),
-                clients.keySet().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        it -> it,
-                                        it ->
-                                                clients.get(it).isOpenLoop()
-                                                        ? phases.verify()
-                                                        : phases.quiet())),
+                loadEndByClient(output.trace()),
                 clients.values().stream().anyMatch(it -> it.schedule().isPresent()),
                 expect.progress().flatMap(OptionalLimit::limit),
                 !expect.progress().equals(Optional.of(OptionalLimit.OFF)),
@@ -249,6 +243,26 @@ public record Judge(Scenario scenario) {
                 timeline,
                 scenario.roles(),
                 scenario.entities().isPresent());
+    }
+
+    private Map<String, SimTime> loadEndByClient(Trace trace) {
+        var phases = scenario.phases().parts();
+        var ends = new HashMap<String, SimTime>(); // has no order
+        scenario.clients()
+                .ifPresent(all -> {
+                    all.programHosts().forEach(it -> ends.put(it, phases.quiet()));
+                    all.clients()
+                            .forEach((name, it) ->
+                                    ends.put(
+                                            name,
+                                            it.isOpenLoop() ? phases.verify() : phases.quiet()));
+                });
+        for (var entry : trace.only(ClientReadiness.class)) {
+            if (((ClientReadiness) entry.what()).role() == ClientReadiness.Role.LOAD) {
+                ends.remove(entry.actor()); // It never stops.
+            }
+        }
+        return ends;
     }
 
     /// What has to be known of a run to diagnose it.

@@ -55,8 +55,9 @@ public record Scenario(
                                 + " a host named after it; default: none")
                 Optional<Programs> programs,
         @Setting(
-                        "HTTP, Kafka and database clients of the programs; each runs on a host"
-                                + " named after it; default: none")
+                        "the clients of the programs: your own tests and load scripts, or declared"
+                            + " HTTP, Kafka and database clients; each runs on a host named after"
+                            + " it; default: none")
                 Optional<Clients> clients,
         @Setting(
                         "roles of programs that faults can target, by name, and how each is"

@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import io.faultline.scenario.check.PermanentCrashWarning;
 import io.faultline.scenario.check.ScenarioChecks;
 import io.faultline.scenario.client.ClientDefaults;
+import io.faultline.scenario.client.ProgramClients;
 import io.faultline.scenario.compose.ComposePrograms;
 import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.format.Binder;
@@ -144,9 +145,13 @@ public final class ScenarioParser {
 
     /// Reads a tree that already has the command line's settings.
     ParsedScenario read(Mapping changed, Optional<Path> folder, Problems problems) {
+        var moved =
+                version(changed).isNewest()
+                        ? ProgramClients.moveToPrograms(changed, problems)
+                        : changed;
         var filled =
                 Parameters.fill(
-                        ClientDefaults.escapePlaceholders(changed), PARAMS, RESERVED, problems);
+                        ClientDefaults.escapePlaceholders(moved), PARAMS, RESERVED, problems);
         var inputs = new DataFiles(folder, problems, remarks);
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);

@@ -167,7 +167,8 @@ public final class ScenarioSchema {
         without.put("properties", phases);
         schema.put("if", Map.of("required", List.of("clients")));
         schema.put("else", without);
-        for (var service : List.of("http-service", "kafka-cluster")) {
+        clientsMayBePrograms(types);
+        for (var service : List.of("http-service", "kafka-cluster", "sql-database")) {
             var properties = below(below(types, service), "properties");
             var hosts = below(properties, "hosts");
             var description = (String) hosts.remove("description");
@@ -175,6 +176,32 @@ public final class ScenarioSchema {
                     "hosts",
                     text(description, Map.of("anyOf", List.of(hosts, Map.of("type", "string")))));
         }
+    }
+
+    /// A client or a check may have the settings of a program.
+    private static void clientsMayBePrograms(Map<String, Object> types) {
+        var declared = below(below(types, "declared-client"), "properties");
+        var program = Map.of("$ref", "#/$defs/program-settings");
+        var checks = below(declared, "checks");
+        checks.put(
+                "additionalProperties",
+                Map.of("anyOf", List.of(checks.get("additionalProperties"), program)));
+        var properties = new LinkedHashMap<String, Object>();
+        below(below(types, "program-settings"), "properties")
+                .keySet()
+                .forEach(it ->
+                        properties.put(
+                                it, Map.of("$ref", "#/$defs/program-settings/properties/" + it)));
+        List.of("sql", "checks")
+                .forEach(it ->
+                        properties.put(
+                                it, Map.of("$ref", "#/$defs/declared-client/properties/" + it)));
+        var withChecks = new LinkedHashMap<>(below(types, "program-settings"));
+        withChecks.put("properties", properties);
+        var clients = below(types, "clients");
+        clients.put(
+                "additionalProperties",
+                Map.of("anyOf", List.of(clients.get("additionalProperties"), withChecks)));
     }
 
     /// A protocol may begin with what a real system does.

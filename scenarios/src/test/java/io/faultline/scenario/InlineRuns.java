@@ -7,12 +7,12 @@ import io.faultline.report.verdict.Judgement;
 import java.util.Map;
 
 /// Runs scenarios that tests write inline, without their first two lines.
-final class InlineRuns {
+public final class InlineRuns {
 
     private InlineRuns() {}
 
     /// @param arguments for the `%s` in `text`
-    static Scenario scenario(String text, Object... arguments) {
+    public static Scenario scenario(String text, Object... arguments) {
         return new ScenarioParser(Judge.VOCABULARY)
                 .read(
                         new Source(
@@ -25,12 +25,12 @@ final class InlineRuns {
     }
 
     /// @param arguments for the `%s` in `text`
-    static Result run(String text, Object... arguments) {
+    public static Result run(String text, Object... arguments) {
         return Run.of(scenario(text, arguments), "replay", "test").result();
     }
 
     /// The judgement of a run whose name begins with `name`.
-    static Judgement judgement(Result result, String name) {
+    public static Judgement judgement(Result result, String name) {
         return result.verdict().judgements().stream()
                 .filter(it -> it.name().startsWith(name))
                 .findFirst()
@@ -38,7 +38,7 @@ final class InlineRuns {
     }
 
     /// A statistic of a metric that the run has measured.
-    static double metricStatistic(Result result, String metric, Statistic statistic) {
+    public static double metricStatistic(Result result, String metric, Statistic statistic) {
         return result.measurements().get(metric).value(statistic).orElseThrow();
     }
 }

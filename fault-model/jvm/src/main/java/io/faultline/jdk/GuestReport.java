@@ -1,5 +1,8 @@
 package io.faultline.jdk;
 
+import java.util.List;
+import java.util.Optional;
+
 /// A message to the simulator from one of Faultline's own programs: a declared client or a
 /// substitute. Sending it takes no virtual time and is no event, so it does not change the run.
 /// Unless it is [about an attempt][OfAttempt], it annotates the line that was just printed.
@@ -40,6 +43,12 @@ public sealed interface GuestReport {
         /// All final reads have succeeded.
         DONE
     }
+
+    /// The result of a check that is a query.
+    ///
+    /// @param rows the first ones, each as in `(id=7, state=new)`
+    record QueryResult(String check, List<String> rows, boolean hasMoreRows, Optional<String> error)
+            implements GuestReport {}
 
     /// @param substitute the name of its constant in `io.faultline.substitute.Substitute`
     record SubstituteStarted(String substitute) implements GuestReport {}

@@ -4,7 +4,8 @@ package io.faultline.model.fault;
 /// episodes.
 public interface Audit {
 
-    void request();
+    /// @param settledNanos since when no fault has had an effect
+    void request(long settledNanos);
 
     /// Whether all clients have found the state intact since the last request.
     boolean hasPassed();

@@ -125,7 +125,7 @@ public class Episodes {
         }
         if (recovery.hasRecovered(Kronos.currentTime())) {
             isAuditDue = false;
-            audit.request();
+            audit.request(recovery.settledAt());
         } else {
             scheduleAudit();
         }

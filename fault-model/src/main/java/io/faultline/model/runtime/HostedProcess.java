@@ -48,6 +48,13 @@ abstract class HostedProcess extends Guest {
     /// A program that has run for this long restarts with the first delay again, as in Docker.
     private static final long BACKOFF_RESET_NANOS = 10_000_000_000L;
 
+    /// The pause between two runs of a [RunLoop], unless the program has a `restartAfter`. Servers
+    /// also get this much time before the first.
+    private static final long DEFAULT_PAUSE_NANOS = 1_000_000_000;
+
+    /// Without a pause, a test that takes no virtual time would keep the clock from advancing.
+    private static final long MIN_PAUSE_NANOS = 100_000_000;
+
     private final NetworkStack network;
     private final OutputObserver output = new OutputObserver();
     private final HostDisks disks;
@@ -222,7 +229,8 @@ abstract class HostedProcess extends Guest {
     }
 
     private long nanosUntilFirstStart() {
-        return Math.max(0, lifetime.startTime.toNanos() - Kronos.currentTime());
+        long time = isRepeated() ? DEFAULT_PAUSE_NANOS : lifetime.startTime.toNanos();
+        return Math.max(0, time - Kronos.currentTime());
     }
 
     @NonEvent
@@ -241,6 +249,7 @@ abstract class HostedProcess extends Guest {
         }
         if (startCount == 0) {
             applyPolicy();
+            scheduleWarmupDeadline();
         }
         if (disk == null && lifetime.folder.isPresent()) {
             disk = new ProgramDisk(this, lifetime.folder.orElseThrow(), disks);
@@ -267,12 +276,81 @@ abstract class HostedProcess extends Guest {
     private void launchNext() {
         var step = nextStep();
         if (step.isEmpty()) {
+            if (!runLoop().map(this::tryBeginRun).orElse(true)) {
+                return;
+            }
             processors.chargeStartupCost();
             hasLaunched = true;
             healthProber.ifPresent(HealthProber::start);
             releaseDependents();
         }
         launch(startCount, step);
+    }
+
+    @NonEvent
+    private Optional<RunLoop> runLoop() {
+        return ClientPrograms.of(world).loopOf(lifetime.node);
+    }
+
+    /// Whether its program is a client or a check. Those may fail, so their crashes are not
+    /// recorded.
+    @NonEvent
+    boolean isRepeated() {
+        return runLoop().isPresent();
+    }
+
+    @NonEvent
+    private void scheduleWarmupDeadline() {
+        var clients = ClientPrograms.of(world);
+        long left = clients.readyBy().nanos() - Kronos.currentTime();
+        if (runLoop().orElse(null) instanceof TestLoop && left >= 0) {
+            Kronos.after(left, Turn.SAMPLING.ofNobody(), () -> this.endWarmup());
+        }
+    }
+
+    public void endWarmup() {
+        ((TestLoop) runLoop().orElseThrow())
+                .onDeadline(ClientPrograms.of(world).minLoadTime().toNanos());
+    }
+
+    @NonEvent
+    private boolean tryBeginRun(RunLoop loop) {
+        if (!loop.tryStart(() -> repeatIn(0))) {
+            return false;
+        }
+        int run = loop.run();
+        loop.timeLimitNanos()
+                .ifPresent(it ->
+                        Kronos.after(it, Turn.TIMER.ofNobody(), () -> this.killRun(run, true)));
+        return true;
+    }
+
+    public void killRun(int run, boolean hasTimedOut) {
+        if (runLoop().orElseThrow().run() == run && !isAtRest() && !isAskedToStop()) {
+            kill();
+            releaseResources();
+            output.flushUnfinishedLines();
+            endRun(KILLED_EXIT_CODE, hasTimedOut);
+        }
+    }
+
+    @NonEvent
+    private void endRun(int code, boolean hasTimedOut) {
+        long pause = lifetime.restartAfter.map(Duration::toNanos).orElse(DEFAULT_PAUSE_NANOS);
+        repeatIn(runLoop().orElseThrow().end(code, hasTimedOut) * Math.max(MIN_PAUSE_NANOS, pause));
+    }
+
+    @NonEvent
+    private void repeatIn(long nanos) {
+        int incarnation = host().incarnation();
+        Kronos.after(nanos, Turn.DELIVERY.ofNobody(), () -> this.repeat(incarnation));
+    }
+
+    /// The runs of a client or a check are one life of its program, so they are no restarts.
+    public void repeat(int incarnation) {
+        if (host().isUp() && host().incarnation() == incarnation && isAtRest()) {
+            launchNext();
+        }
     }
 
     @NonEvent
@@ -385,6 +463,10 @@ abstract class HostedProcess extends Guest {
         // A step that has handled SIGTERM may exit with 0 before its work is done.
         if (code == 0 && nextStep().isPresent() && !wasAskedToTerminate && !host().isLeaving()) {
             completeStep();
+            return;
+        }
+        if (isRepeated() && nextStep().isEmpty() && !isAskedToStop()) {
+            endRun(code, false);
             return;
         }
         var exit = observe(new ProgramExited(code));

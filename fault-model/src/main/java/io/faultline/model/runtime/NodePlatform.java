@@ -335,6 +335,9 @@ public final class NodePlatform implements Platform {
     @Override
     public void onThreadFailure(
             String thread, String exception, String stack, boolean isAssertion) {
+        if (guest instanceof JavaProcess process && process.isRepeated()) {
+            return;
+        }
         runObservation(() ->
                 Kronos.observe(
                         isAssertion

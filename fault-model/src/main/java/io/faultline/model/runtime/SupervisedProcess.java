@@ -14,6 +14,7 @@ import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.runtime.net.ResolverFiles;
 import io.faultline.supervisor.Container;
+import io.faultline.supervisor.IgnoredProcess;
 import io.faultline.supervisor.ProcessObserver;
 import io.faultline.supervisor.Supervisor;
 import io.faultline.supervisor.file.HostFiles;
@@ -146,6 +147,9 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     }
 
     ProcessObserver newProcessObserver(String name, Path file) {
+        if (isRepeated()) {
+            return IgnoredProcess.INSTANCE;
+        }
         return new CrashObserver(
                 name,
                 file,

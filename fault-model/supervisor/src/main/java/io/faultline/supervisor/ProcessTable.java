@@ -58,7 +58,7 @@ final class ProcessTable {
     void startSideCommand(NativeCommand command, SideCommand side) {
         side.firstProcess = new GuestProcess(++lastId, () -> ++lastInode);
         side.firstProcess.sideCommand = side;
-        start(side.firstProcess, command, side::onOutput);
+        start(side.firstProcess, command, IgnoredProcess.INSTANCE::onOutput);
     }
 
     void kill(SideCommand side) {
@@ -104,7 +104,7 @@ final class ProcessTable {
                 host.abortRun(
                         "%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
             } else {
-                process.observer = process.sideCommand;
+                process.observer = IgnoredProcess.INSTANCE;
                 terminate(process, EXIT_COMMAND_NOT_FOUND << Byte.SIZE);
             }
         }
@@ -191,7 +191,7 @@ final class ProcessTable {
                                         Path.of(
                                                 kernel.fileSystem(file.location())
                                                         .contentPath(file.location())))
-                        : process.sideCommand;
+                        : IgnoredProcess.INSTANCE;
         process.credentials = process.credentials.afterExecve();
         process.deleteTimers();
         process.addressSpace.release();

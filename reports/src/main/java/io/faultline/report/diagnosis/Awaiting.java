@@ -9,5 +9,7 @@ public enum Awaiting {
     /// More time.
     TIME,
     /// Time without load, in which an overloaded service recovers and a stuck one does not.
-    RELIEF
+    RELIEF,
+    /// Another run of a test that is a client.
+    TEST_RUN
 }

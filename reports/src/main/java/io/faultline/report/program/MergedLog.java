@@ -32,6 +32,8 @@ import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
+import io.faultline.model.observation.ProgramObserved.TestEnded;
+import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
@@ -70,6 +72,8 @@ public final class MergedLog {
                     Printed.class,
                     ProgramStarted.class,
                     ProgramExited.class,
+                    TestStarted.class,
+                    TestEnded.class,
                     NodeCrashed.class,
                     NodeStopped.class,
                     NodePaused.class,
@@ -226,6 +230,12 @@ public final class MergedLog {
                     eventLine(entry, INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
                     eventLine(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
+            case TestStarted(int run) -> eventLine(entry, INFO, "began run " + run);
+            case TestEnded(int run, int code, boolean timedOut) ->
+                    eventLine(
+                            entry,
+                            code == 0 ? INFO : ERROR,
+                            "run " + run + (timedOut ? " timed out" : " ended with code " + code));
             case ProcessCrashed(var executable, var cause) ->
                     eventLine(entry, ERROR, executable + " crashed with " + cause);
             case ProgramHealthy _ -> eventLine(entry, INFO, "healthy");

@@ -46,6 +46,12 @@ public enum CheckKind {
     HOST_STARTS("%s starts"),
     THREAD_PROGRESS("threads of programs get on"),
     CLIENTS_READY("clients are ready"),
+
+    /// The key is the host of a program that is a client.
+    TEST_PASSES("%s passes again"),
+
+    /// The key is the name of one of a client's checks.
+    STATE_CHECK("%s"),
     CLIENT_WRITES("clients changed the state"),
     RESPONSES_UNDERSTOOD("clients understood the responses"),
     ASSERTIONS_UNDERSTOOD("assertions were understood"),

@@ -106,6 +106,7 @@ class DocumentedCommandsTest {
                 "histories",
                 "languages",
                 "overload",
+                "own-tests",
                 "recovery",
                 "services",
                 "../reference/linux"

@@ -4,6 +4,7 @@ import io.faultline.driver.RequestException.Cause;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Queue;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -91,6 +93,41 @@ final class SqlTransport implements Transport {
                     what + " failed: " + e.getMessage(),
                     hasStateClass(harmless, e));
         }
+    }
+
+    /// Runs a query in a read-only transaction, and describes its first rows.
+    List<String> readRows(String query, int limit) throws RequestException {
+        var server = servers(settings).getFirst();
+        var what = "its query on " + server;
+        var pool = idleConnections.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
+        var connection = pool.isEmpty() ? connect(server, what) : pool.remove().connection();
+        try (var statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            statement.execute(
+                    isMariaDb() ? "start transaction read only" : "set transaction read only");
+            statement.setMaxRows(limit);
+            var rows = new ArrayList<String>();
+            try (var result = statement.executeQuery(query)) {
+                while (result.next()) {
+                    rows.add(describeRow(result));
+                }
+            }
+            connection.rollback();
+            pool.add(new Idle(connection, System.nanoTime()));
+            return rows;
+        } catch (SQLException e) {
+            close(connection);
+            throw new RequestException(Cause.REJECTED, what + " failed: " + e.getMessage(), true);
+        }
+    }
+
+    private static String describeRow(ResultSet row) throws SQLException {
+        var columns = row.getMetaData();
+        var text = new StringJoiner(", ", "(", ")");
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+            text.add(columns.getColumnLabel(i) + "=" + row.getString(i));
+        }
+        return text.toString();
     }
 
     private static boolean hasStateClass(List<String> classes, SQLException failure) {

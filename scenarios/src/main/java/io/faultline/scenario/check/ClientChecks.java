@@ -6,10 +6,14 @@ import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DriverClassPath;
 import io.faultline.scenario.client.RequestTemplate;
 import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Problems;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /// Validates the `clients` section of a scenario: client names and target hosts must fit the
 /// programs, JSONPath selectors must parse, and the verify phase must be long enough for the final
@@ -56,14 +60,29 @@ final class ClientChecks extends ScenarioValidator {
                 return;
             }
         }
+        clients.checkHosts().stream()
+                .map(NodeId::name)
+                .filter(clients.programHosts()::contains)
+                .forEach(it ->
+                        problems.add(
+                                bindings.at("clients", Clients.class).orElseThrow().place(),
+                                "%s cannot be both a client and a check; add a program with 'like: %1$s'"
+                                        .formatted(it)));
         for (var host : bindings.all(NodeId.class)) {
             var name = host.value().name();
             if (!host.path().startsWith("clients.")) {
                 continue;
             }
+            boolean isListed =
+                    host.path().startsWith("clients.fromPrograms")
+                            || host.path().endsWith(".program");
             if (clients.names().contains(name) || name.equals(COORDINATOR)) {
                 problems.add(
-                        host.place(), "hosts must name programs; '%s' is none".formatted(name));
+                        host.place(),
+                        "%s must name programs; '%s' is none"
+                                .formatted(isListed ? "fromPrograms and program" : "hosts", name));
+            } else if (isListed) {
+                programs.programOn(name).ifPresent(it -> checkClientProgram(it, host, programs));
             } else if (programs.resolveHosts(name).stream()
                     .anyMatch(it ->
                             programs.programOn(it).flatMap(programs::startDelay).isPresent())) {
@@ -72,6 +91,25 @@ final class ClientChecks extends ScenarioValidator {
                         "%s must not have 'starts', because the warm-up waits for it to respond"
                                 .formatted(name));
             }
+        }
+    }
+
+    /// Faultline decides when a client runs. A Compose file may have a restart policy nonetheless.
+    private void checkClientProgram(String name, Binding<NodeId> host, Programs programs) {
+        var settings = programs.resolvedSettings(name);
+        var given = new LinkedHashMap<String, Optional<?>>();
+        given.put("service", settings.service());
+        given.put("starts", settings.starts());
+        if (bindings.at("compose", Object.class).isEmpty()) {
+            given.put("restartOn", settings.restartOn());
+            given.put("maxRestartDelay", settings.maxRestartDelay());
+        }
+        given.values().removeIf(Optional::isEmpty);
+        if (!given.isEmpty() && programs.expandName(name).getFirst().equals(host.value().name())) {
+            problems.add(
+                    host.place(),
+                    "%s is a client or a check, which Faultline starts and repeats; remove %s"
+                            .formatted(name, Names.listed(given.keySet())));
         }
     }
 

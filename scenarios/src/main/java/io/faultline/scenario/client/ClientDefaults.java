@@ -50,7 +50,7 @@ public final class ClientDefaults {
     }
 
     /// A single value stands for a list of one.
-    private static List<Yaml> asList(Yaml node) {
+    static List<Yaml> asList(Yaml node) {
         return node instanceof Sequence(_, var items) ? items : List.of(node);
     }
 
@@ -92,11 +92,13 @@ public final class ClientDefaults {
                 && topology.get("names").orElse(null) instanceof Sequence(var place, var names))) {
             return filled;
         }
+        var programHosts = ProgramClients.hosts(scenario, clients);
         var servers =
                 names.stream()
                         .filter(it ->
                                 !(it instanceof Scalar name
-                                        && clients.get(name.text()).isPresent()))
+                                        && (clients.get(name.text()).isPresent()
+                                                || programHosts.contains(name.text()))))
                         .toList();
         var all = topology.with("names", new Sequence(place, withClientHosts(names, clients)));
         filled =
@@ -130,7 +132,8 @@ public final class ClientDefaults {
     private static List<Yaml> withClientHosts(List<Yaml> given, Mapping clients) {
         var names = new ArrayList<>(given);
         for (var client : clients.entries()) {
-            if (client.value() instanceof Mapping
+            if (client.value() instanceof Mapping settings
+                    && !ProgramClients.hasOnlyChecks(settings)
                     && given.stream()
                             .noneMatch(it ->
                                     it instanceof Scalar name
@@ -138,6 +141,13 @@ public final class ClientDefaults {
                 names.add(client.key());
             }
         }
+        ProgramClients.queryHosts(clients).stream()
+                .filter(host ->
+                        given.stream()
+                                .noneMatch(it ->
+                                        it instanceof Scalar name
+                                                && name.text().equals(host.text())))
+                .forEach(names::add);
         return names;
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.ClientDriver;
+import io.faultline.driver.QueryChecks;
 import io.faultline.driver.SetAudit;
 import io.faultline.model.Backoff;
 import io.faultline.model.Full;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -71,11 +73,50 @@ public final class ClientProcess {
         if (probes) {
             process.addArguments("probes", true);
         }
+        return process.specOf(name, ClientDriver.class, classPath, client, directory);
+    }
+
+    /// Returns the process that runs the queries among a client's checks; empty if there are none.
+    ///
+    /// @param roots creates the root directory of a host
+    public static Optional<Part> ofQueries(
+            String name,
+            DeclaredClient client,
+            ClientServers servers,
+            Function<String, Path> roots) {
+        var process = new ClientProcess();
+        client.checksByName()
+                .forEach((check, it) ->
+                        it.query()
+                                .ifPresent(
+                                        query -> process.addArguments("queries." + check, query)));
+        if (process.arguments.isEmpty()) {
+            return Optional.empty();
+        }
+        var sql = client.sql().orElseThrow();
+        process.addArguments(sql, sql.serverKind(servers));
+        process.addAccount("sql", sql.account(servers));
+        var host = Clients.queryHostOf(name);
+        return Optional.of(
+                process.specOf(
+                        host,
+                        QueryChecks.class,
+                        DriverClassPath.of(client, servers),
+                        client,
+                        roots.apply(host)));
+    }
+
+    private Part specOf(
+            String name,
+            Class<?> main,
+            List<Path> classPath,
+            DeclaredClient client,
+            Path directory) {
         return new ProcessSpec(
                         new NodeId(name),
                         classPath,
-                        ClientDriver.class.getName(),
-                        process.arguments,
+                        main.getName(),
+                        arguments,
                         DriverClassPath.systemProperties(client.setsHostHeader()),
                         Map.of(),
                         Optional.of(directory),

@@ -9,18 +9,24 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.ClientReadiness;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The `clients` section of a scenario: test clients that are declared in YAML instead of written
-/// in Java. The warm-up phase is extended until every client reports that it is ready.
+/// The `clients` section of a scenario: test clients that are declared in YAML, and programs that
+/// are clients. The warm-up phase is extended until every client is ready.
 public record Clients(
         @Setting(
                         value =
@@ -29,12 +35,21 @@ public record Clients(
                         byDefault = "60s")
                 Duration readyWithin,
         @Setting(
-                        "how much longer than phases.verify the final read is repeated while"
-                            + " acknowledged writes are missing; default: 2m if the service is seen"
-                            + " to store writes after it has acknowledged them, and otherwise 0s")
+                        "how much longer than phases.verify a check is repeated while it fails, or"
+                            + " the final read while acknowledged writes are missing; default: 2m,"
+                            + " but 0s for the read unless the service is seen to store writes"
+                            + " after it has acknowledged them")
                 Optional<Duration> settleWithin,
-        @RemainingKeys @Setting("a client; the key is its hostname")
-                Map<String, DeclaredClient> clients) {
+        @Setting(
+                        "the programs that are clients, such as a Compose service with tests; each"
+                                + " must pass before the faults, is repeated during them, and must"
+                                + " pass again; default: none")
+                Optional<List<NodeId>> fromPrograms,
+        @RemainingKeys
+                @Setting(
+                        "a client; the key is its hostname. With a program's settings, such as"
+                                + " command, it is a program that fromPrograms names")
+                Map<String, DeclaredClient> byName) {
 
     /// The warm-up is extended in these steps.
     public static final Duration WARMUP_STEP = Duration.ofSeconds(1);
@@ -43,30 +58,48 @@ public record Clients(
     /// redeliver the job of a dead worker after 30 to 90 seconds.
     private static final Duration DEFAULT_SETTLE_WITHIN = Duration.ofMinutes(2);
 
+    /// Enough for a run of a check that is under way at the deadline, the pause, and the last run.
+    private static final Duration LAST_CHECK_TIME = Duration.ofMinutes(3);
+
     private static final int MAX_NAME_LENGTH = 40;
 
     public Clients {
-        clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
+        byName = Collections.unmodifiableMap(new LinkedHashMap<>(byName));
         Require.positive("readyWithin", readyWithin);
         settleWithin.ifPresent(it -> Require.notNegative("settleWithin", it));
-        if (clients.isEmpty()) {
+        fromPrograms = fromPrograms.map(it -> it.stream().distinct().toList());
+        if (byName.isEmpty() && fromPrograms.orElse(List.of()).isEmpty()) {
             throw new IllegalArgumentException(
                     "clients must contain at least one client, as in orders: { http: …, write: …,"
                             + " list: … }");
         }
-        if (clients.values().stream()
+        if (withOperations(byName).values().stream()
                 .skip(IdFormat.MAX_CLIENTS)
                 .anyMatch(it -> it.id() == IdFormat.DIGITS)) {
             throw new IllegalArgumentException(
                     "only the first %s clients can have 'id: digits'"
                             .formatted(IdFormat.MAX_CLIENTS));
         }
-        rejectSharedServiceIdLists(clients);
-        for (var name : clients.keySet()) {
+        rejectSharedServiceIdLists(byName);
+        requireDistinctCheckNames(byName);
+        for (var name : byName.keySet()) {
             if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > MAX_NAME_LENGTH) {
                 throw new IllegalArgumentException(
                         "a client's name is its hostname and must consist of up to %s lower-case letters, digits and dashes; got '%s'"
                                 .formatted(MAX_NAME_LENGTH, name));
+            }
+        }
+    }
+
+    private static void requireDistinctCheckNames(Map<String, DeclaredClient> clients) {
+        var names = new HashSet<String>();
+        for (var client : clients.values()) {
+            for (var name : client.checksByName().keySet()) {
+                if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || !names.add(name)) {
+                    throw new IllegalArgumentException(
+                            "the name of a check must be unique, and consist of lower-case letters, digits and dashes; got '%s'"
+                                    .formatted(name));
+                }
             }
         }
     }
@@ -86,14 +119,62 @@ public record Clients(
                 }));
     }
 
+    private static Map<String, DeclaredClient> withOperations(Map<String, DeclaredClient> all) {
+        var found = new LinkedHashMap<>(all);
+        found.values().removeIf(it -> it.requestsByOperation().isEmpty());
+        return found;
+    }
+
+    /// The declared clients, without the entries that have only checks.
+    public Map<String, DeclaredClient> clients() {
+        return withOperations(byName);
+    }
+
+    /// The names of the declared clients.
     public Set<String> names() {
-        return clients.keySet();
+        return clients().keySet();
+    }
+
+    static String queryHostOf(String client) {
+        return client + "-queries";
+    }
+
+    /// The queries of one client share a host.
+    public static NodeId hostOf(String client, StateCheck check) {
+        return check.program().orElseGet(() -> new NodeId(queryHostOf(client)));
+    }
+
+    /// The hosts on which the checks run.
+    public List<NodeId> checkHosts() {
+        return byName.entrySet().stream()
+                .flatMap(it ->
+                        it.getValue().checksByName().values().stream()
+                                .map(check -> hostOf(it.getKey(), check)))
+                .distinct()
+                .toList();
+    }
+
+    /// The most by which the checks extend a run.
+    public Duration maxCheckTime() {
+        return checkHosts().isEmpty() ? Duration.ZERO : maxSettleTime(true).plus(LAST_CHECK_TIME);
+    }
+
+    /// The hosts whose programs are clients.
+    public List<String> programHosts() {
+        return fromPrograms.orElse(List.of()).stream().map(NodeId::name).toList();
+    }
+
+    /// The hosts of all clients.
+    public Set<String> hosts() {
+        var hosts = new LinkedHashSet<>(names());
+        hosts.addAll(programHosts());
+        return hosts;
     }
 
     /// How long an attempt of each client may take.
     public Map<String, Duration> attemptTimeouts() {
         return names().stream()
-                .collect(Collectors.toMap(it -> it, it -> clients.get(it).maxTimeout()));
+                .collect(Collectors.toMap(it -> it, it -> byName.get(it).maxTimeout()));
     }
 
     /// The most by which a run is extended for missing writes.
@@ -124,14 +205,20 @@ public record Clients(
     }
 
     private Optional<SimTime> allReadyTime(Trace trace) {
-        var waiting = new HashSet<>(names());
+        var times = new HashMap<String, SimTime>(); // only its maximum is used
         for (var report : Annotation.in(trace, ClientStatus.class)) {
-            if (report.value().status() == Status.READY
-                    && waiting.remove(report.entry().actor())
-                    && waiting.isEmpty()) {
-                return Optional.of(report.entry().time());
+            if (report.value().status() == Status.READY) {
+                times.putIfAbsent(report.entry().actor(), report.entry().time());
             }
         }
-        return Optional.empty();
+        for (var entry : trace.only(ClientReadiness.class)) {
+            if (((ClientReadiness) entry.what()).isReady()) {
+                times.put(entry.actor(), entry.time());
+            }
+        }
+        return times.keySet().containsAll(hosts())
+                ? Optional.of(
+                        times.values().stream().max(Comparator.naturalOrder()).orElse(SimTime.ZERO))
+                : Optional.empty();
     }
 }

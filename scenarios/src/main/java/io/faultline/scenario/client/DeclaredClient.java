@@ -35,7 +35,7 @@ public record DeclaredClient(
                                 "the average rate of operations, at random intervals; lower while"
                                         + " sessions wait for responses, unless the load is an open"
                                         + " loop",
-                        byDefault = "10/s")
+                        byDefault = DEFAULT_RATE + "/s")
                 Rate rate,
         @Setting(
                         "the number of sessions, each of which makes one call at a time until chaos"
@@ -54,7 +54,7 @@ public record DeclaredClient(
                         value =
                                 "the number of values of $key, or of lists that transactions use at"
                                         + " a time",
-                        byDefault = "4")
+                        byDefault = "" + DEFAULT_KEYS)
                 int keys,
         @Setting(
                         value =
@@ -87,10 +87,27 @@ public record DeclaredClient(
         @Setting(
                         "HTTP requests that precede the operations, such as a registration and a"
                                 + " login; repeated after status 401")
-                List<RequestTemplate> setup) {
+                List<RequestTemplate> setup,
+        @Setting(
+                        "business invariants by name, which must hold once the system has settled;"
+                                + " a client that has checks needs no operations; default: none")
+                Optional<Map<String, StateCheck>> checks) {
+
+    static final List<String> OPERATIONS =
+            List.of(
+                    "write",
+                    "append",
+                    "read",
+                    "list",
+                    "copy",
+                    "transfer",
+                    "balances",
+                    "transaction");
 
     private static final int MAX_COUNT = 1000;
     private static final int DEFAULT_SESSIONS = 4;
+    private static final int DEFAULT_RATE = 10;
+    private static final int DEFAULT_KEYS = 4;
 
     public DeclaredClient {
         accounts = List.copyOf(accounts);
@@ -107,7 +124,18 @@ public record DeclaredClient(
         var operations =
                 requestsByOperation(
                         write, append, read, list, copy, transfer, balances, transaction);
-        ClientWorkload.of(operations.keySet()).checkOperations(operations, keys);
+        checks = checks.map(it -> Collections.unmodifiableMap(new LinkedHashMap<>(it)));
+        var stateChecks = checks.orElse(Map.of()).values();
+        if (stateChecks.isEmpty() || !operations.isEmpty()) {
+            ClientWorkload.of(operations.keySet()).checkOperations(operations, keys);
+        } else if (Stream.of(concurrency, arrivals, schedule).anyMatch(Optional::isPresent)
+                || !rate.equals(new Rate(DEFAULT_RATE))
+                || keys != DEFAULT_KEYS
+                || id != IdFormat.TEXT) {
+            throw new IllegalArgumentException(
+                    "without operations there is no load; remove rate, concurrency, arrivals,"
+                            + " schedule, keys and id");
+        }
         checkProtocolUse(
                 "http",
                 http.isPresent(),
@@ -119,7 +147,8 @@ public record DeclaredClient(
         checkProtocolUse(
                 "sql",
                 sql.isPresent(),
-                operations.values().stream().anyMatch(it -> it.query().isPresent()));
+                operations.values().stream().anyMatch(it -> it.query().isPresent())
+                        || stateChecks.stream().anyMatch(it -> it.query().isPresent()));
         checkProtocolUse(
                 "redis",
                 redis.isPresent(),
@@ -167,23 +196,17 @@ public record DeclaredClient(
     @SafeVarargs
     private static Map<String, RequestTemplate> requestsByOperation(
             Optional<RequestTemplate>... requests) {
-        var names =
-                List.of(
-                                "write",
-                                "append",
-                                "read",
-                                "list",
-                                "copy",
-                                "transfer",
-                                "balances",
-                                "transaction")
-                        .iterator();
+        var names = OPERATIONS.iterator();
         var operations = new LinkedHashMap<String, RequestTemplate>();
         for (var request : requests) {
             var name = names.next();
             request.ifPresent(it -> operations.put(name, it));
         }
         return operations;
+    }
+
+    public Map<String, StateCheck> checksByName() {
+        return checks.orElse(Map.of());
     }
 
     int sessionCount() {

@@ -4,6 +4,7 @@ import io.faultline.driver.SetAudit;
 import io.faultline.model.Kind;
 import io.faultline.model.fault.Audit;
 import io.faultline.model.history.RequestLog;
+import io.faultline.model.runtime.ClientPrograms;
 import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Scenario;
@@ -17,14 +18,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Passes the audits between episodes to the declared clients that have a list. The other workloads
-/// read during the load.
+/// read during the load. Client programs and checks have their own audit.
 final class ClientAudits {
 
     private final List<SetAudit.Damage> forbidden = new ArrayList<>();
     private final Map<String, Path> directories = new LinkedHashMap<>();
+    private final ClientPrograms programs;
     private int requests;
 
-    ClientAudits(Scenario scenario) {
+    ClientAudits(Scenario scenario, ClientPrograms programs) {
+        this.programs = programs;
         if (new NeededEvents(scenario).hasEpisodes()) {
             if (checksAny(
                     scenario,
@@ -57,15 +60,17 @@ final class ClientAudits {
     Audit answeredIn(RequestLog log) {
         return new Audit() {
             @Override
-            public void request() {
+            public void request(long settledNanos) {
+                programs.request(settledNanos);
                 requests++;
                 directories.values().forEach(it -> SetAudit.request(it, requests));
             }
 
             @Override
             public boolean hasPassed() {
-                return directories.keySet().stream()
-                        .allMatch(it -> log.lastPassedAudit(it) == requests);
+                return programs.hasPassed()
+                        && directories.keySet().stream()
+                                .allMatch(it -> log.lastPassedAudit(it) == requests);
             }
         };
     }

@@ -8,6 +8,7 @@ import io.faultline.model.Part;
 import io.faultline.model.World;
 import io.faultline.model.fault.Episodes;
 import io.faultline.model.history.RequestLog;
+import io.faultline.model.runtime.ClientPrograms;
 import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.ReplicaGroups;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,6 +37,7 @@ final class ClientPhases {
 
     private final Simulation simulation;
     private final List<Path> clientDirectories = new ArrayList<>();
+    private final ClientPrograms programs;
     private final ClientAudits audits;
     private Scenario scenario;
     private Consumer<Scenario> faultScheduler = _ -> {};
@@ -49,13 +52,22 @@ final class ClientPhases {
     ClientPhases(Scenario scenario, Simulation simulation) {
         this.scenario = scenario;
         this.simulation = simulation;
-        audits = new ClientAudits(scenario);
+        programs =
+                scenario.clients()
+                        .map(it ->
+                                new ClientPrograms(
+                                        it.fromPrograms().orElse(List.of()),
+                                        it.checkHosts(),
+                                        SimTime.of(it.longestWarmup(scenario.phases().warmup())),
+                                        it.readyWithin().dividedBy(2)))
+                        .orElseGet(ClientPrograms::none);
+        audits = new ClientAudits(scenario, programs);
         nextPhaseAt = scenario.clients().map(_ -> scenario.phases().start());
     }
 
     /// The processes of the clients.
     List<Part> clientProcesses(ProgramDirectories roots) {
-        var parts = new ArrayList<Part>();
+        var parts = new ArrayList<Part>(List.of(programs));
         var load = scenario.system().loadProfile(scenario.phases(), scenario.seed());
         boolean probes =
                 load.isPresent()
@@ -72,21 +84,34 @@ final class ClientPhases {
                                                     name,
                                                     List.copyOf(all.names()).indexOf(name),
                                                     client,
-                                                    new ClientServers(
-                                                            ((Programs) scenario.system())
-                                                                    ::resolvedSettings),
+                                                    servers(),
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,
                                                     probes,
                                                     audits.enrol(name, client, directory)));
                                 }));
+        scenario.clients()
+                .map(Clients::byName)
+                .orElse(Map.of())
+                .forEach((name, client) ->
+                        ClientProcess.ofQueries(
+                                        name,
+                                        client,
+                                        servers(),
+                                        it -> roots.createRoot(it, Optional.empty()))
+                                .ifPresent(parts::add));
         return parts;
+    }
+
+    private ClientServers servers() {
+        return new ClientServers(((Programs) scenario.system())::resolvedSettings);
     }
 
     /// @param plan schedules the faults and actions, given the scenario with its actual warm-up
     void attachTo(World built, Consumer<Scenario> plan) {
         world = built;
+        programs.observeCalls(world);
         extension = new RunExtension(scenario, simulation, world);
         if (scenario.clients().isPresent()) {
             faultScheduler = plan;
@@ -98,12 +123,12 @@ final class ClientPhases {
     /// Orders the episodes of the run, once the length of its warm-up is known; empty if it has
     /// none.
     Optional<Episodes> createEpisodes() {
-        if (!(scenario.system() instanceof Programs programs)
+        if (!(scenario.system() instanceof Programs system)
                 || !new NeededEvents(scenario).hasEpisodes()) {
             return Optional.empty();
         }
 
-        var services = ReplicaGroups.serviceNames(programs);
+        var services = ReplicaGroups.serviceNames(system);
         var phases = scenario.phases();
         return Optional.of(
                 new Episodes(
@@ -137,8 +162,27 @@ final class ClientPhases {
         var settling = new Settling(scenario, simulation, world);
         var settled = settling.run(outcome, advance);
         var decided = extension.prolongEnd(settled, advance);
-        return new Ended(
-                decided.equals(settled) ? settled : settling.run(decided, advance), ended.failed());
+        var last = decided.equals(settled) ? settled : settling.run(decided, advance);
+        return new Ended(runChecks(last, advance), ended.failed());
+    }
+
+    /// The checks come last, because they need a system without load.
+    private Outcome runChecks(Outcome decided, Function<SimTime, Outcome> advance) {
+        var clients = scenario.clients().orElseThrow();
+        if (clients.checkHosts().isEmpty() || !RunExtension.ranToEnd(decided)) {
+            return decided;
+        }
+        simulation.within(() -> programs.beginFinalChecks(world, clients.maxSettleTime(true)));
+        var limit = decided.clock().plus(clients.maxCheckTime());
+        var outcome = decided;
+        var time = decided.clock();
+        while (!programs.haveChecksEnded()
+                && RunExtension.ranToEnd(outcome)
+                && time.isBefore(limit)) {
+            time = time.plus(Clients.WARMUP_STEP);
+            outcome = advance.apply(time);
+        }
+        return outcome;
     }
 
     /// How much longer than planned the quiet phase has lasted.
@@ -180,7 +224,7 @@ final class ClientPhases {
                 nextPhaseAt =
                         nextPhaseAt
                                 .map(now -> now.plus(Clients.WARMUP_STEP))
-                                .filter(time -> !time.isAfter(limit));
+                                .filter(time -> !time.isAfter(limit) && !programs.hasAnyGivenUp());
                 return;
             }
             scenario = scenario.asRun(simulation.trace());
@@ -199,6 +243,10 @@ final class ClientPhases {
             extension.checkHangsAt(endOfVerify());
         }
         clientDirectories.forEach(phase::writePhaseFile);
+        simulation.within(
+                phase == RunPhase.QUIET || phase == RunPhase.VERIFY
+                        ? programs::repeatUntilPassed
+                        : programs::repeat);
         var parts = scenario.phases().parts();
         nextPhaseAt =
                 switch (phase) {

@@ -65,7 +65,8 @@ public final class RunExtension {
                 .plus(limit)
                 .plus(
                         scenario.clients()
-                                .map(it -> limit.plus(it.maxSettleTime(true)))
+                                .map(it ->
+                                        limit.plus(it.maxSettleTime(true)).plus(it.maxCheckTime()))
                                 .orElse(Duration.ZERO));
     }
 
@@ -104,7 +105,7 @@ public final class RunExtension {
         simulation.within(() -> ProcessSpec.scheduleFinalHangCheck(world, end.nanos()));
     }
 
-    static boolean ranToEnd(Outcome outcome) {
+    public static boolean ranToEnd(Outcome outcome) {
         return outcome.ending() == Outcome.Ending.END_TIME
                 || outcome.ending() == Outcome.Ending.EXHAUSTED;
     }
@@ -117,7 +118,8 @@ public final class RunExtension {
                         extra.plusSeconds(Math.max(MIN_STEP_SECONDS, extra.toSeconds() / 4))));
     }
 
-    /// A violation decides a run. It then goes on only to tell an overload from a hang.
+    /// A violation decides a run. It then goes on only to tell an overload from a hang, or to let a
+    /// test finish.
     private boolean awaits(Awaiting available, Outcome outcome) {
         var judge = new Judge(scenario);
         var soFar =
@@ -131,7 +133,9 @@ public final class RunExtension {
                                         InProcessRunner.collectDependencyTraffic(scenario, world)));
         var awaited = judge.awaiting(soFar, isExtended);
         boolean goesOn =
-                available == Awaiting.TIME && awaited.contains(Awaiting.RELIEF)
+                available == Awaiting.TIME
+                                && (awaited.contains(Awaiting.RELIEF)
+                                        || awaited.contains(Awaiting.TEST_RUN))
                         || awaited.contains(available) && (isExtended || !judge.isViolated(soFar));
         isExtended |= goesOn;
         return goesOn;

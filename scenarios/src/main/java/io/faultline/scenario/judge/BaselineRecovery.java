@@ -56,6 +56,11 @@ final class BaselineRecovery {
 
     private final RunTimeline timeline;
     private final Map<String, DeclaredClient> declared;
+
+    /// The declared clients, and the programs that are clients. Their load ends with chaos, unless
+    /// the run asks for more.
+    private final Set<String> clients;
+
     private final List<TimedCall> requests;
     private final List<Interval> faultFreePeriods;
     private final ToLongFunction<Degradation> allowedNanos;
@@ -72,6 +77,7 @@ final class BaselineRecovery {
         this.timeline = timeline;
         this.allowedNanos = allowedNanos;
         declared = scenario.clients().map(Clients::clients).orElse(Map.of());
+        clients = scenario.clients().map(Clients::hosts).orElse(Set.of());
         faultFreePeriods = disruptions.faultFreePeriods();
         long finalReads = scenario.phases().parts().verify().nanos();
         requests =
@@ -94,7 +100,7 @@ final class BaselineRecovery {
             if (series.stream().anyMatch(TimedCall::isSuccess)) {
                 degradation(series, new Baseline(series, firstFault, slo))
                         .or(() ->
-                                declared.containsKey(series.getFirst().client())
+                                clients.contains(series.getFirst().client())
                                         ? degradation(
                                                 series,
                                                 Baseline.countingRefusals(series, firstFault, slo))
@@ -149,7 +155,7 @@ final class BaselineRecovery {
     /// calls between the faults count too.
     private List<TimedCall> sample(List<TimedCall> series) {
         var client = series.getFirst().client();
-        if (!declared.containsKey(client) || isOpenLoop(client)) {
+        if (!clients.contains(client) || isOpenLoop(client)) {
             return callsIn(lastPeriod(), series).toList();
         }
         return faultFreePeriods.stream()
@@ -254,7 +260,7 @@ final class BaselineRecovery {
     }
 
     private Awaiting awaiting(Degradation degradation) {
-        if (declared.containsKey(degradation.client())) {
+        if (clients.contains(degradation.client())) {
             return Awaiting.LOAD;
         }
         long end = lastPeriod().to();

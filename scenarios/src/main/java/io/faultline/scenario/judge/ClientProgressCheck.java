@@ -58,6 +58,10 @@ public final class ClientProgressCheck {
     private final Optional<Long> configuredBound;
     private final long baseBound;
     private final Set<String> declaredClients;
+
+    /// The declared clients, and the programs that are clients.
+    private final Set<String> allClients;
+
     private final Disruptions disruptions;
     private final StallDescriptions descriptions;
     private final List<Interval> faultFreePeriods;
@@ -81,6 +85,7 @@ public final class ClientProgressCheck {
                 scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
         baseBound = configuredBound.orElse(DefaultProgressBound.MIN_BOUND_NANOS);
         declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
+        allClients = scenario.clients().map(Clients::hosts).orElse(Set.of());
         var all = history.timedCalls(endNanos);
         disruptions = new Disruptions(scenario.system(), all, timeline, endNanos);
         descriptions = new StallDescriptions(trace, disruptions);
@@ -88,7 +93,7 @@ public final class ClientProgressCheck {
         var series =
                 faultFreePeriods.isEmpty()
                         ? List.<CallSeries>of()
-                        : CallSeries.in(trace, timeline, all, declaredClients, endNanos);
+                        : CallSeries.in(trace, timeline, all, allClients, endNanos);
         var phases = scenario.phases();
         long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
         seriesByKind =
@@ -210,7 +215,13 @@ public final class ClientProgressCheck {
                         CheckKind.CLIENT_PROGRESS.idWithoutKey(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
-                        doubt.orElse("no call succeeded after a fault while none was active")));
+                        describeDoubt()));
+    }
+
+    /// Why the check does not hold, if it is not violated either.
+    String describeDoubt() {
+        return whyRecoveryUnproven(seriesByKind)
+                .orElse("no call succeeded after a fault while none was active");
     }
 
     /// The series of calls that have not returned to their baselines.
@@ -417,7 +428,7 @@ public final class ClientProgressCheck {
         }
         return "; if such failures are correct, as on a former leader, %sset expect.progress: off"
                 .formatted(
-                        declaredClients.contains(stall.series().client())
+                        allClients.contains(stall.series().client())
                                 ? ""
                                 : "report them as refused (RefusedException) or ");
     }

@@ -32,6 +32,7 @@ final class CoverageCheck implements Check {
         boolean expectsNothing =
                 run.expectations().isEmpty()
                         && scenario.thresholds().isEmpty()
+                        && !hasJudgedClientProgram(run)
                         && run.assertionResults().isEmpty()
                         && run.output().invariants().isEmpty();
         if (expectsNothing && !run.hasShards()) {
@@ -72,6 +73,12 @@ final class CoverageCheck implements Check {
                                     + " nothing"));
         }
         return results;
+    }
+
+    /// A check or a test expects to pass, and a load to make progress after a fault.
+    private static boolean hasJudgedClientProgram(FinishedRun run) {
+        return run.scenario().clients().filter(it -> !it.checkHosts().isEmpty()).isPresent()
+                || TestCheck.of(run).stream().anyMatch(it -> it.expectsSomething(run));
     }
 
     private static Judgement vacuousResult(CheckId check, String finding) {

@@ -92,12 +92,18 @@ final class DefaultProgressBound {
     long boundFor(Degradation degradation) {
         var last = disruptions.getLast();
         var healthy = degradation.baseline().calls();
-        long outage =
-                last.to()
-                        - Math.min(
-                                last.from(),
-                                healthy.isEmpty() ? last.from() : healthy.getLast().toNanos());
-        return boundFrom(last.to(), last.to() + Math.min(outage, MAX_BACKOFF_NANOS));
+        return boundAfterOutage(
+                Math.min(
+                        last.from(), healthy.isEmpty() ? last.from() : healthy.getLast().toNanos()),
+                last.to());
+    }
+
+    /// For how long failures may outlast a disruption.
+    ///
+    /// @param from when the system last worked
+    /// @param to when the disruption ended
+    long boundAfterOutage(long from, long to) {
+        return boundFrom(to, to + Math.clamp(to - from, 0, MAX_BACKOFF_NANOS));
     }
 
     private long boundFrom(long since, long nextRetry) {

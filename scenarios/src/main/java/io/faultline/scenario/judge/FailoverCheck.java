@@ -99,7 +99,7 @@ final class FailoverCheck {
     }
 
     private Judgement judge() {
-        var declared = run.scenario().clients().map(Clients::names).orElse(Set.of());
+        var declared = run.scenario().clients().map(Clients::hosts).orElse(Set.of());
         var series =
                 CallSeries.in(
                         run.trace(),

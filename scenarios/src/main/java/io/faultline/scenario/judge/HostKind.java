@@ -28,6 +28,8 @@ import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
+import io.faultline.model.observation.ProgramObserved.TestEnded;
+import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.observation.SocketObserved;
@@ -60,6 +62,8 @@ enum HostKind {
             Set.of(
                     ProgramStarted.class,
                     ProgramExited.class,
+                    TestStarted.class,
+                    TestEnded.class,
                     ProcessCrashed.class,
                     ProgramHealthy.class,
                     ProgramUnhealthy.class,

@@ -26,6 +26,7 @@ record InconclusiveRules(FinishedRun run) {
         var results = new ArrayList<>(checked);
         run.startupFailure().ifPresent(start -> adjustForStartupFailure(start, results));
         results.replaceAll(this::adjustForPartialList);
+        UnreadCalls.in(run).forEach(it -> it.adjust(results, run));
         if (!run.isComplete()) {
             adjustForEarlyEnd(results);
         }

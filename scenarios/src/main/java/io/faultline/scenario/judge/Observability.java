@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
@@ -36,6 +37,7 @@ final class Observability {
     private final Trace trace;
     private final History history;
     private final boolean hasCustomActors;
+    private final List<String> clientHosts;
 
     /// By host; looked up, never iterated.
     private final Map<String, Executables> executablesByHost = new HashMap<>();
@@ -45,6 +47,13 @@ final class Observability {
         trace = run.trace();
         history = run.history();
         hasCustomActors = !run.scenario().protocol().actors().isEmpty();
+        clientHosts =
+                run.scenario().clients().stream()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        it.programHosts().stream(),
+                                        it.checkHosts().stream().map(NodeId::name)))
+                        .toList();
         Annotation.in(trace, Executables.class)
                 .forEach(it ->
                         executablesByHost.merge(
@@ -127,14 +136,17 @@ final class Observability {
                 .toList();
     }
 
-    /// Expectations concern the user's own programs, unless there are only servers.
+    /// Expectations concern the user's own programs, unless there are only servers. A client may
+    /// fail.
     private List<String> relevantHosts(Optional<String> host) {
         if (host.isPresent()) {
             return programs.expandName(host.get());
         }
         var own =
                 programs.expandName().stream()
-                        .filter(it -> !hostKinds(it).contains(HostKind.SERVER))
+                        .filter(it ->
+                                !hostKinds(it).contains(HostKind.SERVER)
+                                        && !clientHosts.contains(it))
                         .toList();
         return own.isEmpty() ? programs.expandName() : own;
     }

@@ -32,6 +32,8 @@ public final class RunChecks {
                                                             run.clientHistory())
                                                     .judge(run.isComplete()))
                                     .orElse(List.of()),
+                    TestCheck::judgeAll,
+                    SettledStateCheck::judgeAll,
                     new ObservationCheck(),
                     new OccurrenceCheck(),
                     new GoalCheck(),
@@ -96,6 +98,8 @@ public final class RunChecks {
             notes.addAll(ComposeNotes.of(programs, run));
         }
         ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));
+        TestCheck.of(run).forEach(it -> it.note().ifPresent(notes::add));
+        UnreadCalls.in(run).forEach(it -> notes.add(it.note()));
         var servers = run.clientHistory().ignoredServers();
         if (!servers.isEmpty()) {
             notes.add(

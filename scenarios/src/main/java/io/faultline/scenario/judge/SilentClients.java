@@ -46,7 +46,7 @@ final class SilentClients {
         this.lastFaultFreePeriod = lastFaultFreePeriod;
         this.suspiciousSilenceNanos = suspiciousSilenceNanos;
         disruptedPeriods = disruptions.mergedIntervals();
-        declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
+        declaredClients = scenario.clients().map(Clients::hosts).orElse(Set.of());
         var phases = scenario.phases();
         steadyLoadSince =
                 scenario.system()

@@ -50,6 +50,11 @@ public record UndecidedChecks(Scenario scenario, History history, ClientHistory 
                 .anyMatch(it -> GoalCheck.awaitsTime(it, scenario, history))) {
             awaited.add(Awaiting.TIME);
         }
+        long end = history.circumstances().end().nanos();
+        if (TestCheck.of(scenario, history.trace(), programs.timeline(), calls, end).stream()
+                .anyMatch(TestCheck::awaitsTime)) {
+            awaited.add(Awaiting.TEST_RUN);
+        }
         boolean isStrict = scenario.expect().never().contains(Judge.ANYTHING);
         for (var kind : List.<Diagnosis>of(new Metastable(), new RecoveryLivelock())) {
             if (isExtended

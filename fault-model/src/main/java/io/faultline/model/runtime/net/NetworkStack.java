@@ -81,6 +81,12 @@ public class NetworkStack implements Endpoint, Sockets {
     private int address;
     private Optional<Consumer<ServedRequest>> requestListener = Optional.empty();
 
+    /// Present if the host's program is a client.
+    private Optional<ClientCallLog> clientCalls = Optional.empty();
+
+    /// Whether the host runs a check, whose calls are no part of the system's work.
+    private boolean ignoresCalls;
+
     /// The kernel as a network host: it stays up when the node's processes are killed.
     private static final class OperatingSystem extends ColocatedEndpoint {
 
@@ -221,6 +227,31 @@ public class NetworkStack implements Endpoint, Sockets {
         return remoteNodeOf(flow).map(peer -> names.attemptSeries(node.id(), peer));
     }
 
+    /// Records the HTTP calls of this host, which is a client.
+    @NonEvent
+    public void recordCallsIn(ClientCallLog log) {
+        clientCalls = Optional.of(log);
+    }
+
+    @NonEvent
+    public void ignoreCalls() {
+        ignoresCalls = true;
+    }
+
+    boolean ignoresCalls() {
+        return ignoresCalls;
+    }
+
+    /// The ports of a client or a check come and go with its runs.
+    private boolean recordsPorts() {
+        return clientCalls.isEmpty() && !ignoresCalls;
+    }
+
+    Optional<HttpCallTracker> httpCallTrackerFor(Flow flow) {
+        return clientCalls.flatMap(
+                log -> remoteNodeOf(flow).map(server -> log.open(server, flow.remote().port())));
+    }
+
     /// The TCP ports on which programs are listening, in ascending order.
     @NonEvent
     public SortedSet<Integer> listening() {
@@ -355,7 +386,7 @@ public class NetworkStack implements Endpoint, Sockets {
         int port = listener.localAddress().port();
         tcpPorts.bind(port, listener);
         names.addressLog().recordListener(node, listener.localAddress(), true);
-        if (!listeners.containsKey(port)) {
+        if (!listeners.containsKey(port) && recordsPorts()) {
             Kronos.observe(new PortOpened(port));
         }
         listeners.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(listener);
@@ -369,7 +400,9 @@ public class NetworkStack implements Endpoint, Sockets {
             those.remove(listener);
             if (those.isEmpty()) {
                 listeners.remove(port);
-                Kronos.observe(new PortClosed(port));
+                if (recordsPorts()) {
+                    Kronos.observe(new PortClosed(port));
+                }
             }
             listener.close();
         }

@@ -75,6 +75,9 @@ final class TcpConnection implements PortTable.Holder {
     /// Present if the run records calls, and the other end is on another host.
     private Optional<CallTracker> calls = Optional.empty();
 
+    /// Present at the end of a program that is a client, if it has opened the connection.
+    private Optional<HttpCallTracker> httpCalls = Optional.empty();
+
     /// The incoming segments that a fault holds back; null if none does.
     private List<Segment> heldSegments;
 
@@ -104,7 +107,8 @@ final class TcpConnection implements PortTable.Holder {
         this.options = options;
         this.maxSegmentSize = stack.maxSegmentSize(remote);
         this.sender = new TcpSender(this, Kronos.currentTime(), maxSegmentSize);
-        this.receiver = new TcpReceiver(options);
+        this.receiver =
+                new TcpReceiver(options, bytes -> httpCalls.ifPresent(it -> it.onReceive(bytes)));
         this.lastReceivedAt = Kronos.currentTime();
     }
 
@@ -142,9 +146,11 @@ final class TcpConnection implements PortTable.Holder {
         calls =
                 stack.names()
                         .callLog()
+                        .filter(_ -> !stack.ignoresCalls())
                         .flatMap(log ->
                                 stack.remoteNodeOf(flow())
                                         .map(it -> log.open(this, stack.host().id(), it)));
+        httpCalls = stack.httpCallTrackerFor(flow());
         sender.sendSyn();
     }
 
@@ -269,6 +275,7 @@ final class TcpConnection implements PortTable.Holder {
         System.arraycopy(from, offset, bytes, 0, count);
         calls.ifPresent(it ->
                 it.onWrite(this, bytes, sender.firstUnacknowledged() + sender.bufferedBytes()));
+        httpCalls.ifPresent(it -> it.onWrite(bytes));
         sender.enqueue(bytes);
         return count;
     }
@@ -320,6 +327,7 @@ final class TcpConnection implements PortTable.Holder {
         onChange = () -> {};
         isOrphan = true;
         calls.ifPresent(it -> it.onClose(this));
+        httpCalls.ifPresent(it -> it.onClose(!stack.canRunPrograms()));
         attemptTimer.ifPresent(
                 stack.canRunPrograms() ? AttemptTimer::onClose : AttemptTimer::onFailure);
         if (isClosed()) {
@@ -451,6 +459,7 @@ final class TcpConnection implements PortTable.Holder {
             if (segment.acknowledges()) {
                 state = State.OPEN;
                 attemptTimer.ifPresent(AttemptTimer::onConnect);
+                httpCalls.ifPresent(HttpCallTracker::onConnect);
                 sender.onAck(segment.acknowledged(), segment.beyond(), segment.window());
                 sendAck();
                 onChange.run();
@@ -503,6 +512,9 @@ final class TcpConnection implements PortTable.Holder {
         boolean hadGap = receiver.hasOutOfOrderSegments();
         long before = receiver.nextSequence();
         boolean isNext = receiver.receive(segment);
+        if (receiver.hasReceivedFin()) {
+            httpCalls.ifPresent(HttpCallTracker::onEndOfStream);
+        }
         long inRow = bytesSinceLastWrite + receiver.nextSequence() - before;
         stack.observeReceivedWithoutReply(this, bytesSinceLastWrite, inRow);
         bytesSinceLastWrite = inRow;
@@ -550,6 +562,7 @@ final class TcpConnection implements PortTable.Holder {
         attemptTimer.ifPresent(AttemptTimer::onFailure);
         if (!isOrphan) {
             stack.recordConnectionFailure(this, error);
+            httpCalls.ifPresent(it -> it.onFailure(error));
         }
         markClosed();
     }

@@ -7,6 +7,7 @@ import io.faultline.model.network.SocketMessage.Segment;
 
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /// The receiving half of a simulated TCP connection. It reassembles segments in order, buffers data
@@ -24,6 +25,7 @@ final class TcpReceiver {
     private final ByteQueue readableBytes = new ByteQueue();
     private final NavigableMap<Long, Segment> outOfOrderSegments = new TreeMap<>();
     private final SocketOptionValues options;
+    private final Consumer<byte[]> onBytes;
     private final boolean isAutoTuned;
     private int bufferSize;
     private int bytesReadSinceBufferGrew;
@@ -34,7 +36,9 @@ final class TcpReceiver {
     /// The number of unread bytes before the latest urgent byte; negative if none is unread.
     private int bytesBeforeUrgentMark = -1;
 
-    TcpReceiver(SocketOptionValues options) {
+    /// @param onBytes receives the stream as it becomes readable
+    TcpReceiver(SocketOptionValues options, Consumer<byte[]> onBytes) {
+        this.onBytes = onBytes;
         this.options = options;
         this.isAutoTuned = !options.isEnabled(SocketOption.SO_RCVBUF);
         this.bufferSize = isAutoTuned ? INITIAL_BUFFER_SIZE : options.get(SocketOption.SO_RCVBUF);
@@ -102,8 +106,9 @@ final class TcpReceiver {
                 "TCP delivers bytes in order, once and without gaps");
         int known = (int) (nextSequence - segment.sequence());
         var bytes = segment.bytes();
-        readableBytes.add(
-                known == 0 ? bytes : java.util.Arrays.copyOfRange(bytes, known, bytes.length));
+        var fresh = known == 0 ? bytes : java.util.Arrays.copyOfRange(bytes, known, bytes.length);
+        readableBytes.add(fresh);
+        onBytes.accept(fresh);
         if (segment.flag() == Flag.FIN) {
             finSequence = segment.endSequence() - 1;
         }

@@ -1,10 +1,12 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.ClientTraffic.ResponseArrived;
 import io.faultline.model.history.Refused;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.TestEnded;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall.Ending;
@@ -50,8 +52,12 @@ final class CallTimer {
                 trace.get(call.invocationIndex()).time().nanos(),
                 last.map(it -> it.time().nanos()).orElse(endNanos),
                 last.map(it -> ending(call, it)).orElse(Ending.UNKNOWN),
-                last.filter(it -> it.what() instanceof ProgramExited(int code) && code != 0)
-                        .isPresent());
+                last.filter(CallTimer::isExitWithError).isPresent());
+    }
+
+    private static boolean isExitWithError(Trace.Entry entry) {
+        return entry.what() instanceof ProgramExited(int code) && code != 0
+                || entry.what() instanceof TestEnded test && test.code() != 0;
     }
 
     private Ending ending(ClientCall call, Trace.Entry last) {
@@ -60,7 +66,9 @@ final class CallTimer {
                     ? Ending.DECLINED
                     : Ending.SUCCEEDED;
         }
-        if (last.what() instanceof NodeCrashed || last.what() instanceof ProgramExited) {
+        if (last.what() instanceof NodeCrashed
+                || last.what() instanceof ProgramExited
+                || last.what() instanceof TestEnded) {
             return Ending.UNKNOWN;
         }
         return call.status() == Status.REFUSED && !wasUnavailable(call, last)
@@ -69,6 +77,9 @@ final class CallTimer {
     }
 
     private boolean wasUnavailable(ClientCall refused, Trace.Entry last) {
+        if (refused.isHttp()) {
+            return !(last.what() instanceof ResponseArrived);
+        }
         // An entity refuses what it cannot do now, as a follower does; to decline, it returns
         // false.
         return last.what() instanceof Refused

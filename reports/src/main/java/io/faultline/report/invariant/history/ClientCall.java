@@ -25,11 +25,27 @@ public final class ClientCall {
     private final Call call;
     private final Status status;
     private final Optional<Integer> endIndex;
+    private final boolean isHttp;
 
     ClientCall(Call call, Status status, Optional<Integer> endIndex) {
+        this(call, status, endIndex, false);
+    }
+
+    private ClientCall(Call call, Status status, Optional<Integer> endIndex, boolean isHttp) {
+        this.isHttp = isHttp;
         this.call = call;
         this.status = status;
         this.endIndex = endIndex;
+    }
+
+    /// @param call has the request in place of an object, and no values
+    static ClientCall ofHttp(Call call, Status status, Optional<Integer> endIndex) {
+        return new ClientCall(call, status, endIndex, true);
+    }
+
+    /// Whether it was read from the network, and not reported by its client.
+    public boolean isHttp() {
+        return isHttp;
     }
 
     public String client() {
@@ -64,7 +80,7 @@ public final class ClientCall {
 
     /// The value or item that it writes; empty if it only reads.
     public Optional<String> writtenValue() {
-        return call.mayMutate() ? call.value() : Optional.empty();
+        return call.mayMutate() && !isHttp ? call.value() : Optional.empty();
     }
 
     /// Whether it may change its object.
@@ -107,6 +123,9 @@ public final class ClientCall {
     /// For example `call 7: read x → 3`.
     @Override
     public String toString() {
+        if (isHttp) {
+            return object();
+        }
         var text =
                 new StringBuilder("call %s: %s %s".formatted(call.id(), operationName(), object()));
         if (!call.operation().isOfLocks()) {

@@ -13,6 +13,7 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.TestEnded;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
@@ -84,9 +85,13 @@ public final class ClientHistory {
         histories = histories(logs, trace, unparsedLines);
         unparsedLines.sort(Comparator.comparingInt(UnparsedLine::entryIndex));
         refusedCalls = mergeCalls(logs, log -> log.calls(true));
+        var reported = logs.stream().flatMap(ClientLog::asReported).toList();
+        var reporters = reported.stream().map(ClientCall::client).collect(Collectors.toSet());
         calls =
-                logs.stream()
-                        .flatMap(ClientLog::asReported)
+                Stream.concat(
+                                reported.stream(),
+                                HttpCalls.in(trace).stream()
+                                        .filter(it -> !reporters.contains(it.client())))
                         .sorted(Comparator.comparingInt(ClientCall::invocationIndex))
                         .toList();
     }
@@ -111,14 +116,15 @@ public final class ClientHistory {
                         Unanswered.class,
                         Printed.class,
                         NodeCrashed.class,
-                        ProgramExited.class)) {
+                        ProgramExited.class,
+                        TestEnded.class)) {
             switch (entry.what()) {
                 case NodeCrashed(var node) -> {
                     clients.computeIfAbsent(node.name(), ClientLog::new)
                             .onClientEnded(entry.index());
                     lastCrashEntries.put(node.name(), entry.index());
                 }
-                case ProgramExited _ ->
+                case ProgramExited _, TestEnded _ ->
                         clients.computeIfAbsent(entry.actor(), ClientLog::new)
                                 .onClientEnded(entry.index());
                 default -> clients.computeIfAbsent(entry.actor(), ClientLog::new).read(entry);
@@ -132,7 +138,8 @@ public final class ClientHistory {
         return entryCount;
     }
 
-    /// All calls as their clients reported them, in order of invocation.
+    /// All calls as their clients reported them, in order of invocation. For a client program that
+    /// reports none, they are its HTTP calls.
     public List<ClientCall> calls() {
         return calls;
     }

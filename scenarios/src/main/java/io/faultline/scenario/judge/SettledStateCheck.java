@@ -1,0 +1,139 @@
+package io.faultline.scenario.judge;
+
+import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
+
+import io.faultline.jdk.GuestReport.QueryResult;
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Trace;
+import io.faultline.report.program.Excerpts;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.StateCheck;
+import io.faultline.scenario.execution.RunExtension;
+import io.faultline.scenario.judge.TestRuns.TestRun;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Judges one of a client's `checks` by its last run, after the verify phase.
+///
+/// @param host where it runs
+record SettledStateCheck(String name, StateCheck check, String host, FinishedRun run) {
+    private static final int MAX_ROWS_LENGTH = 400;
+
+    static List<Judgement> judgeAll(FinishedRun run) {
+        var results = new ArrayList<Judgement>();
+        run.scenario()
+                .clients()
+                .filter(_ -> run.isComplete())
+                .ifPresent(clients ->
+                        clients.byName()
+                                .forEach((client, settings) ->
+                                        settings.checksByName()
+                                                .forEach((name, check) ->
+                                                        results.add(
+                                                                new SettledStateCheck(
+                                                                                name,
+                                                                                check,
+                                                                                Clients.hostOf(
+                                                                                                client,
+                                                                                                check)
+                                                                                        .name(),
+                                                                                run)
+                                                                        .judge()))));
+        return results;
+    }
+
+    private Judgement judge() {
+        var runs = new TestRuns(host, run.trace(), run.clientHistory());
+        long plannedEnd = run.scenario().phases().end().nanos() - run.extraSettlingTime().toNanos();
+        var last = runs.finished().stream().filter(it -> it.fromNanos() >= plannedEnd).toList();
+        if (last.isEmpty()) {
+            return inconclusive(
+                    "it did not finish after the verify phase; see hosts/" + host + "/");
+        }
+        var latest = last.getLast();
+        if (check.query().isEmpty()) {
+            return latest.hasPassed()
+                    ? held("passed at " + formatInstant(latest.toNanos()))
+                    : failed(
+                            "it " + runs.describeOutcome(latest) + "; " + runs.quoteOutput(latest),
+                            latest.end(),
+                            last);
+        }
+        return queryResultOf(latest)
+                .map(it -> judgeQuery(it, last))
+                .orElseGet(() -> inconclusive("its query did not finish; see hosts/" + host + "/"));
+    }
+
+    private Optional<Annotation<QueryResult>> queryResultOf(TestRun latest) {
+        return Annotation.in(run.trace(), QueryResult.class).stream()
+                .filter(it -> it.entry().actor().equals(host) && it.value().check().equals(name))
+                .filter(it -> it.entry().index() > latest.start().index())
+                .findFirst();
+    }
+
+    private Judgement judgeQuery(Annotation<QueryResult> report, List<TestRun> runs) {
+        var result = report.value();
+        if (result.error().isPresent()) {
+            return inconclusive(result.error().get().replace('\n', ' '));
+        }
+        if (result.rows().isEmpty()) {
+            return held("no rows at " + formatInstant(report.entry().time().nanos()));
+        }
+        return failed(
+                "its query returns %s%s: %s"
+                        .formatted(
+                                result.hasMoreRows() ? "more than " : "",
+                                Quantity.count(result.rows().size(), "row"),
+                                Excerpts.truncate(
+                                        String.join(", ", result.rows()), MAX_ROWS_LENGTH)),
+                report.entry(),
+                runs);
+    }
+
+    private Judgement failed(String evidence, Trace.Entry witness, List<TestRun> runs) {
+        var timeline = run.timeline();
+        if (timeline.lastFaultEndNanos().orElse(Long.MAX_VALUE) > runs.getFirst().fromNanos()
+                || timeline.faults().stream().anyMatch(FaultPeriod::damagesData)) {
+            return inconclusive(evidence + "; but a fault has not ended, or has damaged data");
+        }
+        if (!RunExtension.ranToEnd(run.output().outcome())) {
+            return inconclusive(evidence + "; but the run ended before the system could settle");
+        }
+        return new Judgement(
+                        CheckKind.STATE_CHECK.idWithKey(name),
+                        Concern.SAFETY,
+                        Answer.VIOLATED,
+                        "%s; it has failed from %s to %s; if the system is only slow to settle, raise clients.settleWithin"
+                                .formatted(
+                                        evidence,
+                                        formatInstant(runs.getFirst().fromNanos()),
+                                        formatInstant(witness.time().nanos())),
+                        OptionalInt.of(witness.index()))
+                .about(List.of(host))
+                .withSummary(evidence);
+    }
+
+    private Judgement held(String finding) {
+        return new Judgement(
+                CheckKind.STATE_CHECK.idWithKey(name), Concern.SAFETY, Answer.HELD, finding);
+    }
+
+    private Judgement inconclusive(String reason) {
+        return new Judgement(
+                        CheckKind.STATE_CHECK.idWithKey(name),
+                        Concern.COMPLETION,
+                        Answer.INCONCLUSIVE,
+                        reason)
+                .withSummary("the check " + name + " is undecided: " + reason)
+                .about(List.of(host));
+    }
+}

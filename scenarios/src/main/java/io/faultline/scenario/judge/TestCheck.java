@@ -1,0 +1,295 @@
+package io.faultline.scenario.judge;
+
+import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.ClientReadiness.Role;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.RunTimeline;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.format.OptionalLimit;
+import io.faultline.scenario.judge.TestRuns.TestRun;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Checks that a program that is a client passed before the faults, and passes again after them.
+final class TestCheck {
+    private final String host;
+    private final Scenario scenario;
+    private final RunTimeline timeline;
+    private final TestRuns runs;
+    private final Disruptions disruptions;
+    private final DefaultProgressBound defaultBound;
+
+    /// When the last disruption ended, of those that did.
+    private final long calmSince;
+
+    private TestCheck(
+            String host,
+            Scenario scenario,
+            RunTimeline timeline,
+            TestRuns runs,
+            Disruptions disruptions,
+            long endNanos) {
+        this.host = host;
+        this.scenario = scenario;
+        this.timeline = timeline;
+        this.runs = runs;
+        this.disruptions = disruptions;
+        defaultBound =
+                new DefaultProgressBound(scenario.faults(), timeline, disruptions, List.of());
+        calmSince =
+                disruptions.mergedIntervals().stream()
+                        .mapToLong(Interval::to)
+                        .filter(it -> it < endNanos)
+                        .reduce(timeline.lastFaultEndNanos().orElse(0), Math::max);
+    }
+
+    /// One for each host of such a program.
+    static List<TestCheck> of(
+            Scenario scenario,
+            Trace trace,
+            RunTimeline timeline,
+            ClientHistory history,
+            long endNanos) {
+        var hosts = scenario.clients().map(Clients::programHosts).orElse(List.of());
+        if (hosts.isEmpty()) {
+            return List.of();
+        }
+        var disruptions =
+                new Disruptions(
+                        scenario.system(), history.timedCalls(endNanos), timeline, endNanos);
+        return hosts.stream()
+                .map(it ->
+                        new TestCheck(
+                                it,
+                                scenario,
+                                timeline,
+                                new TestRuns(it, trace, history),
+                                disruptions,
+                                endNanos))
+                .toList();
+    }
+
+    static List<TestCheck> of(FinishedRun run) {
+        return of(
+                run.scenario(),
+                run.trace(),
+                run.timeline(),
+                run.clientHistory(),
+                run.endTime().nanos());
+    }
+
+    static List<Judgement> judgeAll(FinishedRun run) {
+        return of(run).stream().flatMap(it -> it.judge(run).stream()).toList();
+    }
+
+    Optional<Note> note() {
+        return Optional.of(
+                        new Note(
+                                "clients",
+                                host
+                                        + " did not exit within clients.readyWithin, so only its"
+                                        + " calls are judged; raise that limit for a long test,"
+                                        + " or lower it to shorten the warm-up of a load"))
+                .filter(_ -> is(Role.LOAD));
+    }
+
+    boolean expectsSomething(FinishedRun run) {
+        return !is(Role.LOAD) || run.progressCheck().isPresent() && !timeline.faults().isEmpty();
+    }
+
+    private boolean is(Role role) {
+        return runs.role().equals(Optional.of(role));
+    }
+
+    private Optional<Judgement> judge(FinishedRun run) {
+        if (is(Role.LOAD)) {
+            return unconfirmedByCalls(run, "never exited, so only its calls count");
+        }
+        var unusable = new UnusableTest(host, runs);
+        if (!is(Role.TEST)) {
+            return Optional.of(unusable.notReady());
+        }
+        var pass = finalPass();
+        if (pass.isEmpty()) {
+            return overdueFailure()
+                    .map(this::violation)
+                    .or(() -> Optional.of(undecided()).filter(_ -> run.isComplete()));
+        }
+        return unusable.failureWithoutFault(disruptions.firstFaultTime())
+                .or(() -> unusable.reachedNothing(run))
+                .or(() ->
+                        hasMoreFailedCalls(runs.finished().getLast())
+                                ? unconfirmedByCalls(
+                                        run, "passes, but with more failed calls than before")
+                                : Optional.empty())
+                .or(() -> pass.map(this::held));
+    }
+
+    /// Whether more time would decide it.
+    boolean awaitsTime() {
+        return is(Role.TEST)
+                && isRecoveryExpected()
+                && finalPass().isEmpty()
+                && overdueFailure().isEmpty()
+                && !hasStoppedTooEarly();
+    }
+
+    private boolean isRecoveryExpected() {
+        return timeline.lastFaultEndNanos().isPresent()
+                && (statedBound().isPresent() || !defaultBound.wasDataDamagedBy(calmSince));
+    }
+
+    private Optional<Long> statedBound() {
+        return scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
+    }
+
+    private long verifyNanos() {
+        return scenario.phases().parts().verify().nanos();
+    }
+
+    private Optional<TestRun> firstPassSince(long nanos) {
+        return runs.finished().stream()
+                .filter(it -> it.hasPassed() && it.fromNanos() >= nanos)
+                .findFirst();
+    }
+
+    private Optional<TestRun> finalPass() {
+        return firstPassSince(Math.max(verifyNanos(), timeline.lastFaultEndNanos().orElse(0)));
+    }
+
+    /// Whether it made its last run while a fault was still to end.
+    private boolean hasStoppedTooEarly() {
+        return firstPassSince(verifyNanos()).isPresent()
+                && runs.finished().getLast().hasPassed()
+                && runs.runningSince().isEmpty();
+    }
+
+    private TestRun lastPass() {
+        return runs.finished().reversed().stream()
+                .filter(TestRun::hasPassed)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The runs since it last passed that began without a disruption.
+    private List<TestRun> lastFailures() {
+        long since = Math.max(calmSince, lastPass().toNanos());
+        return runs.finished().stream()
+                .filter(it -> !it.hasPassed() && it.fromNanos() >= since)
+                .toList();
+    }
+
+    /// For how long it may fail. That includes the time that the system took for its first start.
+    private long allowedNanos() {
+        return statedBound()
+                .orElseGet(() ->
+                        defaultBound.boundAfterOutage(lastPass().toNanos(), calmSince)
+                                + firstPassSince(0).orElseThrow().fromNanos()
+                                - runs.ofWarmup().getFirst().fromNanos());
+    }
+
+    /// Its last run, if that failed although it began after the allowed time.
+    private Optional<TestRun> overdueFailure() {
+        long due = Math.max(calmSince, lastPass().toNanos()) + allowedNanos();
+        return lastFailures().reversed().stream()
+                .findFirst()
+                .filter(it -> isRecoveryExpected() && it.fromNanos() >= due);
+    }
+
+    private CheckId checkId() {
+        return CheckKind.TEST_PASSES.idWithKey(host);
+    }
+
+    private Judgement held(TestRun pass) {
+        var later = runs.afterWarmup();
+        return new Judgement(
+                checkId(),
+                Concern.SAFETY,
+                Answer.HELD,
+                "passed at %s; %s of %s since the warm-up failed"
+                        .formatted(
+                                formatInstant(pass.toNanos()),
+                                Quantity.count(
+                                        later.stream().filter(it -> !it.hasPassed()).count()),
+                                Quantity.count(later.size(), "run")));
+    }
+
+    private Judgement violation(TestRun last) {
+        var failures = lastFailures();
+        var summary = "it still " + runs.describeOutcome(last);
+        return new Judgement(
+                        checkId(),
+                        Concern.SAFETY,
+                        Answer.VIOLATED,
+                        "%s; it last passed at %s, and %s from %s to %s failed with no fault active (%s: %s); %s"
+                                .formatted(
+                                        summary,
+                                        formatInstant(lastPass().toNanos()),
+                                        Quantity.count(failures.size(), "run"),
+                                        formatInstant(failures.getFirst().fromNanos()),
+                                        formatInstant(last.toNanos()),
+                                        statedBound().isPresent()
+                                                ? "limit"
+                                                : "default of expect.progress",
+                                        Quantity.time(allowedNanos()),
+                                        runs.quoteOutput(last)),
+                        OptionalInt.of(last.end().index()))
+                .about(List.of(host))
+                .withSummary(summary);
+    }
+
+    private Judgement undecided() {
+        String reason;
+        if (!isRecoveryExpected()) {
+            reason = "a fault is permanent or has damaged data, so it may be right to fail";
+        } else if (hasStoppedTooEarly()) {
+            reason = "a fault outlasted its last run; end the faults before phases.verify";
+        } else {
+            reason =
+                    "a recovery may take %s; lengthen phases.quiet"
+                            .formatted(Quantity.time(allowedNanos()));
+        }
+        return new Judgement(
+                        checkId(),
+                        Concern.COMPLETION,
+                        Answer.INCONCLUSIVE,
+                        "%s last passed at %s, but %s"
+                                .formatted(host, formatInstant(lastPass().toNanos()), reason))
+                .about(List.of(host));
+    }
+
+    private boolean hasMoreFailedCalls(TestRun run) {
+        return runs.failedCallsOf(run).size()
+                > runs.failedCallsOf(runs.ofWarmup().getLast()).size();
+    }
+
+    /// The progress check says nothing if it cannot decide. That must not pass where it is the only
+    /// evidence.
+    private Optional<Judgement> unconfirmedByCalls(FinishedRun run, String reason) {
+        return run.progressCheck()
+                .filter(it -> run.isComplete() && !timeline.faults().isEmpty())
+                .filter(it -> it.judge(true).isEmpty())
+                .map(it ->
+                        new Judgement(
+                                        CheckKind.CLIENT_PROGRESS.idWithoutKey(),
+                                        Concern.COMPLETION,
+                                        Answer.INCONCLUSIVE,
+                                        "%s %s, and these do not show a recovery: %s"
+                                                .formatted(host, reason, it.describeDoubt()))
+                                .about(List.of(host)));
+    }
+}

@@ -1,0 +1,142 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.ClientReadiness;
+import io.faultline.model.history.ClientReadiness.Role;
+import io.faultline.model.history.ClientTraffic;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.TestEnded;
+import io.faultline.model.observation.ProgramObserved.TestStarted;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.program.Excerpts;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The runs of one host whose program is a client, as the trace has them.
+final class TestRuns {
+    private static final int MAX_QUOTED_LINES = 3;
+    private static final int MAX_QUOTE_LENGTH = 200;
+
+    private final Trace trace;
+    private final List<ClientCall> calls;
+    private final List<TestRun> finished = new ArrayList<>();
+    private Optional<Trace.Entry> readiness = Optional.empty();
+    private Optional<Trace.Entry> unfinished = Optional.empty();
+
+    record TestRun(Trace.Entry start, Trace.Entry end) {
+        private TestEnded ending() {
+            return (TestEnded) end.what();
+        }
+
+        boolean hasPassed() {
+            return ending().code() == 0;
+        }
+
+        long fromNanos() {
+            return start.time().nanos();
+        }
+
+        long toNanos() {
+            return end.time().nanos();
+        }
+    }
+
+    TestRuns(String host, Trace trace, ClientHistory history) {
+        this.trace = trace;
+        calls = history.calls().stream().filter(it -> it.client().equals(host)).toList();
+        for (var entry : trace.only(TestStarted.class, TestEnded.class, ClientReadiness.class)) {
+            if (!entry.actor().equals(host)) {
+                continue;
+            }
+            switch (entry.what()) {
+                case TestStarted _ -> unfinished = Optional.of(entry);
+                case TestEnded _ -> {
+                    finished.add(new TestRun(unfinished.orElseThrow(), entry));
+                    unfinished = Optional.empty();
+                }
+                default -> readiness = Optional.of(entry);
+            }
+        }
+    }
+
+    /// Empty if it never became ready.
+    Optional<Role> role() {
+        return readiness.map(it -> ((ClientReadiness) it.what()).role());
+    }
+
+    List<TestRun> finished() {
+        return finished;
+    }
+
+    /// The runs that ended before it had a role, or else all.
+    List<TestRun> ofWarmup() {
+        int last = readiness.map(Trace.Entry::index).orElse(Integer.MAX_VALUE);
+        return finished.stream().filter(it -> it.end.index() < last).toList();
+    }
+
+    List<TestRun> afterWarmup() {
+        return finished.subList(ofWarmup().size(), finished.size());
+    }
+
+    /// When the run began that has not ended.
+    Optional<SimTime> runningSince() {
+        return unfinished.map(Trace.Entry::time);
+    }
+
+    boolean hasCalls() {
+        return !calls.isEmpty();
+    }
+
+    List<ClientCall> failedCallsOf(TestRun run) {
+        return calls.stream()
+                .filter(it -> it.status() != ClientCall.Status.OK)
+                .filter(it -> it.invocationIndex() > run.start.index())
+                .filter(it -> it.endIndex().filter(end -> end < run.end.index()).isPresent())
+                .toList();
+    }
+
+    /// For example `exited with code 1 (POST /orders to shop:8080 got status 500)`.
+    String describeOutcome(TestRun run) {
+        var failed = failedCallsOf(run);
+        return (run.ending().timedOut()
+                        ? "did not end within " + Quantity.time(run.toNanos() - run.fromNanos())
+                        : "exited with code " + run.ending().code())
+                + (failed.isEmpty() ? "" : " (" + describeEnd(failed.getLast()) + ")");
+    }
+
+    private String describeEnd(ClientCall call) {
+        var last = trace.get(call.endIndex().orElseThrow()).what();
+        return last instanceof ClientTraffic ? last.toString() : call + " failed";
+    }
+
+    /// Neither a rule nor a stack frame of Java or JavaScript.
+    private static boolean isWorthQuoting(String line) {
+        return line.chars().anyMatch(Character::isLetter)
+                && (ExitCauses.isUnindentedText(line) || !line.stripLeading().startsWith("at "));
+    }
+
+    /// The end of its output, for the end of a sentence.
+    String quoteOutput(TestRun run) {
+        var lines = new ArrayList<String>();
+        for (int i = run.end.index();
+                i > run.start.index() && lines.size() < MAX_QUOTED_LINES;
+                i--) {
+            var entry = trace.get(i);
+            if (entry.actor().equals(run.end.actor())
+                    && entry.what() instanceof Printed(var line, _)
+                    && isWorthQuoting(line)) {
+                lines.addFirst(
+                        Excerpts.truncate(Printable.sanitize(line).strip(), MAX_QUOTE_LENGTH));
+            }
+        }
+        return lines.isEmpty()
+                ? "it printed nothing"
+                : "its output ends with '" + String.join("', '", lines) + "'";
+    }
+}
