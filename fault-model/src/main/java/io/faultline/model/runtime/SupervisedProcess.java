@@ -92,6 +92,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                             launch.compiler());
             disks.setBeforeCopyCallback(spec.node().name(), mounts::completeForCopy);
             spec.setup().ifPresent(this::restore);
+            TestTemplates.find(root, launch.first().container()).ifPresent(this::annotateStart);
         }
         isInFirstContainerStart = start == 1 && launch.first().container().isPresent();
         FileTree.createOrClear(sharedMemoryDirectory);

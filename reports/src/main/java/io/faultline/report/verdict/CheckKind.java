@@ -33,6 +33,7 @@ public enum CheckKind {
     /// The key is `programs`, `entities` or `actors`.
     HAS_EXPECTATIONS("something is expected of the %s"),
     TESTS_SOMETHING("something was put to the test"),
+    TEST_TEMPLATES("test templates ran"),
     FAULT_EFFECTS("faults took effect"),
     ACTOR_FAULTS("faults reach the actors"),
     SIMULATED_THREADS("all threads are part of the run"),

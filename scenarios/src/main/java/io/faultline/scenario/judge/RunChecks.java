@@ -49,6 +49,7 @@ public final class RunChecks {
                     FailoverCheck::judge,
                     RunChecks::judgeSevereFindings,
                     new CoverageCheck(),
+                    new TestTemplateCheck(),
                     run -> SubstituteChecks.judgeRefusedRequests(run.trace()));
 
     private RunChecks() {}
