@@ -51,10 +51,13 @@ final class MariaDbLogin implements LoginInterceptor {
                         ? password + 1 + Byte.toUnsignedInt(packet[password])
                         : packet.length;
         int length = indexOfNul(packet, name) - name;
-        return length > 0
-                ? Optional.of(
-                        new Database(new String(packet, name, length, StandardCharsets.UTF_8)))
-                : Optional.empty();
+        var database = length > 0 ? new String(packet, name, length, StandardCharsets.UTF_8) : "";
+        // The server refuses to create its own schemas, even with IF NOT EXISTS.
+        return database.isEmpty()
+                        || "information_schema".equalsIgnoreCase(database)
+                        || "performance_schema".equals(database)
+                ? Optional.empty()
+                : Optional.of(new Database(database));
     }
 
     private static int indexOfNul(byte[] packet, int from) {
