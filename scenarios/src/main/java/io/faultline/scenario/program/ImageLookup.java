@@ -41,7 +41,7 @@ public final class ImageLookup {
                 files,
                 () -> {
                     if (name.startsWith(ID_PREFIX)) {
-                        return new Found(Image.openCached(name), Optional.empty());
+                        return new Found(Image.openCached(name.split("/", 2)[0]), Optional.empty());
                     }
                     var store = new ImageStore(lock, it -> System.err.println("faultline: " + it));
                     var image =
@@ -80,7 +80,9 @@ public final class ImageLookup {
                 versions);
     }
 
+    /// The ID of a known server is followed by its name, by which the worker recognises it too.
     private static ImageSettings withPinnedImages(ImageSettings settings) {
-        return new ImageSettings(find(settings).id(), Optional.empty(), Optional.empty());
+        var server = settings.impliedServiceKind().map(_ -> "/" + settings.baseName()).orElse("");
+        return new ImageSettings(find(settings).id() + server, Optional.empty(), Optional.empty());
     }
 }

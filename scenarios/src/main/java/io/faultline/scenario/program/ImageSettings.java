@@ -57,9 +57,12 @@ public record ImageSettings(
 
     /// The database server that the name suggests, as `postgres:17` and `redis.tar` do.
     public Optional<ServiceKind> impliedServiceKind() {
+        return Optional.ofNullable(SERVICES_BY_REPOSITORY_NAME.get(baseName()));
+    }
+
+    /// The last part of the name, without a tag or an extension.
+    String baseName() {
         var repository = name.split("@")[0];
-        return Optional.ofNullable(
-                SERVICES_BY_REPOSITORY_NAME.get(
-                        repository.substring(repository.lastIndexOf('/') + 1).split("[:.]", 2)[0]));
+        return repository.substring(repository.lastIndexOf('/') + 1).split("[:.]", 2)[0];
     }
 }
