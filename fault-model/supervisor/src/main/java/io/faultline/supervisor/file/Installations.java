@@ -19,6 +19,7 @@ public final class Installations {
                     "/lib64",
                     InstalledFiles.LOADER_CACHE_PATH,
                     "/etc/alternatives",
+                    "/etc/php",
                     "/etc/ssl");
 
     /// A JDK of Debian links its `conf` to a directory such as `/etc/java-25-openjdk`.
