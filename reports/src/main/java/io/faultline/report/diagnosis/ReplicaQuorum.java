@@ -168,11 +168,13 @@ public final class ReplicaQuorum {
         return new Minority(group, run.entryIndexAt(time), down, stalled, (int) connected);
     }
 
-    /// The replicas that are up while a fault, such as a slow disk, acts on them.
+    /// The replicas that are up while a fault, such as a slow disk, acts on them. A fault of a
+    /// single call impairs none.
     private List<String> impairedAt(List<String> group, long time) {
         var hit =
                 run.timeline().faults().stream()
                         .filter(it -> it.isActive(time) && it.effects().isEmpty())
+                        .filter(it -> !it.isCallFault())
                         .flatMap(it -> it.target().hosts().stream())
                         .collect(Collectors.toSet());
         return group.stream()

@@ -1,6 +1,7 @@
 package io.faultline.report.timeline;
 
 import io.faultline.model.Kind;
+import io.faultline.model.fault.CallFault;
 import io.faultline.model.fault.ConnectionReset;
 import io.faultline.model.fault.DiskCorruption;
 import io.faultline.model.fault.DiskError;
@@ -15,6 +16,7 @@ import io.faultline.model.observation.Observed.FaultInjected;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// One injection of a fault. Times are nanoseconds.
 ///
@@ -71,5 +73,12 @@ public record FaultPeriod(
     /// Whether a correct system may stop after it, until an operator repairs it.
     public boolean damagesData() {
         return DAMAGING_KINDS.contains(kind());
+    }
+
+    /// Whether it loses or delays a single call.
+    public boolean isCallFault() {
+        return Stream.of(CallFault.class.getPermittedSubclasses())
+                .map(Kind::name)
+                .anyMatch(kind()::equals);
     }
 }
