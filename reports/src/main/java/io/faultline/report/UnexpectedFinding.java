@@ -2,6 +2,7 @@ package io.faultline.report;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.effect.EffectReport;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Outage;
@@ -118,8 +119,12 @@ public record UnexpectedFinding(
 
     /// The YAML with which a scenario forbids this finding; empty if it cannot be forbidden.
     public Optional<String> yamlToForbid() {
-        return check.map(
-                id -> (id.kind() == CheckKind.NEVER ? "never: " : "always: ") + yamlList(id.key()));
+        return check.map(id ->
+                switch (id.kind()) {
+                    case NEVER -> "never: " + yamlList(id.key());
+                    case EFFECT -> "always: " + yamlList(EffectReport.CHECK);
+                    default -> "always: " + yamlList(id.key());
+                });
     }
 
     /// A YAML list of one label. Braces need quotes there.

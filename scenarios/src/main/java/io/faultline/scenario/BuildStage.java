@@ -1,7 +1,6 @@
 package io.faultline.scenario;
 
 import io.faultline.model.RecordCopier;
-import io.faultline.model.cluster.Topology;
 import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DriverClassPath;
@@ -64,11 +63,7 @@ final class BuildStage {
     ///
     /// @param progress receives a message before a project is built
     /// @throws ScenarioException if something cannot be built or started
-    Programs build(
-            Programs given,
-            Topology topology,
-            Optional<Clients> clients,
-            Consumer<String> progress) {
+    Programs build(Programs given, Scenario scenario, Consumer<String> progress) {
         given.code()
                 .forEach(code ->
                         PrivateValues.describeMissing(code.settings())
@@ -92,7 +87,7 @@ final class BuildStage {
                                 .startDate()
                                 .or(() -> ImageDates.defaultStartDate(completed.code().stream())));
         var shared = programs.libraries();
-        var containers = programs.containers(topology);
+        var containers = programs.containers(scenario.topology());
         if (resolveLibraries(
                 () -> Libraries.of(shared).stream(), locations.of("programs.libraries"))) {
             for (var code : programs.code()) {
@@ -101,7 +96,13 @@ final class BuildStage {
                 checkJavaAgents(code, programs.launchSpec(code.name()));
             }
         }
-        clients.map(Clients::byName)
+        if (new ComparedEffects(scenario).isWanted()
+                && (scenario.swarm().isPresent() || new NeededEvents(scenario).hasEpisodes())) {
+            resolveLibraries(
+                    new ComparedEffects(scenario).databases()::drivers, locations.of("clients"));
+        }
+        scenario.clients()
+                .map(Clients::byName)
                 .orElse(Map.of())
                 .forEach((name, client) ->
                         resolveLibraries(

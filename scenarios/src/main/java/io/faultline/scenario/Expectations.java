@@ -24,7 +24,9 @@ public record Expectations(
                         byDefault = "named")
                 Promised promises,
         @Setting("guarantees that the run is expected to violate") List<String> breaks,
-        @Setting("guarantees that may be violated, and diagnoses that are acceptable")
+        @Setting(
+                        "guarantees that may be violated, and diagnoses and differences of effects"
+                                + " that are acceptable")
                 List<String> tolerates,
         @Setting("events that must not happen") List<String> never,
         @Setting("events that must happen at least once; otherwise the run is inconclusive")

@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.effect.EffectReport;
 import io.faultline.model.history.ClientReadiness;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.course.Course;
@@ -68,7 +69,10 @@ public record Judge(Scenario scenario) {
     /// The names that scenarios may use for what this class can judge.
     public static final Vocabulary VOCABULARY =
             new Vocabulary(
-                    Invariant.all().stream().map(Invariant::key).collect(Collectors.toSet()),
+                    Stream.concat(
+                                    Invariant.all().stream().map(Invariant::key),
+                                    Stream.of(EffectReport.CHECK))
+                            .collect(Collectors.toSet()),
                     Invariant.promises().stream().map(Invariant::key).collect(Collectors.toSet()),
                     forbidden(),
                     tolerable(),
@@ -97,7 +101,9 @@ public record Judge(Scenario scenario) {
                         Arrays.stream(Occurrence.values())
                                 .filter(Occurrence::isOfPrograms)
                                 .map(Occurrence::label),
-                        Diagnosis.all().stream().flatMap(Diagnosis::labels))
+                        Stream.concat(
+                                Diagnosis.all().stream().flatMap(Diagnosis::labels),
+                                Stream.of(EffectReport.CHECK)))
                 .collect(Collectors.toSet());
     }
 

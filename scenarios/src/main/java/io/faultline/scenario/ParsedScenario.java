@@ -78,9 +78,8 @@ public record ParsedScenario(
                         new MethodNameCheck(it.load(places::nearestPosition), places)
                                 .check(scenario));
         var built =
-                scenario.withPrograms(it ->
-                        new BuildStage(it, places, folder)
-                                .build(it, scenario.topology(), scenario.clients(), progress));
+                scenario.withPrograms(
+                        it -> new BuildStage(it, places, folder).build(it, scenario, progress));
         return RecordCopier.in(this, "scenario", built);
     }
 

@@ -159,6 +159,10 @@ public record Scenario(
     /// The same scenario with the warm-up of one of its runs, which lasts until its clients are
     /// ready.
     public Scenario asRun(Trace trace) {
+        return new ComparedEffects(withWarmupOf(trace)).withChaosOf(trace);
+    }
+
+    private Scenario withWarmupOf(Trace trace) {
         return clients.map(it ->
                         withWarmup(
                                 it.actualWarmup(phases.warmup(), trace)

@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /// A message to the simulator from one of Faultline's own programs: a declared client or a
 /// substitute. Sending it takes no virtual time and is no event, so it does not change the run.
-/// Unless it is [about an attempt][OfAttempt], it annotates the line that was just printed.
+/// Unless it is [about an attempt][OfAttempt] or [tables][TablesRead], it annotates the line that
+/// was just printed.
 ///
 /// The records are in this package because programs and the simulator share only the JDK's classes.
 public sealed interface GuestReport {
@@ -49,6 +50,21 @@ public sealed interface GuestReport {
     /// @param rows the first ones, each as in `(id=7, state=new)`
     record QueryResult(String check, List<String> rows, boolean hasMoreRows, Optional<String> error)
             implements GuestReport {}
+
+    /// The rows of all databases that may have changed since the last such report. A row that is
+    /// both removed and added has not.
+    ///
+    /// @param unread the servers and tables that are left out, each with the reason
+    /// @param error why some changes may be missing until the next report
+    record TablesRead(
+            List<TableRow> removed,
+            List<TableRow> added,
+            List<String> unread,
+            Optional<String> error)
+            implements GuestReport {
+        /// A datagram to this port of the reader's loopback address asks for a report.
+        public static final int REQUEST_PORT = 7070;
+    }
 
     /// @param substitute the name of its constant in `io.faultline.substitute.Substitute`
     record SubstituteStarted(String substitute) implements GuestReport {}

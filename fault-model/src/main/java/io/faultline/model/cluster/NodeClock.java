@@ -128,8 +128,20 @@ public final class NodeClock {
         };
     }
 
+    /// Leaves out a period that ends now, and postpones all timers by it. Nothing on the node may
+    /// have run in that period.
+    public void skip(long nanos) {
+        long now = simulation.localClock();
+        state = new ClockState(now, state.counted(now - nanos), state.set(), state.ppm());
+        restartTimers();
+    }
+
     private void pace(int ppm) {
         state = state.drifting(simulation.localClock(), state.ppm() + ppm);
+        restartTimers();
+    }
+
+    private void restartTimers() {
         timers.removeIf(running -> !running.timer.isPending());
         timers.forEach(running -> running.timer.restart(until(running.due)));
         changed.run();

@@ -1,7 +1,10 @@
 package io.faultline.model.fault;
 
+import java.util.OptionalLong;
+
 /// Has clients compare the whole state of a system with their acknowledged writes, between
 /// episodes.
+
 public interface Audit {
 
     /// @param settledNanos since when no fault has had an effect
@@ -9,4 +12,7 @@ public interface Audit {
 
     /// Whether all clients have found the state intact since the last request.
     boolean hasPassed();
+
+    /// How long it takes for each call of the clients to recur, if the audit sets their pace.
+    OptionalLong roundNanos();
 }

@@ -34,7 +34,7 @@ public class Episodes {
     private final Audit audit;
 
     private boolean isAuditDue;
-    private final long chaosEnd;
+    private long chaosEnd;
     private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
     private OptionalInt current = OptionalInt.empty();
 
@@ -53,7 +53,8 @@ public class Episodes {
 
         /// Whether the fault may be injected now. If so, its episode has begun.
         public boolean tryEnter() {
-            return current.equals(OptionalInt.of(episode)) || isFirst && tryBegin(episode);
+            return Kronos.currentTime() < chaosEnd
+                    && (current.equals(OptionalInt.of(episode)) || isFirst && tryBegin(episode));
         }
 
         /// Runs an action as soon as the fault may be injected, but not before a time or after
@@ -107,6 +108,24 @@ public class Episodes {
         return new Gate(episode, waiting.add(episode));
     }
 
+    /// Whether some episode has not begun.
+    @NonEvent
+    public boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    @NonEvent
+    public boolean hasFaultAfter(SimTime time) {
+        return recovery.settledAt() > time.nanos();
+    }
+
+    /// Ends chaos before the time that the constructor was given.
+    @NonEvent
+    public void endChaos() {
+        chaosEnd = Kronos.currentTime();
+        this.watchLastRecovery();
+    }
+
     public void poll(Gate gate, Runnable action) {
         if (gate.tryEnter()) {
             action.run();
@@ -153,7 +172,8 @@ public class Episodes {
         }
         readySince = OptionalLong.of(readySince.orElse(now));
         if (waiting.getFirst() != episode) {
-            if (now - readySince.getAsLong() < PRECEDENCE_NANOS + recovery.longestPeriod()) {
+            if (now - readySince.getAsLong()
+                    < PRECEDENCE_NANOS + audit.roundNanos().orElseGet(recovery::longestPeriod)) {
                 return false;
             }
             waiting.addLast(waiting.getFirst());

@@ -1,11 +1,13 @@
 package io.faultline.model.runtime;
 
+import io.faultline.jdk.GuestReport;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.Part;
 import io.faultline.model.PartContext;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.effect.EffectSettings;
 import io.faultline.model.fault.Audit;
 import io.faultline.model.history.ClientReadiness.Role;
 import io.faultline.model.runtime.net.ClientCallLog;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The programs of one run that Faultline repeats: the clients, such as a project's tests, and the
 /// checks of the system's state. In an audit, each test must pass, and then each check while the
@@ -27,6 +30,7 @@ public final class ClientPrograms implements Part, Audit {
     private final Duration minLoadTime;
     private AuditStage audit = AuditStage.NONE;
     private long auditSince;
+    private Optional<EffectComparison> effects = Optional.empty();
 
     private enum AuditStage {
         NONE,
@@ -64,6 +68,20 @@ public final class ClientPrograms implements Part, Audit {
         tests.forEach((host, it) ->
                 NameService.of(world).stack(world.node(host)).recordCallsIn(it.calls()));
         checks.keySet().forEach(it -> NameService.of(world).stack(world.node(it)).ignoreCalls());
+    }
+
+    /// Makes the comparison of the tests' effects a part of each audit.
+    public EffectComparison compareEffects(World world, EffectSettings settings) {
+        var comparison = new EffectComparison(world, this, tests, settings);
+        var names = NameService.of(world);
+        names.observeCalls().setExchangeListener(comparison::onExchange);
+        names.stack(world.node(EffectSettings.HOST)).ignoreCalls();
+        effects = Optional.of(comparison);
+        return comparison;
+    }
+
+    void onTablesRead(GuestReport.TablesRead report) {
+        effects.ifPresent(it -> it.reader().onTablesRead(report));
     }
 
     /// Empty for a host with any other program.
@@ -118,7 +136,12 @@ public final class ClientPrograms implements Part, Audit {
 
     @Override
     public boolean hasPassed() {
-        return audit == AuditStage.NONE;
+        return audit == AuditStage.NONE && effects.map(EffectComparison::isReady).orElse(true);
+    }
+
+    @Override
+    public OptionalLong roundNanos() {
+        return effects.map(EffectComparison::roundNanos).orElse(OptionalLong.empty());
     }
 
     /// Stops the clients, and repeats each check until it passes or the system has had its time.

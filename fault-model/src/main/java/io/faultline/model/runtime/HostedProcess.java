@@ -201,6 +201,10 @@ abstract class HostedProcess extends Guest {
         annotateTraceEntry(lastStartEntry, value);
     }
 
+    ClientPrograms clientPrograms() {
+        return ClientPrograms.of(world);
+    }
+
     RequestLog requestLog() {
         return RequestLog.of(world);
     }
@@ -321,7 +325,8 @@ abstract class HostedProcess extends Guest {
         int run = loop.run();
         loop.timeLimitNanos()
                 .ifPresent(it ->
-                        Kronos.after(it, Turn.TIMER.ofNobody(), () -> this.killRun(run, true)));
+                        host().clock()
+                                .timer(it, Turn.TIMER.ofNobody(), () -> this.killRun(run, true)));
         return true;
     }
 

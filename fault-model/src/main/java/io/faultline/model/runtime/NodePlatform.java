@@ -318,6 +318,9 @@ public final class NodePlatform implements Platform {
     public void report(GuestReport report) {
         if (report instanceof GuestReport.OfAttempt attempt && guest instanceof JavaProcess it) {
             it.requestLog().add(hostName(), attempt);
+        } else if (report instanceof GuestReport.TablesRead tables
+                && guest instanceof JavaProcess it) {
+            runObservation(() -> it.clientPrograms().onTablesRead(tables));
         } else if (lastLineIndex < trace().size()) {
             new Annotation<>(trace().get(lastLineIndex), report).attachTo(trace());
         }

@@ -37,6 +37,9 @@ final class TestLoop extends RunLoop {
     /// Whether it must leave the system alone, so that a check sees it settle.
     private boolean isHeld;
 
+    /// Whether the comparison of effects does not let it begin a run.
+    private boolean isWaitingForTurn;
+
     private Counts countsAtStart = Counts.NONE;
     private int failuresInRow;
     private int cleanRunsInRow;
@@ -60,6 +63,7 @@ final class TestLoop extends RunLoop {
     @Override
     boolean isPaused() {
         return isHeld
+                || isWaitingForTurn
                 || is(Role.UNREPEATABLE)
                 || isFinishing()
                         && cleanRunsInRow >= CLEAN_RUNS_UNTIL_PAUSE
@@ -151,6 +155,11 @@ final class TestLoop extends RunLoop {
     void continueRuns(boolean untilPassed) {
         lastRunsSince = untilPassed ? OptionalLong.of(Kronos.currentTime()) : OptionalLong.empty();
         setHeld(false);
+    }
+
+    void setWaitingForTurn(boolean isWaiting) {
+        isWaitingForTurn = isWaiting;
+        resumeIfDue();
     }
 
     void setHeld(boolean held) {

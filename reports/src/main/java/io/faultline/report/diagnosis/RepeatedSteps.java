@@ -6,6 +6,7 @@ import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.RecurringLine.Round;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.Life;
 
 import java.util.ArrayList;
@@ -101,6 +102,10 @@ public final class RepeatedSteps {
 
     /// Whether the repetitions began after a fault; without one, well after the start of the host.
     private boolean isNew(Loop loop) {
+        if (!run.timeline().testPauses().isEmpty()
+                && loop.line.firstTime() < run.timeline().firstFaultNanos()) {
+            return false; // The suspensions of a test have only interrupted them.
+        }
         long start =
                 run.timeline().lives(loop.line.host()).stream()
                         .mapToLong(Life::from)
@@ -116,12 +121,15 @@ public final class RepeatedSteps {
     private boolean isStepOf(Loop step, Loop failure) {
         long onset = failure.began - failure.period() - failure.period() / 5;
         long healthy = step.line.countBefore(onset);
+        var before = new Interval(step.line.firstTime(), onset);
+        long paused = run.timeline().testPauses().stream().mapToLong(before::overlapLength).sum();
         return !step.line.isWarning()
                 && Math.abs(step.rounds.size() - failure.rounds.size())
                         <= 1 + failure.rounds.size() / 10
                 && healthy > 0
                 && (healthy == 1
-                        || onset - step.line.firstTime() >= 2 * healthy * failure.period());
+                        || onset - step.line.firstTime() - paused
+                                >= 2 * healthy * failure.period());
     }
 
     private boolean isCertain(Loop loop) {

@@ -105,10 +105,11 @@ final class ClientImpact {
                         parts.stream().flatMap(it -> it.failureTimes.stream()).toList()));
     }
 
-    /// Empty unless a fault took effect and a client made a call after it began.
+    /// Empty unless a fault took effect and a client made a call after it began. Also empty if
+    /// tests were suspended, because they cannot tell when an outage ended.
     static Optional<ClientImpact> of(ProgramRun run) {
         var faults = run.faults().stream().filter(InjectedFault::tookEffect).toList();
-        return faults.isEmpty()
+        return faults.isEmpty() || !run.timeline().testPauses().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClientImpact(run, faults)).filter(it -> !it.calls.isEmpty());
     }

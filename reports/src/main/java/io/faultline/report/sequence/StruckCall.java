@@ -2,8 +2,6 @@ package io.faultline.report.sequence;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Kind;
-import io.faultline.model.fault.CallFault;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
@@ -15,7 +13,6 @@ import io.faultline.report.timeline.RunTimeline;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,10 +26,6 @@ import java.util.stream.Stream;
 public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> retry) {
 
     private static final int MAX_DESCRIBED = 3;
-    private static final Set<String> CALL_FAULTS =
-            Stream.of(CallFault.class.getPermittedSubclasses())
-                    .map(Kind::name)
-                    .collect(Collectors.toUnmodifiableSet());
 
     /// Those of a run, in order.
     static List<StruckCall> in(Trace trace, RunTimeline timeline) {
@@ -48,7 +41,7 @@ public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> r
         for (var fault : timeline.injections()) {
             int cause = trace.get(fault.entry()).cause();
             if (fault.tookEffect()
-                    && !CALL_FAULTS.contains(fault.kind())
+                    && !fault.isCallFault()
                     && cause >= 0
                     && trace.get(cause).what() instanceof CallObserved) {
                 struck.putIfAbsent(
@@ -79,6 +72,24 @@ public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> r
                 .toList();
     }
 
+    /// A fault with the call that it struck, if any.
+    public static String describe(FaultPeriod fault, Trace trace, RunTimeline timeline) {
+        int cause = trace.get(fault.entry()).cause();
+        return in(trace, timeline).stream()
+                .filter(it ->
+                        it.entry.index() == cause
+                                || fault.from() <= it.entry.time().nanos()
+                                        && it.entry.time().nanos() <= fault.to())
+                .map(StruckCall::sentence)
+                .findFirst()
+                .orElseGet(() -> nameOf(fault));
+    }
+
+    private static String nameOf(FaultPeriod fault) {
+        return fault.kind()
+                + (fault.hosts().isEmpty() ? "" : " of " + String.join(", ", fault.hosts()));
+    }
+
     CallObserved call() {
         return (CallObserved) entry.what();
     }
@@ -87,12 +98,9 @@ public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> r
         var call = (CallObserved) entry.what();
         return new StruckCall(
                 entry,
-                "%s%s after %s%s"
+                "%s after %s%s"
                         .formatted(
-                                fault.kind(),
-                                fault.hosts().isEmpty()
-                                        ? ""
-                                        : " of " + String.join(", ", fault.hosts()),
+                                nameOf(fault),
                                 call instanceof CallAnswered
                                         ? "%s's call %s was answered"
                                                 .formatted(call.from(), nameOf(call))

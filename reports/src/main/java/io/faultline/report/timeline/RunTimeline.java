@@ -1,9 +1,11 @@
 package io.faultline.report.timeline;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.effect.TestPauses;
 import io.faultline.report.timeline.HostStatus.Machine;
 
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ public final class RunTimeline {
     private final Map<String, Integer> lowestPorts = new HashMap<>(); // looked up, never iterated
     private final List<FaultPeriod> injections;
     private final List<FaultPeriod> faults;
+    private final List<Interval> testPauses;
     private final NavigableMap<Long, NetworkPartitionState> partitions = new TreeMap<>();
 
     /// A timeline without the sides of network partitions, which a trace does not have.
@@ -60,6 +63,11 @@ public final class RunTimeline {
             }
         }
         injections = FaultReader.read(trace);
+        testPauses =
+                Annotation.in(trace, TestPauses.class).stream()
+                        .flatMap(it -> it.value().periods().stream())
+                        .map(it -> new Interval(it.fromNanos(), it.toNanos()))
+                        .toList();
         faults = injections.stream().filter(FaultPeriod::tookEffect).toList();
         networkPartitions.forEach(it -> partitions.put(it.since().nanos(), it));
     }
@@ -178,6 +186,11 @@ public final class RunTimeline {
                 .flatMap(HostStatus::life)
                 .filter(it -> it.ending() == Life.Ending.FINISHED)
                 .isPresent();
+    }
+
+    /// The periods in which the tests waited for the comparison of their effects.
+    public List<Interval> testPauses() {
+        return testPauses;
     }
 
     /// The periods in which a machine was paused, crashed or stopped.

@@ -53,6 +53,9 @@ public enum CheckKind {
 
     /// The key is the name of one of a client's checks.
     STATE_CHECK("%s"),
+
+    /// The key is the label of a difference, such as `missing audit`.
+    EFFECT("same-effects (%s)"),
     CLIENT_WRITES("clients changed the state"),
     RESPONSES_UNDERSTOOD("clients understood the responses"),
     ASSERTIONS_UNDERSTOOD("assertions were understood"),

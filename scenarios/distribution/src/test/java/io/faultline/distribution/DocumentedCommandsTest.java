@@ -103,6 +103,7 @@ class DocumentedCommandsTest {
                 "application-tutorial",
                 "clients",
                 "deployments",
+                "effects",
                 "histories",
                 "languages",
                 "overload",

@@ -11,7 +11,7 @@ import java.util.Map;
 /// Lists the tables and columns in all databases of a server, for [ServiceProbe].
 final class SchemaProbe {
 
-    private static final String POSTGRES_DATABASES_QUERY =
+    static final String POSTGRES_DATABASES_QUERY =
             "select datname from pg_database where datallowconn and not datistemplate and datname"
                     + " not like 'faultline_spare_%' order by 1";
 

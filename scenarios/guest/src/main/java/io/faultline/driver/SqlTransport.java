@@ -97,28 +97,55 @@ final class SqlTransport implements Transport {
 
     /// Runs a query in a read-only transaction, and describes its first rows.
     List<String> readRows(String query, int limit) throws RequestException {
+        return readOnly(
+                "its query",
+                connection -> {
+                    try (var statement = connection.createStatement()) {
+                        statement.setEscapeProcessing(false);
+                        statement.setMaxRows(limit);
+                        var rows = new ArrayList<String>();
+                        try (var result = statement.executeQuery(query)) {
+                            while (result.next()) {
+                                rows.add(describeRow(result));
+                            }
+                        }
+                        return rows;
+                    }
+                });
+    }
+
+    @FunctionalInterface
+    interface Reading<T> {
+        T from(Connection connection) throws SQLException;
+    }
+
+    /// @param purpose begins the message of a failure
+    <T> T readOnly(String purpose, Reading<T> reading) throws RequestException {
         var server = servers(settings).getFirst();
-        var what = "its query on " + server;
+        var what = purpose + " on " + server;
         var pool = idleConnections.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
         var connection = pool.isEmpty() ? connect(server, what) : pool.remove().connection();
         try (var statement = connection.createStatement()) {
-            statement.setEscapeProcessing(false);
             statement.execute(
-                    isMariaDb() ? "start transaction read only" : "set transaction read only");
-            statement.setMaxRows(limit);
-            var rows = new ArrayList<String>();
-            try (var result = statement.executeQuery(query)) {
-                while (result.next()) {
-                    rows.add(describeRow(result));
-                }
-            }
+                    isMariaDb()
+                            ? "start transaction read only"
+                            : "set transaction isolation level repeatable read, read only");
+            var result = reading.from(connection);
             connection.rollback();
             pool.add(new Idle(connection, System.nanoTime()));
-            return rows;
+            return result;
         } catch (SQLException e) {
             close(connection);
             throw new RequestException(Cause.REJECTED, what + " failed: " + e.getMessage(), true);
         }
+    }
+
+    void closeIdleConnections() {
+        servers(settings).stream()
+                .map(idleConnections::remove)
+                .filter(Objects::nonNull)
+                .flatMap(Queue::stream)
+                .forEach(it -> close(it.connection()));
     }
 
     private static String describeRow(ResultSet row) throws SQLException {
@@ -153,7 +180,7 @@ final class SqlTransport implements Transport {
         }
     }
 
-    private boolean isMariaDb() {
+    boolean isMariaDb() {
         return settings.requiredText("server").equals("MARIADB");
     }
 

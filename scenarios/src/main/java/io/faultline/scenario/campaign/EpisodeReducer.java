@@ -2,6 +2,7 @@ package io.faultline.scenario.campaign;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.report.sequence.StruckCall;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
@@ -81,6 +82,10 @@ final class EpisodeReducer {
         needed.forEach(episode ->
                 reduced.lastTrialOf(episode)
                         .ifPresent(it -> attempts.add(new Attempt(it, Outcome.VIOLATED))));
+        reduced.begun().stream()
+                .filter(it -> reduced.hasDiffered(it, scenario.expect().tolerates()))
+                .flatMap(it -> reduced.lastTrialOf(it).stream())
+                .forEach(it -> attempts.add(new Attempt(it, Outcome.DIFFERED)));
         var result = smallest.run.orElseThrow().result();
         var results =
                 new EpisodeResults(
@@ -88,7 +93,10 @@ final class EpisodeReducer {
                         attempts,
                         isViolation
                                 ? StruckCall.describeAll(result.trace(), result.timeline())
-                                : List.of());
+                                : List.of(),
+                        Optional.of(new ComparedEffects(scenario))
+                                .filter(ComparedEffects::isWanted)
+                                .map(whole::effectCoverage));
         return new Execution(
                 smallest.task, smallest.record.map(it -> it.with(results)), smallest.run);
     }
@@ -159,7 +167,13 @@ final class EpisodeReducer {
 
     private void recordIfClean(Execution execution) {
         if (execution.record.filter(it -> it.signature().isClean()).isPresent()) {
-            execution.episodes().stream().filter(read(execution)::hasCompleted).forEach(held::add);
+            var run = read(execution);
+            execution.episodes().stream()
+                    .filter(run::hasCompleted)
+                    .filter(it -> !run.hasDiffered(it, scenario.expect().tolerates()))
+                    .filter(it ->
+                            run.wasCompared(it) || !new ComparedEffects(scenario).isRequired())
+                    .forEach(held::add);
         }
     }
 

@@ -3,8 +3,10 @@ package io.faultline.scenario.campaign;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
+import io.faultline.model.effect.EffectReport;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
@@ -208,6 +210,13 @@ public final class Worker {
         run.result().verdict().judgements().stream()
                 .filter(it -> it.is(CheckKind.FAILOVER))
                 .forEach(it -> exercised.put(it.name(), it.answer() != Answer.INCONCLUSIVE));
+        if (new ComparedEffects(scenario).isRequired()) { // Only some runs have episodes.
+            exercised.put(
+                    EffectReport.CHECK,
+                    EffectReport.in(run.result().trace())
+                            .filter(EffectReport::isConclusive)
+                            .isPresent());
+        }
         var assertions = SearchAssertions.of(exercised);
         var judged = assertions.deferUnreached(run);
         var plain = RunRecord.of(task, judged);

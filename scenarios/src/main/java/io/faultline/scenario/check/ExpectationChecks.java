@@ -2,6 +2,9 @@ package io.faultline.scenario.check;
 
 import io.faultline.model.barrier.BarrierSettings;
 import io.faultline.model.cluster.BucketSettings;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.effect.Difference;
+import io.faultline.model.effect.EffectReport;
 import io.faultline.model.observation.EntityObserved.MessageDiscarded;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.ResponseReceived;
@@ -25,6 +28,7 @@ import io.faultline.scenario.format.Problems;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,13 +68,42 @@ final class ExpectationChecks extends ScenarioValidator {
     private void checkNamesKnown() {
         checkNamesKnown("invariant", "expect.always[", vocabulary.always());
         checkGuarantees("expect.breaks[", Set.of());
-        checkGuarantees("expect.tolerates[", vocabulary.diagnoses());
+        var tolerable = new HashSet<>(vocabulary.diagnoses());
+        stringsUnder("expect.tolerates[").stream()
+                .map(Binding::value)
+                .filter(it -> it.contains(" "))
+                .forEach(tolerable::add);
+        checkGuarantees("expect.tolerates[", tolerable);
+        checkEffects();
         checkNoConflictingExpectations();
         checkNamesKnown("verdict", "expect.never[", vocabulary.never());
         checkNamesKnown("milestone", "expect.sometimes[", vocabulary.sometimes());
         checkNamesKnown("goal", "expect.eventually[", vocabulary.eventually());
         checkGoalRequirements();
         checkThreadExpectations();
+    }
+
+    /// Only the label of a difference has a space.
+    private void checkEffects() {
+        for (var name : stringsUnder("expect.tolerates[")) {
+            if (name.value().contains(" ") && !Difference.isLabel(name.value())) {
+                problems.add(
+                        name.place(),
+                        "a tolerated difference must begin with missing, repeated, half-done or extra, as in 'missing audit'; got '%s'"
+                                .formatted(name.value()));
+            }
+        }
+        boolean hasTest =
+                bindings.all(NodeId.class).stream()
+                        .anyMatch(it -> it.path().startsWith("clients.fromPrograms"));
+        for (var name : stringsUnder("expect.always[")) {
+            if (name.value().equals(EffectReport.CHECK) && hasHosts() && !hasTest) {
+                problems.add(
+                        name.place(),
+                        "'%s' requires a test as a client, as in clients: { buyer: { command: [pytest] } }"
+                                .formatted(name.value()));
+            }
+        }
     }
 
     /// Only programs have threads that can fail.

@@ -2,6 +2,8 @@ package io.faultline.scenario.check;
 
 import io.faultline.model.Kind;
 import io.faultline.model.Protocol;
+import io.faultline.model.effect.Difference;
+import io.faultline.model.effect.EffectReport;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.metric.Metric;
@@ -89,6 +91,8 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
 
     private boolean appliesToPrograms(String name) {
         return name.equals(Judge.ANYTHING)
+                        || name.equals(EffectReport.CHECK)
+                        || Difference.isLabel(name)
                         || Diagnosis.named(name).filter(Diagnosis::appliesToPrograms).isPresent()
                                 && !name.endsWith("{parked}")
                 ? MetricScope.of(bindings).hasHosts()

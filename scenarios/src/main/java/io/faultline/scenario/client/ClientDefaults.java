@@ -100,7 +100,9 @@ public final class ClientDefaults {
                                         && (clients.get(name.text()).isPresent()
                                                 || programHosts.contains(name.text()))))
                         .toList();
-        var all = topology.with("names", new Sequence(place, withClientHosts(names, clients)));
+        var all =
+                topology.with(
+                        "names", new Sequence(place, withClientHosts(names, scenario, clients)));
         filled =
                 filled.with(
                         "topology",
@@ -129,7 +131,7 @@ public final class ClientDefaults {
                 : node;
     }
 
-    private static List<Yaml> withClientHosts(List<Yaml> given, Mapping clients) {
+    private static List<Yaml> withClientHosts(List<Yaml> given, Mapping scenario, Mapping clients) {
         var names = new ArrayList<>(given);
         for (var client : clients.entries()) {
             if (client.value() instanceof Mapping settings
@@ -141,7 +143,7 @@ public final class ClientDefaults {
                 names.add(client.key());
             }
         }
-        ProgramClients.queryHosts(clients).stream()
+        ProgramClients.queryHosts(scenario, clients).stream()
                 .filter(host ->
                         given.stream()
                                 .noneMatch(it ->

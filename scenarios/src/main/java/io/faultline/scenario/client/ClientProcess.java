@@ -3,11 +3,13 @@ package io.faultline.scenario.client;
 import io.faultline.driver.ClientDriver;
 import io.faultline.driver.QueryChecks;
 import io.faultline.driver.SetAudit;
+import io.faultline.driver.TableWatcher;
 import io.faultline.model.Backoff;
 import io.faultline.model.Full;
 import io.faultline.model.Part;
 import io.faultline.model.Slots;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.effect.EffectSettings;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.workload.Arrivals;
 import io.faultline.scenario.service.ContainerServer.Account;
@@ -73,7 +75,8 @@ public final class ClientProcess {
         if (probes) {
             process.addArguments("probes", true);
         }
-        return process.specOf(name, ClientDriver.class, classPath, client, directory);
+        return process.specOf(
+                name, ClientDriver.class, classPath, client.setsHostHeader(), directory);
     }
 
     /// Returns the process that runs the queries among a client's checks; empty if there are none.
@@ -102,22 +105,42 @@ public final class ClientProcess {
                         host,
                         QueryChecks.class,
                         DriverClassPath.of(client, servers),
-                        client,
+                        false,
                         roots.apply(host)));
+    }
+
+    /// Returns the process that reads the databases for the comparison of effects.
+    public static Part ofTableWatcher(WatchedDatabases databases, Path directory) {
+        var process = new ClientProcess();
+        process.addArguments("servers", List.copyOf(databases.byHost().keySet()));
+        databases
+                .byHost()
+                .forEach((host, sql) -> {
+                    var server = new ClientProcess();
+                    server.addArguments(sql, sql.serverKind(databases.servers()));
+                    server.addAccount("sql", sql.account(databases.servers()));
+                    server.arguments.forEach(it -> process.arguments.add(host + "." + it));
+                });
+        return process.specOf(
+                EffectSettings.HOST.name(),
+                TableWatcher.class,
+                DriverClassPath.withLibraries(databases.drivers()),
+                false,
+                directory);
     }
 
     private Part specOf(
             String name,
             Class<?> main,
             List<Path> classPath,
-            DeclaredClient client,
+            boolean setsHostHeader,
             Path directory) {
         return new ProcessSpec(
                         new NodeId(name),
                         classPath,
                         main.getName(),
                         arguments,
-                        DriverClassPath.systemProperties(client.setsHostHeader()),
+                        DriverClassPath.systemProperties(setsHostHeader),
                         Map.of(),
                         Optional.of(directory),
                         Duration.ZERO,

@@ -1,5 +1,6 @@
 package io.faultline.scenario.client;
 
+import io.faultline.model.effect.EffectSettings;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
@@ -12,6 +13,7 @@ import io.faultline.scenario.program.ProgramSettings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Rewrites the clients and checks that have a program's settings, in a scenario's YAML tree. Each
@@ -164,14 +166,25 @@ public final class ProgramClients {
                 && DeclaredClient.OPERATIONS.stream().noneMatch(it -> client.get(it).isPresent());
     }
 
-    /// The hosts that run the queries of checks.
-    static List<Scalar> queryHosts(Mapping clients) {
-        return clients.entries().stream()
-                .filter(it -> checkSettings(it, "query").findAny().isPresent())
-                .map(it ->
-                        new Scalar(
-                                it.key().place(), Clients.queryHostOf(it.name()), Yaml.Type.TEXT))
-                .toList();
+    /// The hosts that run the queries of checks, and those of the comparison of effects.
+    static List<Scalar> queryHosts(Mapping scenario, Mapping clients) {
+        var hosts =
+                clients.entries().stream()
+                        .filter(it -> checkSettings(it, "query").findAny().isPresent())
+                        .map(it ->
+                                new Scalar(
+                                        it.key().place(),
+                                        Clients.queryHostOf(it.name()),
+                                        Yaml.Type.TEXT))
+                        .collect(Collectors.toCollection(ArrayList::new));
+        boolean hasEpisodes =
+                scenario.get("faults").map(ClientDefaults::asList).orElse(List.of()).stream()
+                        .anyMatch(it ->
+                                it instanceof Mapping fault && fault.get("episode").isPresent());
+        if (hasEpisodes && !listedNames(clients).isEmpty()) {
+            hosts.add(new Scalar(clients.place(), EffectSettings.HOST.name(), Yaml.Type.TEXT));
+        }
+        return hosts;
     }
 
     /// The hosts of the programs that are clients, and of all checks.
@@ -179,7 +192,7 @@ public final class ProgramClients {
         return Stream.<Stream<? extends Yaml>>of(
                         listedNames(clients).stream(),
                         clients.entries().stream().flatMap(it -> checkSettings(it, PROGRAM_KEY)),
-                        queryHosts(clients).stream())
+                        queryHosts(scenario, clients).stream())
                 .flatMap(it -> it)
                 .flatMap(it -> it instanceof Scalar name ? hostsOf(name, scenario) : Stream.empty())
                 .map(Scalar::text)

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Passes the audits between episodes to the declared clients that have a list. The other workloads
@@ -64,6 +65,11 @@ final class ClientAudits {
                 programs.request(settledNanos);
                 requests++;
                 directories.values().forEach(it -> SetAudit.request(it, requests));
+            }
+
+            @Override
+            public OptionalLong roundNanos() {
+                return programs.roundNanos();
             }
 
             @Override

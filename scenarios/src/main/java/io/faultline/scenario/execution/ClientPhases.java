@@ -6,9 +6,11 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.Part;
 import io.faultline.model.World;
+import io.faultline.model.effect.EffectSettings;
 import io.faultline.model.fault.Episodes;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.ClientPrograms;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.ReplicaGroups;
@@ -42,6 +44,7 @@ final class ClientPhases {
     private Scenario scenario;
     private Consumer<Scenario> faultScheduler = _ -> {};
     private RunPhase phase = RunPhase.WARMUP;
+    private Optional<EffectPhases> effects = Optional.empty();
     private Outcome lastOutcome;
     private World world;
     private RunExtension extension;
@@ -101,6 +104,12 @@ final class ClientPhases {
                                         servers(),
                                         it -> roots.createRoot(it, Optional.empty()))
                                 .ifPresent(parts::add));
+        EffectPhases.databasesOf(scenario)
+                .filter(it -> !it.byHost().isEmpty())
+                .map(it ->
+                        ClientProcess.ofTableWatcher(
+                                it, roots.createRoot(EffectSettings.HOST.name(), Optional.empty())))
+                .ifPresent(parts::add);
         return parts;
     }
 
@@ -111,6 +120,7 @@ final class ClientPhases {
     /// @param plan schedules the faults and actions, given the scenario with its actual warm-up
     void attachTo(World built, Consumer<Scenario> plan) {
         world = built;
+        effects = EffectPhases.of(scenario, simulation, world, programs);
         programs.observeCalls(world);
         extension = new RunExtension(scenario, simulation, world);
         if (scenario.clients().isPresent()) {
@@ -129,13 +139,15 @@ final class ClientPhases {
         }
 
         var services = ReplicaGroups.serviceNames(system);
-        var phases = scenario.phases();
-        return Optional.of(
+        var phases = new ComparedEffects(scenario).withLongestChaos().phases();
+        var episodes =
                 new Episodes(
                         phases.start(),
                         phases.at(phases.chaos()),
                         (one, other) -> services.apply(one).equals(services.apply(other)),
-                        audits.answeredIn(RequestLog.of(world))));
+                        audits.answeredIn(RequestLog.of(world)));
+        effects.ifPresent(it -> it.beginChaos(episodes));
+        return Optional.of(episodes);
     }
 
     /// Runs to the end, or until the clients miss their deadline to become ready.
@@ -154,7 +166,7 @@ final class ClientPhases {
         }
         var ended = AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
         var outcome = ended.outcome();
-        while (extraQuiet().isPositive()
+        while ((extraQuiet().isPositive() || effects.isPresent())
                 && RunExtension.ranToEnd(outcome)
                 && outcome.clock().isBefore(endOfVerify())) {
             outcome = runUntil(endOfVerify(), advance);
@@ -229,6 +241,16 @@ final class ClientPhases {
             }
             scenario = scenario.asRun(simulation.trace());
             simulation.within(() -> faultScheduler.accept(scenario));
+        }
+        if (phase == RunPhase.CHAOS && effects.isPresent()) {
+            if (effects.get().prolongChaos(scenario.phases().chaos())) {
+                scenario =
+                        new ComparedEffects(scenario)
+                                .withChaos(scenario.phases().chaos().plus(EffectPhases.STEP));
+                nextPhaseAt = Optional.of(scenario.phases().parts().quiet());
+                return;
+            }
+            extension.checkHangsAt(endOfVerify());
         }
         phase =
                 switch (phase) {

@@ -27,6 +27,7 @@ import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Alteration.Reroll;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.ReplicaGroups;
@@ -366,7 +367,11 @@ public final class InProcessRunner implements SimulationRunner {
                 world,
                 asRun -> {
                     scheduleFaultsAndScript(
-                            asRun, world, alteration, rerolls, clients.createEpisodes());
+                            new ComparedEffects(asRun).withLongestChaos(),
+                            world,
+                            alteration,
+                            rerolls,
+                            clients.createEpisodes());
                     if (asRun.phases().end().isAfter(scenario.phases().end())) {
                         ProcessSpec.scheduleFinalHangCheck(world, asRun.phases().end().nanos());
                     }

@@ -7,6 +7,7 @@ import io.faultline.model.World;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.report.diagnosis.Awaiting;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.OptionalLimit;
@@ -62,6 +63,7 @@ public final class RunExtension {
     public static SimTime latestEnd(Scenario scenario) {
         var limit = limitOf(scenario);
         return scenario.latestEnd()
+                .plus(new ComparedEffects(scenario).maxExtraChaos())
                 .plus(limit)
                 .plus(
                         scenario.clients()

@@ -34,13 +34,15 @@ public final class CallCoverage {
     public enum Status {
         HELD,
         VIOLATED,
+        /// No check failed, but a test had other effects than without faults.
+        DIFFERED,
         /// No check failed, but the system did not recover.
         STALLED,
         INCONCLUSIVE,
         NOT_TRIED
     }
 
-    /// @param seed the first run that it violated, or else stalled
+    /// @param seed the first run that it violated, or else in which it differed or stalled
     /// @param stall what did not work again, if it has only stalled
     public record Cell(Action fault, Status status, Optional<Long> seed, Optional<String> stall) {}
 
@@ -51,6 +53,7 @@ public final class CallCoverage {
     static final class Tally {
         private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
         private Optional<Long> violatingSeed = Optional.empty();
+        private Optional<Long> differingSeed = Optional.empty();
         private Optional<Cell> firstStall = Optional.empty();
         private boolean hasLostData;
 
@@ -66,6 +69,9 @@ public final class CallCoverage {
             if (violatingSeed.isPresent()) {
                 return Status.VIOLATED;
             }
+            if (differingSeed.isPresent()) {
+                return Status.DIFFERED;
+            }
             if (firstStall.isPresent()) {
                 return Status.STALLED;
             }
@@ -77,13 +83,18 @@ public final class CallCoverage {
 
         /// Whether it is known to break the system.
         boolean isHarmful() {
-            return violatingSeed.isPresent() || firstStall.isPresent();
+            return violatingSeed.isPresent() || differingSeed.isPresent() || firstStall.isPresent();
         }
 
         private Cell toCell(Action fault) {
             return firstStall
-                    .filter(_ -> violatingSeed.isEmpty())
-                    .orElse(new Cell(fault, status(), violatingSeed, Optional.empty()));
+                    .filter(_ -> status() == Status.STALLED)
+                    .orElse(
+                            new Cell(
+                                    fault,
+                                    status(),
+                                    violatingSeed.or(() -> differingSeed),
+                                    Optional.empty()));
         }
     }
 
@@ -120,6 +131,9 @@ public final class CallCoverage {
             tally.hasLostData |= attempt.lostData();
             if (attempt.outcome() == Outcome.VIOLATED && tally.violatingSeed.isEmpty()) {
                 tally.violatingSeed = Optional.of(seed);
+            }
+            if (attempt.outcome() == Outcome.DIFFERED && tally.differingSeed.isEmpty()) {
+                tally.differingSeed = Optional.of(seed);
             }
             if (attempt.outcome() == Outcome.HELD
                     && attempt.stall().isPresent()

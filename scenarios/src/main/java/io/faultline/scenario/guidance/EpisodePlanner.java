@@ -1,6 +1,7 @@
 package io.faultline.scenario.guidance;
 
 import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.FaultSampler;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
@@ -25,6 +26,10 @@ public final class EpisodePlanner {
     private static final Duration RECOVERY_TIME = Duration.ofMillis(500);
 
     private static final int MAX_EPISODES = 32;
+
+    /// An episode that compares effects takes at least two runs of each test.
+    private static final int MAX_COMPARED_EPISODES = 16;
+
     private static final int MAX_MISSES = 3;
     private static final int MAX_UNDECIDED = 5;
 
@@ -186,12 +191,15 @@ public final class EpisodePlanner {
     private List<Candidate> takeBatch() {
         var batch = new ArrayList<Candidate>();
         var left = scenario.phases().chaos().minus(faults.baseline());
+        var effects = new ComparedEffects(scenario);
+        boolean compares = effects.isWanted() && effects.obstacle().isEmpty();
         // Much less urgent trials would only postpone the next runs.
         int maxRank = queue.element().rank + 1;
         while (!queue.isEmpty()
                 && queue.element().rank <= maxRank
-                && left.isPositive()
-                && batch.size() < MAX_EPISODES) {
+                && (compares
+                        ? batch.size() < MAX_COMPARED_EPISODES
+                        : left.isPositive() && batch.size() < MAX_EPISODES)) {
             batch.add(queue.remove());
             if (!batch.getLast().isUnlikely) {
                 left =

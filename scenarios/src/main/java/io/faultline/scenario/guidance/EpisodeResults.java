@@ -8,7 +8,12 @@ import java.util.Optional;
 /// What a run of episodes adds to the [CallCoverage] of its search.
 ///
 /// @param failure describes the calls that were struck in its stored scenario, if that fails
-public record EpisodeResults(List<SeenCall> calls, List<Attempt> attempts, List<String> failure) {
+/// @param effects present if the scenario has a test whose effects are to be compared
+public record EpisodeResults(
+        List<SeenCall> calls,
+        List<Attempt> attempts,
+        List<String> failure,
+        Optional<EffectCoverage> effects) {
     /// @param count how often it was sent during chaos
     /// @param isSteady whether it was sent during chaos before the first episode, and more often
     ///   than episodes explain
@@ -39,6 +44,8 @@ public record EpisodeResults(List<SeenCall> calls, List<Attempt> attempts, List<
     public enum Outcome {
         HELD,
         VIOLATED,
+        /// No check failed, but a test had other effects than without faults.
+        DIFFERED,
         /// Its run was inconclusive, or failed because of another episode.
         UNDECIDED,
         /// Its call did not come.

@@ -1,10 +1,12 @@
 package io.faultline.scenario.guidance;
 
+import io.faultline.model.effect.EffectReport;
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.report.Result;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.guidance.EpisodeResults.Attempt;
 import io.faultline.scenario.guidance.EpisodeResults.Outcome;
@@ -34,6 +36,8 @@ public final class EpisodeRun {
 
     private final Result result;
     private final List<Episode> planned;
+    private final List<PlannedFault> faults;
+    private final Optional<EffectReport> effects;
 
     /// By the trace index of their first injections.
     private final NavigableMap<Integer, Episode> begun = new TreeMap<>();
@@ -44,11 +48,12 @@ public final class EpisodeRun {
     public EpisodeRun(List<PlannedFault> faults, List<Episode> planned, Result result) {
         this.result = result;
         this.planned = planned;
+        this.faults = faults;
+        effects = EffectReport.in(result.trace());
         for (var episode : planned) {
             var positions =
                     IntStream.range(0, faults.size())
-                            .filter(i ->
-                                    faults.get(i).episode().equals(Optional.of(episode.number())))
+                            .filter(i -> belongsTo(episode, i))
                             .boxed()
                             .toList();
             injectionOf(positions.getFirst()).ifPresent(it -> begun.put(it.entry(), episode));
@@ -97,6 +102,34 @@ public final class EpisodeRun {
     public boolean hasCompleted(Episode episode) {
         return injections.containsKey(episode)
                 && injections.get(episode).to() < result.phases().quiet().nanos();
+    }
+
+    private boolean belongsTo(Episode episode, int fault) {
+        return faults.get(fault).episode().equals(Optional.of(episode.number()));
+    }
+
+    /// Whether the effects of a test were compared in an episode.
+    public boolean wasCompared(Episode episode) {
+        return effects.stream()
+                .flatMap(it -> it.comparedFaults().stream())
+                .anyMatch(it -> belongsTo(episode, it));
+    }
+
+    /// @param tolerated the labels of the differences that do not count
+    public boolean hasDiffered(Episode episode, List<String> tolerated) {
+        return effects.stream()
+                .flatMap(it -> it.mismatches().stream())
+                .anyMatch(it ->
+                        belongsTo(episode, it.fault()) && !it.differences(tolerated).isEmpty());
+    }
+
+    public EffectCoverage effectCoverage(ComparedEffects settings) {
+        var effective = planned.stream().filter(injections::containsKey).toList();
+        return new EffectCoverage(
+                effective.size(),
+                (int) effective.stream().filter(this::wasCompared).count(),
+                effects.map(EffectReport::describeGaps)
+                        .orElseGet(() -> settings.obstacle().stream().toList()));
     }
 
     /// The trial that an episode stands for: its prelude, if that was its only fault.

@@ -87,7 +87,7 @@ public final class ClientProgressCheck {
         declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
         allClients = scenario.clients().map(Clients::hosts).orElse(Set.of());
         var all = history.timedCalls(endNanos);
-        disruptions = new Disruptions(scenario.system(), all, timeline, endNanos);
+        disruptions = Disruptions.ofCalls(scenario.system(), all, timeline, endNanos);
         descriptions = new StallDescriptions(trace, disruptions);
         faultFreePeriods = disruptions.faultFreePeriods();
         var series =

@@ -46,6 +46,7 @@ final class Disruptions {
         var clients = calls.stream().map(TimedCall::client).collect(Collectors.toSet());
         firstCrash(calls, clients).ifPresent(it -> intervals.add(new Interval(it, it)));
         firstFaultTime = intervals.stream().mapToLong(Interval::from).reduce(endNanos, Math::min);
+
         for (var host : timeline.hosts()) {
             var lives = timeline.lives(host);
             excuseRestarts(lives, system);
@@ -56,6 +57,14 @@ final class Disruptions {
                 }
             }
         }
+    }
+
+    /// Those of calls, which also cannot succeed while their tests are suspended.
+    static Disruptions ofCalls(
+            SystemUnderTest system, List<TimedCall> calls, RunTimeline timeline, long endNanos) {
+        var all = new Disruptions(system, calls, timeline, endNanos);
+        all.intervals.addAll(timeline.testPauses());
+        return all;
     }
 
     /// When a server of a working system first failed by itself, if no fault came before.

@@ -34,6 +34,7 @@ public final class RunChecks {
                                     .orElse(List.of()),
                     TestCheck::judgeAll,
                     SettledStateCheck::judgeAll,
+                    run -> new EffectCheck(run).judge(),
                     new ObservationCheck(),
                     new OccurrenceCheck(),
                     new GoalCheck(),
@@ -98,6 +99,7 @@ public final class RunChecks {
             notes.addAll(UnreachedAddresses.staleAddressNotes(run));
             notes.addAll(ComposeNotes.of(programs, run));
         }
+        new EffectCheck(run).note().ifPresent(notes::add);
         ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));
         TestCheck.of(run).forEach(it -> it.note().ifPresent(notes::add));
         UnreadCalls.in(run).forEach(it -> notes.add(it.note()));

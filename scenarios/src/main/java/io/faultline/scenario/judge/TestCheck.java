@@ -129,7 +129,10 @@ final class TestCheck {
                     .map(this::violation)
                     .or(() -> Optional.of(undecided()).filter(_ -> run.isComplete()));
         }
-        return unusable.failureWithoutFault(disruptions.firstFaultTime())
+        return unusable.failureWithoutFault(
+                        timeline.testPauses().stream()
+                                .mapToLong(Interval::from)
+                                .reduce(disruptions.firstFaultTime(), Math::min))
                 .or(() -> unusable.reachedNothing(run))
                 .or(() ->
                         hasMoreFailedCalls(runs.finished().getLast())

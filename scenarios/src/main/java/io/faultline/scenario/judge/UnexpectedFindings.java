@@ -55,6 +55,7 @@ public record UnexpectedFindings(FinishedRun run) {
                 .ifPresent(breaches::add);
         ProgramFindings.in(run).forEach(it -> it.asUnexpectedFinding().ifPresent(breaches::add));
         findLostAppends().ifPresent(breaches::add);
+        breaches.addAll(new EffectCheck(run).unexpectedFindings());
         return UnexpectedFinding.of(
                 run.diagnosisFindings(), this::isNamedInScenario, breaches, run.endTime());
     }

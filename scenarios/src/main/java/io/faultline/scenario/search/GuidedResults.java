@@ -5,6 +5,8 @@ import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.guidance.CallCoverage;
+import io.faultline.scenario.guidance.EffectCoverage;
+import io.faultline.scenario.guidance.EpisodeResults;
 import io.faultline.scenario.guidance.Feedback;
 
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The extra results of a coverage-guided search: how coverage grew, and the generated settings
 /// that are needed to reproduce each reported run.
@@ -43,6 +46,7 @@ public record GuidedResults(
         private final Map<Long, SequencedMap<String, String>> settingsBySeed = new HashMap<>();
         private final Map<Long, List<String>> struckCalls = new HashMap<>();
         private final Optional<CallCoverage> calls;
+        private Optional<EffectCoverage> effects = Optional.empty();
 
         /// @param calls present if the search has episodes
         Collector(Optional<CallCoverage> calls) {
@@ -70,6 +74,11 @@ public record GuidedResults(
             var episodes = run.guidance().flatMap(Guidance::episodes);
             episodes.filter(_ -> isReported)
                     .ifPresent(it -> struckCalls.put(run.seed(), it.failure()));
+            effects =
+                    Stream.concat(
+                                    effects.stream(),
+                                    episodes.flatMap(EpisodeResults::effects).stream())
+                            .reduce(EffectCoverage::plus);
             boolean hasTriedMore =
                     calls.isPresent()
                             && episodes.isPresent()
@@ -81,7 +90,7 @@ public record GuidedResults(
             return new GuidedResults(
                     coverageGrowth,
                     settingsBySeed,
-                    new TrialTable(calls.map(CallCoverage::rows).orElse(List.of())),
+                    new TrialTable(calls.map(CallCoverage::rows).orElse(List.of()), effects),
                     Map.copyOf(struckCalls));
         }
     }
@@ -116,6 +125,7 @@ public record GuidedResults(
         return new JsonObject()
                 .with("features", featuresCoveredAfter(Long.MAX_VALUE))
                 .with("growth", growth)
+                .with("effects", calls.effects())
                 .with("calls", Optional.of(calls.rows()).filter(it -> !it.isEmpty()));
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.scenario.search;
 
+import io.faultline.model.effect.Difference;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
@@ -71,6 +72,14 @@ public final class GuidedScenarios {
             return;
         }
         var settings = report.guided().get().settings();
+        for (var found : report.summary().found().entrySet()) {
+            if (Difference.isLabel(found.getKey())) {
+                long seed = found.getValue().seed();
+                write(
+                        Optional.of(settings.get(seed)),
+                        FirstFailureReports.seedDirectory(directory, seed));
+            }
+        }
         for (var seeds : report.failingSeeds().values()) {
             for (long seed : seeds) {
                 write(

@@ -1,11 +1,13 @@
 package io.faultline.scenario.search;
 
+import io.faultline.model.effect.Difference;
 import io.faultline.report.AttemptHistogram;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.chart.CoverageCurve;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Coverage;
@@ -250,7 +252,13 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                     html.appendRaw("<tr>");
                     html.numberCell("Runs", Quantity.count(first.count()));
                     html.write("<td><code>%s</code></td>", seen.getKey());
-                    html.write("<td>Seed %s: %s</td></tr>\n", first.seed(), sentence);
+                    html.write("<td>Seed %s: %s", first.seed(), sentence);
+                    if (Difference.isLabel(seen.getKey())) {
+                        html.write(
+                                " To accept it: <code>%s</code>",
+                                ComparedEffects.yamlToTolerate(seen.getKey()));
+                    }
+                    html.appendRaw("</td></tr>\n");
                 });
         html.appendRaw("\n<p class=\"note\">No expectation covers these findings, so ");
         html.appendRaw(

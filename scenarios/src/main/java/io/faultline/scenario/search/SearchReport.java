@@ -1,6 +1,7 @@
 package io.faultline.scenario.search;
 
 import io.faultline.model.Kind;
+import io.faultline.model.effect.Difference;
 import io.faultline.report.JsonResult;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.invariant.Invariant;
@@ -9,6 +10,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.text.ShellWords;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Severity;
+import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Swarm;
 import io.faultline.scenario.campaign.BaselineFailure;
@@ -458,10 +460,18 @@ public record SearchReport(
                                         seen.getValue().seed(),
                                         truncate(
                                                 seen.getValue().sentence(),
-                                                Arrays.stream(Occurrence.values())
-                                                        .anyMatch(it ->
-                                                                it.label()
-                                                                        .equals(seen.getKey())))));
+                                                Difference.isLabel(seen.getKey())
+                                                        || Arrays.stream(Occurrence.values())
+                                                                .anyMatch(it ->
+                                                                        it.label()
+                                                                                .equals(
+                                                                                        seen
+                                                                                                .getKey())))));
+                if (Difference.isLabel(seen.getKey())) {
+                    lines.add(
+                            "      to accept it: " + ComparedEffects.yamlToTolerate(seen.getKey()));
+                    lines.add("      " + reproductionHint(seen.getValue().seed(), directory));
+                }
             }
         }
         return String.join("\n", lines) + "\n";
@@ -605,6 +615,6 @@ public record SearchReport(
                                 .filter(promise -> promise.key().equals(name))
                                 .flatMap(promise -> promise.harm().stream())
                                 .findFirst())
-                .orElse(Severity.RISK);
+                .orElse(Difference.isLabel(name) ? Severity.DATA : Severity.RISK);
     }
 }

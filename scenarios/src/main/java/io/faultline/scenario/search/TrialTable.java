@@ -8,6 +8,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.scenario.guidance.CallCoverage.Cell;
 import io.faultline.scenario.guidance.CallCoverage.Row;
 import io.faultline.scenario.guidance.CallCoverage.Status;
+import io.faultline.scenario.guidance.EffectCoverage;
 import io.faultline.scenario.guidance.Trial.Action;
 
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Shows which faults a search has tried at which calls, for the terminal and the HTML summary.
-public record TrialTable(List<Row> rows) {
+public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
     private static final int MAX_TERMINAL_ROWS = 20;
     private static final int MAX_TERMINAL_STALLS = 3;
     private static final int COLUMN_WIDTH = 14;
@@ -108,6 +109,7 @@ public record TrialTable(List<Row> rows) {
         return calls().stream()
                 .sorted(
                         Comparator.comparing((Row it) -> !has(it, Status.VIOLATED))
+                                .thenComparing(it -> !has(it, Status.DIFFERED))
                                 .thenComparing(it -> !has(it, Status.STALLED))
                                 .thenComparing(it -> !has(it, Status.HELD)))
                 .toList();
@@ -121,6 +123,7 @@ public record TrialTable(List<Row> rows) {
         stalls().stream()
                 .limit(MAX_TERMINAL_STALLS)
                 .forEach(it -> lines.add("stalled        " + it));
+        effects.ifPresent(it -> lines.add("effects        " + it.describe()));
         if (calls().isEmpty()) {
             return lines;
         }
@@ -170,6 +173,7 @@ public record TrialTable(List<Row> rows) {
             html.write("<p>Restarts: %s.</p>", restarts());
         }
         stalls().forEach(it -> html.write("<p>Stalled in %s.</p>", it));
+        effects.ifPresent(it -> html.write("<p>Effects: %s.</p>", it.describe()));
         if (!calls().isEmpty()) {
             html.write("<p>Calls: %s.</p>", totals());
             html.startTable("", byUrgency())
@@ -193,9 +197,10 @@ public record TrialTable(List<Row> rows) {
                     });
             html.appendRaw(
                     "<p class=\"note\">Held means that the scenario's checks held in a run with"
-                        + " that fault, and stalled that they held although the system did not"
-                        + " recover. A dash marks a fault that does not apply, or that the swarm"
-                        + " does not permit. Calls outside the chaos phase are not tried.</p>");
+                            + " that fault, and stalled that they held although the system did not"
+                            + " recover. Differed means that a test had other effects than without"
+                            + " faults. A dash marks a fault that does not apply, or that the swarm"
+                            + " does not permit. Calls outside the chaos phase are not tried.</p>");
         }
         html.appendRaw("</div>\n");
     }
@@ -203,7 +208,10 @@ public record TrialTable(List<Row> rows) {
     private static void writeCell(Cell cell, boolean hasFiles, Html html) {
         html.write(
                 "<span class=\"badge %s\">%s</span>",
-                Kind.name(cell.status() == Status.STALLED ? Status.INCONCLUSIVE : cell.status()),
+                Kind.name(
+                        cell.status() == Status.STALLED || cell.status() == Status.DIFFERED
+                                ? Status.INCONCLUSIVE
+                                : cell.status()),
                 label(cell.status()));
         cell.seed()
                 .filter(_ -> hasFiles && cell.status() == Status.VIOLATED)

@@ -48,7 +48,8 @@ class EpisodePlannerTest {
     }
 
     private static Optional<GuidedPlan> nextPlan(EpisodePlanner planner, Attempt... attempts) {
-        planner.record(2, new EpisodeResults(List.of(), List.of(attempts), List.of()));
+        planner.record(
+                2, new EpisodeResults(List.of(), List.of(attempts), List.of(), Optional.empty()));
         planner.beginRound();
         return planner.plan(3, 8);
     }

@@ -103,7 +103,11 @@ class SearchPageTest {
         var growth = List.of(new Step(1, 171), new Step(4, 180), new Step(19, 196));
         var guided =
                 Optional.of(
-                        new GuidedResults(growth, Map.of(), new TrialTable(List.of()), Map.of()));
+                        new GuidedResults(
+                                growth,
+                                Map.of(),
+                                new TrialTable(List.of(), Optional.empty()),
+                                Map.of()));
         assertThat(
                         new SearchPage(
                                         reportWith(new TreeMap<>(), guided),

@@ -47,8 +47,9 @@ class TrialTableTest {
                         outcome,
                         false,
                         stall);
-        coverage.add(seed, new EpisodeResults(List.of(), List.of(attempt), List.of()));
-        return new TrialTable(coverage.rows()).terminalLines();
+        coverage.add(
+                seed, new EpisodeResults(List.of(), List.of(attempt), List.of(), Optional.empty()));
+        return new TrialTable(coverage.rows(), Optional.empty()).terminalLines();
     }
 
     @Test

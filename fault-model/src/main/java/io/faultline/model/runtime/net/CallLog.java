@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Records the calls between the hosts of a run, and lets faults lose or delay them.
@@ -31,6 +32,12 @@ public final class CallLog {
     private final Map<Flow, CallTracker> trackersByCaller = new HashMap<>();
     private final Map<NodeId, HttpRoutes> routesByCallee = new HashMap<>();
     private final Map<Content, List<Trace.Entry>> firstCalls = new HashMap<>();
+
+    private Consumer<Exchange> exchangeListener = _ -> {};
+
+    /// A call whose reply has been sent.
+    public record Exchange(
+            NodeId from, NodeId to, CallReader.Call call, boolean isSql, boolean isError) {}
 
     /// What a fault does to a request or a reply.
     public enum Fate {
@@ -90,6 +97,14 @@ public final class CallLog {
             sent.receiver.holdSegments(trap.fault);
             trap.held.add(sent.receiver);
         }
+    }
+
+    public void setExchangeListener(Consumer<Exchange> listener) {
+        exchangeListener = listener;
+    }
+
+    void onExchange(Exchange exchange) {
+        exchangeListener.accept(exchange);
     }
 
     CallTracker open(TcpConnection caller, NodeId from, NodeId to) {

@@ -90,6 +90,9 @@ final class CallTracker {
                                     reply == Reply.ERROR),
                             caller,
                             sequence);
+            log.onExchange(
+                    new CallLog.Exchange(
+                            from, to, request.call, reader.isSql(), reply == Reply.ERROR));
             if (!isCallerClosed) {
                 log.recordContent(List.of(request.entry, entry), request.checksum.getValue());
             }

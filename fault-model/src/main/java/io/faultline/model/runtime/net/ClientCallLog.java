@@ -16,6 +16,7 @@ public final class ClientCallLog {
     private final HttpRoutes routes = new HttpRoutes();
     private int connectionCount;
     private boolean isStopped;
+    private byte[] latestBodyStart = {};
     private Counts counts = Counts.NONE;
 
     /// @param failed the calls without a response, or with a status from 400 on
@@ -54,6 +55,16 @@ public final class ClientCallLog {
                 this,
                 new Connection(client, ++connectionCount, server, port),
                 new CallReader(port, routes));
+    }
+
+    /// The beginning of the latest response's body, which the trace does not have.
+    public byte[] latestBodyStart() {
+        return latestBodyStart.clone();
+    }
+
+    void recordResponse(ResponseArrived response, byte[] bodyStart) {
+        latestBodyStart = bodyStart;
+        record(response);
     }
 
     void record(ClientTraffic event) {

@@ -119,7 +119,9 @@ final class HttpCallTracker {
     }
 
     private void complete(int status) {
-        log.record(new ResponseArrived(connection, pending.remove().name, status));
+        log.recordResponse(
+                new ResponseArrived(connection, pending.remove().name, status),
+                responses.bodyStart());
     }
 
     private void end(Cause cause) {

@@ -224,7 +224,9 @@ public class NetworkStack implements Endpoint, Sockets {
 
     /// Where the attempts on a connection are recorded; empty if it does not lead to another host.
     Optional<AttemptSeries> attemptSeriesFor(Flow flow) {
-        return remoteNodeOf(flow).map(peer -> names.attemptSeries(node.id(), peer));
+        return remoteNodeOf(flow)
+                .filter(_ -> !ignoresCalls)
+                .map(peer -> names.attemptSeries(node.id(), peer));
     }
 
     /// Records the HTTP calls of this host, which is a client.

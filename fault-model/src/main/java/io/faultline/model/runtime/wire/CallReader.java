@@ -31,6 +31,7 @@ public final class CallReader {
     private final RequestReader reader = RequestReader.of(requests::add);
     private long requestBytes;
     private boolean mayBeKnownProtocol;
+    private boolean isSql;
     private int position;
     private boolean isInTransaction;
     private Optional<String> firstWriteOfTransaction = Optional.empty();
@@ -41,6 +42,11 @@ public final class CallReader {
     public record Call(String name, Access access, Optional<String> httpMethod) {
         Call(String name, Access access) {
             this(name, access, Optional.empty());
+        }
+
+        /// Whether it is an HTTP write or a publication on Redis, which its callee may not store.
+        public boolean isMessage() {
+            return access == Access.WRITE && (httpMethod.isPresent() || "PUBLISH".equals(name));
         }
     }
 
@@ -65,6 +71,11 @@ public final class CallReader {
                 .toList();
     }
 
+    /// Whether the connection has carried a SQL statement.
+    public boolean isSql() {
+        return isSql;
+    }
+
     /// Classifies a write of the callee.
     public Reply readReply(byte[] bytes) {
         reader.onWrite(bytes[0]);
@@ -74,6 +85,7 @@ public final class CallReader {
     private Call name(ServedRequest request) {
         position++;
         if (request.syntax() == ServedRequest.Syntax.SQL) {
+            isSql = true;
             var shape = new SqlShape(request.text());
             return shape.toString().isEmpty()
                     ? new Call("empty query", Access.READ)

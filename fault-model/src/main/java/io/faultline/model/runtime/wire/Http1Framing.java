@@ -56,6 +56,11 @@ final class Http1Framing {
         return readLine(line);
     }
 
+    /// How many of the next bytes belong to a body.
+    long remainingBodyBytes() {
+        return Math.max(0, bytesToSkip);
+    }
+
     String startLine() {
         return startLine;
     }

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime.wire;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.OptionalInt;
 
 /// Reads the responses that a client receives on one HTTP/1 connection.
@@ -12,6 +13,9 @@ public final class Http1Responses {
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
 
+    private static final int MAX_KEPT_BODY_BYTES = 1024;
+
+    private final ByteBuffer bodyStart = ByteBuffer.allocate(MAX_KEPT_BODY_BYTES);
     private final Http1Framing framing = new Http1Framing();
     private State state = State.HEAD;
     private int status;
@@ -30,6 +34,7 @@ public final class Http1Responses {
     public OptionalInt read(ByteBuffer bytes, boolean answersHead) {
         while (bytes.hasRemaining() && (state == State.HEAD || state == State.BODY)) {
             try {
+                keepBody(bytes, framing.remainingBodyBytes());
                 var element = framing.advance(bytes);
                 if (element == Http1Framing.Element.START_LINE) {
                     readStatusLine(framing.startLine());
@@ -44,8 +49,21 @@ public final class Http1Responses {
                 return OptionalInt.of(status);
             }
         }
+        keepBody(bytes, bytes.remaining());
         bytes.position(bytes.limit());
         return OptionalInt.empty();
+    }
+
+    private void keepBody(ByteBuffer bytes, long length) {
+        int count = (int) Math.min(length, Math.min(bytes.remaining(), bodyStart.remaining()));
+        if (count > 0) {
+            bodyStart.put(bytes.slice(bytes.position(), count));
+        }
+    }
+
+    /// The beginning of the latest body.
+    public byte[] bodyStart() {
+        return Arrays.copyOf(bodyStart.array(), bodyStart.position());
     }
 
     private void readStatusLine(String line) {
@@ -58,6 +76,7 @@ public final class Http1Responses {
 
     /// The rules are those of RFC 9112, section 6.3.
     private void beginBody(boolean answersHead) {
+        bodyStart.clear();
         if (status == SWITCHING_PROTOCOLS) {
             state = State.OTHER_PROTOCOL;
         } else if (status < OK) {

@@ -1,0 +1,102 @@
+package io.faultline.model.effect;
+
+import io.faultline.jdk.TableRow;
+import io.faultline.jdk.TableRow.Cell;
+import io.faultline.jdk.TableRow.ColumnType;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// One effect of a request: an inserted, updated or deleted row, or an outgoing call. It has no
+/// keys and no times, so that the changes of different runs of a test can be equal.
+public record Change(Subject subject, SortedMap<Fact, String> facts) {
+    private static final Comparator<Fact> FACT_ORDER =
+            Comparator.comparing(Fact::column).thenComparing(Fact::aspect);
+
+    public enum Operation {
+        INSERT,
+        UPDATE,
+        DELETE,
+        CALL
+    }
+
+    /// @param target a table, or a call such as `POST mail/send`
+    public record Subject(String target, Operation operation) {}
+
+    /// Something that may be the same in each run, even if the rest of a column is not.
+    public record Fact(String column, Aspect aspect) {}
+
+    /// From the least to the most specific.
+    public enum Aspect {
+        NULLNESS,
+        INCREMENT,
+        VALUE
+    }
+
+    static Change of(String target, Operation operation) {
+        return new Change(new Subject(target, operation), new TreeMap<>(FACT_ORDER));
+    }
+
+    static Change ofInsert(TableRow row) {
+        var change = of(row.table(), Operation.INSERT);
+        row.cells().forEach(change::addValue);
+        return change;
+    }
+
+    static Change ofUpdate(TableRow before, TableRow after) {
+        var change = of(after.table(), Operation.UPDATE);
+        after.cells()
+                .forEach((column, cell) -> {
+                    var old = Optional.ofNullable(before.cells().get(column)).flatMap(Cell::value);
+                    boolean isReplaced = old.isPresent() && cell.value().isPresent();
+                    if (old.equals(cell.value()) || isReplaced && cell.type() == ColumnType.TIME) {
+                        return;
+                    }
+                    change.addValue(column, cell);
+                    if (isReplaced
+                            && cell.type() == ColumnType.NUMBER
+                            && before.cells().get(column).type() == ColumnType.NUMBER) {
+                        // Rounding hides the noise of floating-point columns.
+                        var increment =
+                                new BigDecimal(cell.value().get())
+                                        .subtract(new BigDecimal(old.get()), MathContext.DECIMAL32);
+                        change.facts.put(
+                                new Fact(column, Aspect.INCREMENT),
+                                increment.stripTrailingZeros().toPlainString());
+                    }
+                });
+        return change;
+    }
+
+    private void addValue(String column, Cell cell) {
+        facts.put(new Fact(column, Aspect.NULLNESS), cell.value().isPresent() ? "set" : "null");
+        if (cell.type() == ColumnType.TEXT || cell.type() == ColumnType.NUMBER) {
+            cell.value().ifPresent(it -> facts.put(new Fact(column, Aspect.VALUE), it));
+        }
+    }
+
+    Change keeping(Predicate<Fact> isKept) {
+        var kept = new TreeMap<>(facts);
+        kept.keySet().removeIf(isKept.negate());
+        return new Change(subject, kept);
+    }
+
+    /// An update without facts has only touched its row.
+    boolean isSignificant() {
+        return subject.operation != Operation.UPDATE || !facts.isEmpty();
+    }
+
+    /// Whether it adds several times as much to a column as another change does.
+    boolean isMultipleOf(Change other) {
+        return facts.keySet().stream()
+                .filter(it -> it.aspect == Aspect.INCREMENT && other.facts.containsKey(it))
+                .mapToDouble(it ->
+                        Double.parseDouble(facts.get(it)) / Double.parseDouble(other.facts.get(it)))
+                .anyMatch(factor -> factor > 1 && factor == Math.rint(factor));
+    }
+}

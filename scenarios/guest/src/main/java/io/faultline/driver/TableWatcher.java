@@ -1,0 +1,83 @@
+package io.faultline.driver;
+
+import io.faultline.jdk.GuestReport.TablesRead;
+import io.faultline.jdk.TableRow;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The main class of the program that reads the databases for the comparison of effects. For each
+/// datagram, it reports the rows that have changed since the last one.
+public final class TableWatcher {
+    private final List<DatabaseCopy> databases = new ArrayList<>();
+    private final List<String> unreadable = new ArrayList<>();
+
+    /// For each name of a table, the database in which it changed first; looked up, never iterated.
+    private final Map<String, DatabaseCopy> owners = new HashMap<>();
+
+    private TableWatcher(DriverArguments settings) {
+        for (var host : settings.spaceSeparatedValues("servers")) {
+            try {
+                DatabaseCopy.allOf(settings.section(host + ".sql")).forEach(this::add);
+            } catch (RequestException e) {
+                unreadable.add(e.getMessage());
+            }
+        }
+    }
+
+    /// A database that cannot be read before any fault is left out.
+    private void add(DatabaseCopy database) {
+        try {
+            database.refresh(_ -> {}, _ -> {});
+            databases.add(database);
+        } catch (RequestException e) {
+            unreadable.add(e.getMessage());
+        }
+    }
+
+    /// @param arguments see [DriverArguments]
+    public static void main(String... arguments) throws IOException {
+        try (var requests =
+                new DatagramSocket(TablesRead.REQUEST_PORT, InetAddress.getLoopbackAddress())) {
+            var request = new DatagramPacket(new byte[1], 1);
+            requests.receive(request);
+            var watcher = new TableWatcher(DriverArguments.of(arguments));
+            while (true) {
+                watcher.read().send();
+                requests.receive(request);
+            }
+        }
+    }
+
+    private TablesRead read() {
+        var removed = new ArrayList<TableRow>();
+        var added = new ArrayList<TableRow>();
+        var unread = new ArrayList<>(unreadable);
+        var error = Optional.<String>empty();
+        for (var database : databases) {
+            try {
+                database.refresh(
+                        it -> removed.add(qualify(it, database)),
+                        it -> added.add(qualify(it, database)));
+            } catch (RequestException e) {
+                error = Optional.of(e.getMessage());
+            }
+            unread.addAll(database.unread());
+        }
+        return new TablesRead(removed, added, unread, error);
+    }
+
+    /// A table has the name of its database only if its namesake in another one has changed before.
+    private TableRow qualify(TableRow row, DatabaseCopy origin) {
+        return owners.computeIfAbsent(row.table(), _ -> origin) != origin
+                ? new TableRow(origin.name() + "." + row.table(), row.key(), row.cells())
+                : row;
+    }
+}

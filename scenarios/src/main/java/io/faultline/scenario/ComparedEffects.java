@@ -1,0 +1,134 @@
+package io.faultline.scenario;
+
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Trace;
+import io.faultline.model.RecordCopier;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.effect.EffectReport;
+import io.faultline.scenario.client.ClientServers;
+import io.faultline.scenario.client.WatchedDatabases;
+import io.faultline.scenario.format.Parameters;
+import io.faultline.scenario.format.Span;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.YamlWriter;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether the runs of a scenario compare the effects of its tests.
+public record ComparedEffects(Scenario scenario) {
+
+    /// How many steps of each test may wait for the whole `clients.settleWithin`, for each fault.
+    private static final int MAX_WAITS_PER_FAULT = 8;
+
+    /// Annotates the trace of a run whose chaos phase has lasted longer than planned.
+    public record ProlongedChaos(long nanos) {}
+
+    /// The setting under `expect` that accepts a difference.
+    public static String yamlToTolerate(String label) {
+        return "tolerates: " + YamlWriter.flow(Parameters.protect(Unbinder.any(List.of(label))));
+    }
+
+    public boolean isRequired() {
+        return scenario.expect().always().contains(EffectReport.CHECK);
+    }
+
+    /// Whether it has a test, and does not turn the comparison off.
+    public boolean isWanted() {
+        return scenario.clients().filter(it -> !it.programHosts().isEmpty()).isPresent()
+                && !scenario.expect().tolerates().contains(EffectReport.CHECK);
+    }
+
+    public boolean isEnabled() {
+        return isWanted() && new NeededEvents(scenario).hasEpisodes() && obstacle().isEmpty();
+    }
+
+    /// Why its episodes cannot compare effects, although that [is wanted][#isWanted].
+    public Optional<String> obstacle() {
+        if (scenario.clients().filter(it -> !it.names().isEmpty()).isPresent()) {
+            return Optional.of("a declared client runs beside the test");
+        }
+        if (serverCount() < 2) {
+            return Optional.of("the only server has no database or other service");
+        }
+        if (!scenario.thresholds().isEmpty() || scenario.expect().failover().isPresent()) {
+            return Optional.of(
+                    "suspending the test would distort the thresholds or expect.failover");
+        }
+        return scenario.script().isEmpty() && scenario.faults().stream().allMatch(this::canWait)
+                ? Optional.empty()
+                : Optional.of(
+                        "a fault or an action has a fixed time; give each fault an 'episode', and"
+                                + " no 'within'");
+    }
+
+    private long serverCount() {
+        var clients = scenario.clients().orElseThrow();
+        return scenario.system().expandName().stream()
+                .filter(it ->
+                        !clients.hosts().contains(it)
+                                && !clients.checkHosts().contains(new NodeId(it)))
+                .count();
+    }
+
+    private boolean canWait(PlannedFault fault) {
+        return fault.episode().isPresent()
+                && fault.within()
+                        .filter(it -> it.to().compareTo(scenario.phases().chaos()) < 0)
+                        .isEmpty();
+    }
+
+    public WatchedDatabases databases() {
+        var programs = (Programs) scenario.system();
+        return new WatchedDatabases(
+                programs.expandName(),
+                programs::resolveHosts,
+                new ClientServers(programs::resolvedSettings),
+                scenario.clients().orElseThrow());
+    }
+
+    /// The most by which the comparison prolongs chaos.
+    public Duration maxExtraChaos() {
+        return scenario.clients()
+                .filter(_ -> isEnabled())
+                .map(it ->
+                        it.maxSettleTime(true)
+                                .multipliedBy((long) MAX_WAITS_PER_FAULT * scenario.faults().size())
+                                .plusHours(2)
+                                .multipliedBy(it.programHosts().size()))
+                .orElse(Duration.ZERO);
+    }
+
+    /// The scenario by which faults are scheduled: their windows last as long as chaos may.
+    public Scenario withLongestChaos() {
+        if (!isEnabled()) {
+            return scenario;
+        }
+        var chaos = scenario.phases().chaos().plus(maxExtraChaos());
+        return RecordCopier.in(
+                withChaos(chaos),
+                "faults",
+                scenario.faults().stream()
+                        .map(it ->
+                                it.with(
+                                        it.schedule(),
+                                        it.within().map(span -> new Span(span.from(), chaos))))
+                        .toList());
+    }
+
+    /// The scenario with the chaos phase of one of its runs.
+    Scenario withChaosOf(Trace trace) {
+        return isWanted()
+                ? Annotation.in(trace, ProlongedChaos.class).stream()
+                        .findFirst()
+                        .map(it -> withChaos(Duration.ofNanos(it.value().nanos)))
+                        .orElse(scenario)
+                : scenario;
+    }
+
+    public Scenario withChaos(Duration chaos) {
+        return RecordCopier.in(
+                scenario, "phases", RecordCopier.in(scenario.phases(), "chaos", chaos));
+    }
+}

@@ -1,0 +1,92 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Simulation;
+import io.faultline.model.World;
+import io.faultline.model.effect.EffectSettings;
+import io.faultline.model.fault.Episodes;
+import io.faultline.model.runtime.ClientPrograms;
+import io.faultline.model.runtime.EffectComparison;
+import io.faultline.scenario.ComparedEffects;
+import io.faultline.scenario.ComparedEffects.ProlongedChaos;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.ReplicaGroups;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.ErrorResponses;
+import io.faultline.scenario.client.WatchedDatabases;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Runs the comparison of effects during chaos, and prolongs chaos until its episodes are done.
+final class EffectPhases {
+    static final Duration STEP = Duration.ofSeconds(1);
+
+    private final Scenario planned;
+    private final Simulation simulation;
+    private final EffectComparison comparison;
+    private Episodes episodes;
+
+    /// If the comparison gives up, the episodes still get the planned time.
+    private Duration chaosWithoutComparison = Duration.ZERO;
+
+    private EffectPhases(Scenario planned, Simulation simulation, EffectComparison comparison) {
+        this.planned = planned;
+        this.simulation = simulation;
+        this.comparison = comparison;
+    }
+
+    /// Empty if the scenario compares no effects.
+    static Optional<WatchedDatabases> databasesOf(Scenario scenario) {
+        return Optional.of(new ComparedEffects(scenario))
+                .filter(ComparedEffects::isEnabled)
+                .map(ComparedEffects::databases);
+    }
+
+    static Optional<EffectPhases> of(
+            Scenario scenario, Simulation simulation, World world, ClientPrograms programs) {
+        return databasesOf(scenario)
+                .map(it ->
+                        new EffectSettings(
+                                List.copyOf(it.byHost().keySet()),
+                                ReplicaGroups.serviceNames((Programs) scenario.system()),
+                                it.clients().maxSettleTime(true),
+                                ErrorResponses::reportsError))
+                .map(it ->
+                        new EffectPhases(scenario, simulation, programs.compareEffects(world, it)));
+    }
+
+    void beginChaos(Episodes all) {
+        episodes = all;
+        comparison.begin();
+    }
+
+    /// Called at the end of chaos. [Scenario#asRun] then has its new length.
+    ///
+    /// @param chaos its length so far
+    /// @return whether it was prolonged
+    boolean prolongChaos(Duration chaos) {
+        if (comparison.isLearning()) {
+            chaosWithoutComparison = chaos.plus(planned.phases().chaos());
+        }
+        boolean needsTime =
+                comparison.needsTime(episodes.hasWaiting())
+                        || episodes.hasFaultAfter(simulation.now())
+                        || episodes.hasWaiting() && chaos.compareTo(chaosWithoutComparison) < 0;
+        if (needsTime
+                && chaos.minus(planned.phases().chaos())
+                                .compareTo(new ComparedEffects(planned).maxExtraChaos())
+                        < 0) {
+            var trace = simulation.trace();
+            new Annotation<>(trace.get(0), new ProlongedChaos(chaos.plus(STEP).toNanos()))
+                    .attachTo(trace);
+            return true;
+        }
+        simulation.within(() -> {
+            comparison.end();
+            episodes.endChaos();
+        });
+        return false;
+    }
+}
