@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// A candidate test client for the scenario that `init` generates. [DraftRun] tests whether it
 /// works.
-sealed interface ClientDraft permits WritingClient, ReadingClient {
+sealed interface ClientDraft permits WritingClient, ReadingClient, TestClient {
 
     /// The name of the client in the scenario, and of the account that it registers.
     String NAME = "client";
@@ -14,6 +14,11 @@ sealed interface ClientDraft permits WritingClient, ReadingClient {
 
     /// @param name the name of the client, and of the account that it registers
     Map<String, Object> settings(String name);
+
+    /// The scenario's `clients` section if it is the only client.
+    default Map<String, Object> clientsSection(String name) {
+        return ScenarioDraft.mapOf(name, settings(name));
+    }
 
     /// Its settings for a trial that it shares with other clients.
     default Map<String, Object> settingsForSharedTrial(String name) {

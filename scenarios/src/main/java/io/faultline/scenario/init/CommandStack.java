@@ -295,4 +295,17 @@ public final class CommandStack implements Stack {
                                 ::formatted)
                 .toList();
     }
+
+    @Override
+    public SystemAccess access(ClientTarget target) {
+        var local = new TreeMap<>(Map.of(target.port(), new Address(name, target.port())));
+        services.forEach(
+                it -> local.put(it.kind().port(), new Address(it.host(), it.kind().port())));
+        return new SystemAccess(
+                projectDirectory,
+                target,
+                local,
+                local.values().stream().map(Address::host).toList(),
+                Optional.empty());
+    }
 }

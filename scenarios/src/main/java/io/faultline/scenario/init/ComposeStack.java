@@ -1,13 +1,14 @@
 package io.faultline.scenario.init;
 
 import io.faultline.driver.ProbeFinding;
-import io.faultline.linux.Address;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.compose.ComposePrograms;
 import io.faultline.scenario.compose.ComposeProject;
 import io.faultline.scenario.compose.ComposeReader;
 import io.faultline.scenario.compose.ComposeSelection;
 import io.faultline.scenario.compose.ComposeService;
+import io.faultline.scenario.compose.UnsupportedKey;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.ImageSettings;
@@ -62,9 +63,14 @@ public final class ComposeStack implements Stack {
     /// Present if the system is that of an existing scenario, and must stay as it is.
     private final Optional<ExistingScenario> existing;
 
+    private final Path projectDirectory;
     private final Path scenarioDirectory;
     private final ComposeProject project;
     private final List<ComposeService> services = new ArrayList<>();
+
+    /// The services that test the others, in any profile. They run only as clients.
+    private final List<ComposeService> testServices;
+
     private final List<String> exclusions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> todoItems = new ArrayList<>();
@@ -73,11 +79,21 @@ public final class ComposeStack implements Stack {
     /// The command that creates the tables, by the host that runs it.
     private final Map<String, List<String>> migrationCommandByHost = new TreeMap<>();
 
+    /// @param allProfiles the project with the services of every profile
     ComposeStack(
             Object filesSetting,
+            Path projectDirectory,
             Path scenarioDirectory,
             ComposeProject project,
+            ComposeProject allProfiles,
             Optional<ExistingScenario> existing) {
+        this.projectDirectory = projectDirectory;
+        testServices =
+                allProfiles.services().stream()
+                        .filter(it ->
+                                toContainerServer(it).kindFromImageName().isEmpty()
+                                        && TestServices.isClient(it, allProfiles))
+                        .toList();
         this.filesSetting = filesSetting;
         this.existing = existing;
         this.scenarioDirectory = scenarioDirectory;
@@ -146,8 +162,13 @@ public final class ComposeStack implements Stack {
                             .toList();
             return new ComposeStack(
                     files.searchesForOverrideFile() ? paths.getFirst() : paths,
+                    directory,
                     folder,
                     project,
+                    ComposeReader.read(
+                            RecordCopier.in(files, "profiles", List.of("*")),
+                            environment,
+                            new Problems()),
                     Optional.empty());
         });
     }
@@ -162,6 +183,10 @@ public final class ComposeStack implements Stack {
 
     /// Leaves out a tool, and a key that would prevent any run.
     private void includeOrExclude(ComposeService service) {
+        if (testServices.stream().anyMatch(it -> it.name().equals(service.name()))) {
+            exclusions.add(service.name());
+            return;
+        }
         boolean isNeeded =
                 service.build().isPresent()
                         || project.services().stream()
@@ -263,13 +288,46 @@ public final class ComposeStack implements Stack {
 
     @Override
     public Map<String, Object> settings(boolean isReplicated) {
+        return settings(exclusions, List.of());
+    }
+
+    /// The same with one of its test services.
+    Map<String, Object> settingsWith(String name, Map<String, Object> overrides) {
+        if (existing.isPresent()) {
+            return settings(false);
+        }
+        var service =
+                testServices.stream()
+                        .filter(it -> it.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+        var profiles = new LinkedHashSet<String>();
+        if (project.service(name).isEmpty()) {
+            Stream.concat(services.stream(), Stream.of(service))
+                    .flatMap(it -> TestServices.profilesOf(it).stream().limit(1))
+                    .forEach(profiles::add);
+        }
+        var excluded = new LinkedHashSet<>(exclusions);
+        testServices.forEach(it -> excluded.add(it.name()));
+        excluded.remove(name);
+        service.unsupportedKeys().stream()
+                .filter(UnsupportedKey::isRefused)
+                .forEach(it -> excluded.add(name + "." + it.key()));
+        var settings = settings(List.copyOf(excluded), List.copyOf(profiles));
+        if (!overrides.isEmpty()) {
+            ScenarioDraft.addProgram(settings, hostName(service), overrides);
+        }
+        return settings;
+    }
+
+    private Map<String, Object> settings(List<String> excluded, List<String> profiles) {
+        var compose =
+                ScenarioDraft.mapOf(
+                        "files", filesSetting, "profiles", profiles, "exclude", excluded);
+        compose.values().removeIf(List.of()::equals);
         var settings =
                 ScenarioDraft.mapOf(
-                        ComposePrograms.COMPOSE_KEY,
-                        exclusions.isEmpty()
-                                ? filesSetting
-                                : ScenarioDraft.mapOf(
-                                        "files", filesSetting, "exclude", exclusions));
+                        ComposePrograms.COMPOSE_KEY, compose.size() == 1 ? filesSetting : compose);
         migrationCommandByHost.forEach((host, command) ->
                 settings.put(
                         "programs",
@@ -293,6 +351,50 @@ public final class ComposeStack implements Stack {
     @Override
     public List<Address> candidateAddresses() {
         return List.copyOf(candidateAddresses);
+    }
+
+    @Override
+    public SystemAccess access(ClientTarget target) {
+        var local = new TreeMap<Integer, Address>();
+        services.forEach(service ->
+                service.ports().stream()
+                        .filter(it -> it.protocol().equals("tcp"))
+                        .forEach(port ->
+                                port.published()
+                                        .filter(it -> it.matches("[1-9]\\d{0,4}"))
+                                        .ifPresent(it ->
+                                                local.put(
+                                                        Integer.valueOf(it),
+                                                        new Address(
+                                                                hostName(service),
+                                                                port.target())))));
+        return new SystemAccess(
+                projectDirectory,
+                target,
+                local,
+                services.stream().map(ComposeStack::hostName).toList(),
+                Optional.of(this));
+    }
+
+    List<ComposeService> testServices() {
+        return testServices;
+    }
+
+    /// The services whose images may run a test, the most likely first.
+    Stream<ComposeService> containersForTests(String target) {
+        return Stream.concat(
+                testServices.stream().filter(it -> existing.isEmpty() && !TestServices.isLoad(it)),
+                applicationServices()
+                        .filter(it -> !testServices.contains(it) && !isProxy(it))
+                        .sorted(Comparator.comparing(it -> !hostName(it).equals(target))));
+    }
+
+    /// Variables such as `ADMIN_PASSWORD`.
+    Map<String, String> adminVariables() {
+        var variables = new TreeMap<String, String>();
+        applicationServices().forEach(it -> variables.putAll(it.environment()));
+        variables.keySet().removeIf(it -> !it.contains("ADMIN_"));
+        return variables;
     }
 
     @Override

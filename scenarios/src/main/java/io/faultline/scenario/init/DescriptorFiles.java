@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the Docker Compose files and possible OpenAPI documents in a user's project, for `init`.
@@ -14,13 +15,29 @@ final class DescriptorFiles {
 
     private static final int MAX_DEPTH = 6;
     private static final Set<String> SKIPPED_DIRECTORIES =
-            Set.of("target", "build", "out", "node_modules", "test");
+            Set.of("target", "build", "out", "node_modules");
+    private static final Set<String> FOREIGN_DIRECTORIES =
+            Set.of("vendor", "dist", "site-packages");
 
     private DescriptorFiles() {}
 
     /// The files in and below a directory, the outermost first, without outputs, tests and hidden
     /// directories.
     static List<Path> in(Path directory, int depth) {
+        return walk(directory, depth, it -> it.endsWith("test"));
+    }
+
+    /// The same with tests, but without installed packages.
+    static List<Path> withTests(Path directory, int depth) {
+        return walk(
+                directory,
+                depth,
+                it ->
+                        FOREIGN_DIRECTORIES.contains(fileName(it))
+                                || Files.exists(it.resolve("pyvenv.cfg")));
+    }
+
+    private static List<Path> walk(Path directory, int depth, Predicate<Path> isSkipped) {
         var files = new ArrayList<Path>();
         var level = List.of(directory);
         for (int i = 0; i < depth; i++) {
@@ -36,6 +53,7 @@ final class DescriptorFiles {
                     entries.stream()
                             .filter(it ->
                                     Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS)
+                                            && !isSkipped.test(it)
                                             && !SKIPPED_DIRECTORIES.contains(fileName(it))
                                             && !fileName(it).startsWith("."))
                             .toList();

@@ -3,6 +3,8 @@ package io.faultline.scenario.init;
 import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
 import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.verdict.Answer;
@@ -13,20 +15,23 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.judge.StartupFailure;
 import io.faultline.scenario.judge.UnreachedAddresses;
+import io.faultline.scenario.judge.UnreachedServices;
 import io.faultline.scenario.log.HostLogs;
 import io.faultline.scenario.worker.StartupReporter;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// A short fault-free trial run of a scenario that `init` has drafted, to test candidate clients.
@@ -34,7 +39,10 @@ import java.util.function.Consumer;
 /// it shows which of them become ready.
 final class DraftRun {
 
-    private final SystemUnderTest system;
+    /// In real time. A search could not repeat a test that takes longer.
+    private static final Duration TEST_TIME_LIMIT = Duration.ofMinutes(3);
+
+    private final Scenario scenario;
     private final Run run;
 
     private final Map<String, ClientDraft> clients;
@@ -46,10 +54,9 @@ final class DraftRun {
     ///   change
     record Failure(String settingToEdit, String cause, boolean isStartupFailure) {}
 
-    private DraftRun(
-            Scenario scenario, Map<String, ClientDraft> clients, Consumer<String> progress) {
-        system = scenario.system();
-        run = runWithProgress(scenario, progress);
+    private DraftRun(Scenario scenario, Map<String, ClientDraft> clients, Run run) {
+        this.scenario = scenario;
+        this.run = run;
         this.clients = clients;
     }
 
@@ -61,10 +68,12 @@ final class DraftRun {
         var clients = new LinkedHashMap<String, ClientDraft>();
         drafts.forEach(draft ->
                 clients.put(
-                        ClientDraft.NAME
+                        scenario.clientName()
                                 + (drafts.size() == 1 ? "" : (char) ('a' + clients.size())),
                         draft));
-        var settings = ScenarioDraft.mapOf("readyWithin", scenario.trialReadyTimeout());
+        var settings =
+                ScenarioDraft.mapOf(
+                        "readyWithin", Survey.formatSeconds(scenario.trialReadyTimeout()));
         clients.forEach((name, draft) ->
                 settings.put(
                         name,
@@ -88,13 +97,51 @@ final class DraftRun {
                                         "2s",
                                         "verify",
                                         "4s"));
-        return new DraftRun(
+        var parsed =
                 parseAndPrepare(
-                        scenario.systemYaml(isReplicated) + rest,
+                        scenario.systemYaml(
+                                        new ScenarioDraft.Choice(Optional.empty(), isReplicated))
+                                + rest,
                         scenario.scenarioDirectory(),
-                        progress),
-                clients,
-                progress);
+                        progress);
+        return new DraftRun(parsed, clients, runWithProgress(parsed, progress));
+    }
+
+    /// @throws ScenarioException if the test's tool or image is missing
+    static DraftRun runTest(ScenarioDraft scenario, TestClient test, Consumer<String> progress) {
+        var rest =
+                ScenarioDraft.toYaml(
+                        "clients",
+                        test.clientsSection(scenario.clientName()),
+                        "expect",
+                        test.expectSection(),
+                        "phases",
+                        ScenarioDraft.mapOf("chaos", "1s", "quiet", "1s", "verify", "5s"));
+        var parsed =
+                parseAndPrepare(
+                        scenario.systemYaml(new ScenarioDraft.Choice(Optional.of(test), false))
+                                + rest,
+                        scenario.scenarioDirectory(),
+                        progress);
+        var isLate =
+                new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, TEST_TIME_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        var run = Run.of(parsed, "", "", simulation -> isLate.thenRun(simulation::interrupt));
+        isLate.cancel(false);
+        return new DraftRun(parsed, Map.of(scenario.clientName(), test), run);
+    }
+
+    Trace trace() {
+        return run.result().trace();
+    }
+
+    boolean hasFalseStart() {
+        return run.falseStart().isPresent();
+    }
+
+    boolean hasWritten() {
+        return ClientHistory.of(trace()).calls().stream()
+                .anyMatch(it -> it.mayMutate() && it.status() == ClientCall.Status.OK);
     }
 
     /// @throws ScenarioException if the draft is invalid, or a program cannot be prepared
@@ -123,7 +170,11 @@ final class DraftRun {
     }
 
     List<String> unreachedAddresses() {
-        return UnreachedAddresses.descriptions(system, run.remains());
+        return UnreachedAddresses.descriptions(scenario.system(), run.remains());
+    }
+
+    List<String> unreachedServices() {
+        return UnreachedServices.in(scenario, trace(), ClientHistory.of(trace()));
     }
 
     Optional<Failure> failure() {
@@ -133,6 +184,14 @@ final class DraftRun {
                             "programs",
                             "internal error; please report it: " + run.failure().get().getMessage(),
                             true));
+        }
+        if (run.remains().outcome().ending() == Outcome.Ending.INTERRUPTED) {
+            return Optional.of(
+                    new Failure(
+                            "clients",
+                            "its trial was stopped after %s of real time; choose a smaller test"
+                                    .formatted(Survey.formatSeconds(TEST_TIME_LIMIT)),
+                            false));
         }
         if (run.limitation().isPresent()) {
             return Optional.of(new Failure("programs", run.limitation().get().finding(), true));
@@ -162,7 +221,9 @@ final class DraftRun {
         var open =
                 run.result().verdict().judgements().stream()
                         .filter(it ->
-                                it.answer() != Answer.HELD && it.concern() != Concern.COVERAGE)
+                                it.answer() != Answer.HELD
+                                        && (it.concern() != Concern.COVERAGE
+                                                || it.check().kind() == CheckKind.TEST_PASSES))
                         .toList();
         var decisive =
                 open.stream()
@@ -180,9 +241,7 @@ final class DraftRun {
         var finding = decisive.map(Judgement::finding).orElse("no write succeeded after the first");
         var trace = run.result().trace();
         var draft = clients.values().iterator().next();
-        boolean hasWritten =
-                ClientHistory.of(trace).calls().stream()
-                        .anyMatch(it -> it.mayMutate() && it.status() == ClientCall.Status.OK);
+
         var thrown =
                 StartupFailure.lastException(
                                 trace,
@@ -191,7 +250,10 @@ final class DraftRun {
                         .filter(_ -> readyClients().isEmpty())
                         .map(it -> "; %s printed: %s".formatted(draft.target().name(), it));
         return new Failure(
-                "clients." + ClientDraft.NAME + "." + draft.suspectRequest(hasWritten),
+                "clients."
+                        + clients.keySet().iterator().next()
+                        + "."
+                        + draft.suspectRequest(hasWritten()),
                 finding + thrown.orElse(""),
                 false);
     }

@@ -5,6 +5,7 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.judge.UnreachedServices;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Selects a working scenario for `init` by testing the candidates in short trial runs
 /// ([DraftRun]), and holds the result.
 ///
-/// The most promising client is tried first, with one replica. If it fails, all others are tried in
+/// One of the project's own tests is the client if it passes and writes. Otherwise, the most
+/// promising declared client is tried first, with one replica. If it fails, all others are tried in
 /// one run, and each client that becomes ready is confirmed alone. If none works, a client that
 /// only reads may take their place. A second replica is added if the result also works with it.
 public final class DraftSelection {
@@ -30,6 +31,7 @@ public final class DraftSelection {
     private final List<String> warnings = new ArrayList<>();
     private ScenarioDraft.Choice choice;
     private DraftRun trial;
+    private final TestSelection tests;
 
     /// Runs the trials.
     ///
@@ -37,6 +39,35 @@ public final class DraftSelection {
     public DraftSelection(ScenarioDraft scenario, Consumer<String> progressListener) {
         this.scenario = scenario;
         this.progressListener = progressListener;
+        tests = new TestSelection(scenario, progressListener);
+        var test = tests.runTrials();
+        if (test.filter(it -> it.run().hasWritten()).isEmpty()) {
+            selectDeclaredClient();
+        }
+        test.filter(this::isBetterThanChoice)
+                .ifPresentOrElse(this::selectTest, this::tryTwoReplicas);
+    }
+
+    /// A test that only reads must not displace a client that checks data or reaches more services.
+    private boolean isBetterThanChoice(TestTrial test) {
+        return test.run().hasWritten()
+                || trial.failure().isPresent()
+                || choice.client().isEmpty()
+                || !trial.hasWritten()
+                        && test.run().unreachedServices().size()
+                                <= trial.unreachedServices().size();
+    }
+
+    private void selectTest(TestTrial test) {
+        choice = new ScenarioDraft.Choice(Optional.of(test.confirmedClient(scenario)), false);
+        trial = test.run();
+        warnings.addAll(test.client().notes());
+        if (!trial.hasWritten()) {
+            warnings.add(test.client().title() + " only reads, so no data is checked");
+        }
+    }
+
+    private void selectDeclaredClient() {
         var clients = scenario.candidateClients().stream().limit(MAX_CLIENTS).toList();
         progressListener.accept("trying the draft without faults");
         selectAndRunTrial(clients.stream().findFirst().or(scenario::fallbackClient));
@@ -49,6 +80,9 @@ public final class DraftSelection {
                     .filter(it -> !it.isStartupFailure() && scenario.fallbackClient().isPresent())
                     .ifPresent(this::fallBackToReadOnlyClient);
         }
+    }
+
+    private void tryTwoReplicas() {
         if (scenario.canBeReplicated() && trial.failure().isEmpty()) {
             progressListener.accept("trying it with two replicas");
             DraftRun.runTrial(scenario, choice.client().stream().toList(), true, progressListener)
@@ -105,7 +139,7 @@ public final class DraftSelection {
 
     /// The scenario file.
     public String scenarioText() {
-        return scenario.scenarioText(choice);
+        return scenario.scenarioText(choice, tests.proposals(choice.client()));
     }
 
     public String scenarioName() {
@@ -119,7 +153,15 @@ public final class DraftSelection {
 
     /// What limits the meaning of a search, one line each.
     public List<String> warnings() {
-        return Stream.concat(scenario.warnings(choice).stream(), warnings.stream()).toList();
+        var lines = new ArrayList<>(scenario.warnings(choice));
+        lines.addAll(warnings);
+        tests.proposals(choice.client()).stream()
+                .filter(it -> it.reason().isPresent())
+                .forEach(it -> lines.add(it.describe()));
+        if (trial.failure().isEmpty()) {
+            UnreachedServices.note(trial.unreachedServices()).ifPresent(it -> lines.add(it.text()));
+        }
+        return lines;
     }
 
     /// The addresses that the programs never reached in the deciding trial, one line each.

@@ -53,7 +53,12 @@ public final class ExistingScenario {
                                 .readProject(compose)
                                 .map(it ->
                                         new ComposeStack(
-                                                toObject(compose), folder, it, Optional.of(this))));
+                                                toObject(compose),
+                                                folder,
+                                                folder,
+                                                it,
+                                                it,
+                                                Optional.of(this))));
     }
 
     boolean hasReplicas(String program) {
@@ -103,7 +108,8 @@ public final class ExistingScenario {
             merged = Overrides.remove(merged, PARAMS_KEY + "." + unused);
         }
         return draft.lines()
-                        .takeWhile(it -> it.startsWith("#"))
+                        .map(String::strip)
+                        .filter(it -> it.startsWith("#"))
                         .map(it -> it + "\n")
                         .collect(Collectors.joining())
                 + YamlWriter.write(merged);

@@ -5,6 +5,7 @@ import io.faultline.toolchain.BuildEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,32 @@ final class GoProject {
                         List.of(
                                 "runs do not build the program; after a change, run: go build -o %s %s"
                                         .formatted(EXECUTABLE_PATH, main))));
+    }
+
+    static String testExecutable(ProjectTest test) {
+        return "%s/%s"
+                .formatted(
+                        ScenarioDraft.FILES_DIRECTORY,
+                        ("test/" + test.path()).replaceAll("\\W+", "-"));
+    }
+
+    /// Tests that need a running system often have a build tag.
+    static List<String> testBuildArguments(ProjectTest test) {
+        var words = new ArrayList<>(List.of("test", "-c", "-o", testExecutable(test)));
+        test.sources()
+                .lines()
+                .filter(it -> it.matches("//go:build \\w+"))
+                .findFirst()
+                .ifPresent(it -> words.add("-tags=" + it.split(" ")[1]));
+        words.add("./" + test.path());
+        return words;
+    }
+
+    /// Compiles a test without running it.
+    ///
+    /// @throws IllegalArgumentException if it does not build
+    static void buildTest(Path directory, ProjectTest test) throws IOException {
+        runGo(directory, testBuildArguments(test).toArray(String[]::new));
     }
 
     private static String runGo(Path directory, String... arguments) throws IOException {

@@ -1,6 +1,5 @@
 package io.faultline.scenario.init;
 
-import io.faultline.scenario.Scenario;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.Project;
 import io.faultline.toolchain.ProjectModule;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -151,8 +152,8 @@ public final class ProjectScenario extends ScenarioDraft {
 
     /// Services may find each other through Eureka, whose caches take minutes to fill.
     @Override
-    Optional<String> clientReadyTimeout() {
-        return Optional.of("180s")
+    Optional<Duration> clientReadyTimeout() {
+        return Optional.of(Duration.ofMinutes(3))
                 .filter(_ ->
                         programs.stream()
                                 .anyMatch(it -> it.dependencies.hasAnyArtifact("eureka-client")));
@@ -251,7 +252,28 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     @Override
-    String systemYaml(boolean isReplicated) {
+    SystemAccess access() {
+        var local = new TreeMap<Integer, Stack.Address>();
+        hostByService()
+                .forEach((kind, host) ->
+                        local.put(kind.port(), new Stack.Address(host, kind.port())));
+        for (var program : programs) {
+            int port = program.port.orElse(ProgramDraft.DEFAULT_PORT);
+            local.putIfAbsent(port, new Stack.Address(program.name, port));
+        }
+        return new SystemAccess(
+                Path.of(projectSetting.directory()),
+                exampleTarget(),
+                local,
+                Stream.concat(
+                                programs.stream().map(it -> it.name),
+                                hostByService().values().stream())
+                        .toList(),
+                Optional.empty());
+    }
+
+    @Override
+    Map<String, Object> systemSettings(boolean isReplicated) {
         var all = new LinkedHashMap<String, Object>();
         for (var program : programs) {
             var settings = mapOf("project", projectSetting(program.module));
@@ -278,7 +300,7 @@ public final class ProjectScenario extends ScenarioDraft {
                                                     pathRelativeToScenario(scripts.getFirst()))));
                     all.put(host, settings);
                 });
-        return toYaml("apiVersion", Scenario.API_VERSION, "name", name(), "programs", all);
+        return mapOf("programs", all);
     }
 
     private Object projectSetting(ProjectModule module) {

@@ -1,11 +1,14 @@
 package io.faultline.scenario.init;
 
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,8 +59,29 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     /// The real path of the directory of the scenario file.
     abstract Path scenarioDirectory();
 
-    /// The part of the scenario that does not depend on the client.
-    abstract String systemYaml(boolean isReplicated);
+    /// The entries of the scenario that describe the system.
+    abstract Map<String, Object> systemSettings(boolean isReplicated);
+
+    abstract SystemAccess access();
+
+    /// The part of the scenario before its clients.
+    final String systemYaml(Choice choice) {
+        return toYaml("apiVersion", Scenario.API_VERSION, "name", name())
+                + toYaml(
+                        choice.client.orElse(null) instanceof TestClient test
+                                        && test.service().isPresent()
+                                ? access().compose()
+                                        .orElseThrow()
+                                        .settingsWith(
+                                                test.service().get(),
+                                                test.settings(ClientDraft.NAME))
+                                : systemSettings(choice.isReplicated));
+    }
+
+    /// A Compose file may have a service with the usual name.
+    final String clientName() {
+        return access().hosts().contains(ClientDraft.NAME) ? "test-client" : ClientDraft.NAME;
+    }
 
     /// The clients that may check data, the most promising first.
     abstract List<ClientDraft> candidateClients();
@@ -73,11 +97,11 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract boolean canBeReplicated();
 
     /// The scenario's `clients.readyWithin`, if the default is too short.
-    abstract Optional<String> clientReadyTimeout();
+    abstract Optional<Duration> clientReadyTimeout();
 
     /// How long a trial waits for its clients.
-    String trialReadyTimeout() {
-        return clientReadyTimeout().orElse("12s");
+    Duration trialReadyTimeout() {
+        return clientReadyTimeout().orElse(Duration.ofSeconds(12));
     }
 
     /// What was found in the project, one line each.
@@ -90,28 +114,27 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract List<String> todoItems(Choice choice);
 
     /// The scenario file. Without a client, it has an example of one as a comment.
-    final String scenarioText(Choice choice) {
+    final String scenarioText(Choice choice, List<TestSelection.Proposal> proposals) {
         var clients =
-                mapOf(
-                        ClientDraft.NAME,
-                        choice.client
-                                .map(it -> it.settings(ClientDraft.NAME))
-                                .orElseGet(this::exampleClient));
-        clientReadyTimeout().ifPresent(it -> clients.put("readyWithin", it));
+                choice.client
+                        .map(it -> it.clientsSection(clientName()))
+                        .orElseGet(() -> mapOf(clientName(), exampleClient()));
+        clientReadyTimeout()
+                .ifPresent(it -> clients.putIfAbsent("readyWithin", Survey.formatSeconds(it)));
         var checks =
-                toYaml(
-                        "clients",
-                        clients,
-                        "expect",
-                        choice.client
-                                .map(ClientDraft::expectSection)
-                                .orElse(Map.of("always", List.of("exactly-once"))));
+                "clients:\n"
+                        + (toYaml(clients) + asComments(proposals)).indent(2)
+                        + toYaml(
+                                "expect",
+                                choice.client
+                                        .map(ClientDraft::expectSection)
+                                        .orElse(Map.of("always", List.of("exactly-once"))));
         return Stream.concat(
                                 todoItems(choice).stream().map("To do: "::concat),
                                 warnings(choice).stream().map("Note: "::concat))
                         .map(YamlWriter::comment)
                         .collect(Collectors.joining())
-                + systemYaml(choice.isReplicated)
+                + systemYaml(choice)
                 + (choice.client.isPresent()
                         ? checks
                         : checks.lines().map(YamlWriter::comment).collect(Collectors.joining())
@@ -119,6 +142,34 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
                                         "phases",
                                         mapOf("warmup", "10s", "chaos", "30s", "quiet", "15s")))
                 + toYaml("swarm", mapOf("faults", 6));
+    }
+
+    /// Each is one line to uncomment, unless it is a service, which `compose` has to include too.
+    private static String asComments(List<TestSelection.Proposal> proposals) {
+        var lines = new ArrayList<String>();
+        for (var proposal : proposals) {
+            var test = proposal.client();
+            var name = "test-" + (proposals.indexOf(proposal) + 1);
+            lines.add(proposal.describe());
+            test.clientsSection(name)
+                    .forEach((key, value) ->
+                            lines.add(key + ": " + YamlWriter.flow(Unbinder.any(value))));
+            test.service()
+                    .ifPresent(it ->
+                            lines.add(
+                                    "For that, take %s out of compose.exclude, or add its profile to compose.profiles"
+                                            .formatted(it)));
+        }
+        return lines.stream().map(YamlWriter::comment).collect(Collectors.joining());
+    }
+
+    /// Adds an entry to the `programs` of a scenario's settings.
+    static void addProgram(Map<String, Object> settings, String name, Map<String, Object> program) {
+        var programs =
+                new LinkedHashMap<Object, Object>(
+                        settings.get("programs") instanceof Map<?, ?> own ? own : Map.of());
+        programs.put(name, program);
+        settings.put("programs", programs);
     }
 
     private Map<String, Object> exampleClient() {

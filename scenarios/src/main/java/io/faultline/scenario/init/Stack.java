@@ -15,7 +15,12 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     /// A port that may receive the system's traffic.
     ///
     /// @param host the name of a program
-    record Address(String host, int port) {}
+    record Address(String host, int port) {
+        @Override
+        public String toString() {
+            return host + ":" + port;
+        }
+    }
 
     /// A database server whose tables a client could read.
     ///
@@ -36,6 +41,9 @@ public sealed interface Stack permits CommandStack, ComposeStack {
 
     /// The entries of the scenario that describe the system, which the caller may change.
     Map<String, Object> settings(boolean isReplicated);
+
+    /// How a developer reaches it.
+    SystemAccess access(ClientTarget target);
 
     /// The most likely first.
     List<Address> candidateAddresses();

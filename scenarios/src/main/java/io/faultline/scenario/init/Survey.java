@@ -15,7 +15,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +39,7 @@ public final class Survey {
         var settings =
                 ScenarioDraft.mapOf("apiVersion", Scenario.API_VERSION, "name", stack.name());
         settings.putAll(stack.settings(false));
-        var programs =
-                new LinkedHashMap<Object, Object>(
-                        settings.get("programs") instanceof Map<?, ?> own ? own : Map.of());
-        programs.put(PROBE_HOST, probeProgramSettings(stack));
-        settings.put("programs", programs);
+        ScenarioDraft.addProgram(settings, PROBE_HOST, probeProgramSettings(stack));
         settings.put(
                 "clients",
                 ScenarioDraft.mapOf(

@@ -7,7 +7,6 @@ import io.faultline.driver.ProbeFinding.Purpose;
 import io.faultline.driver.ProbeFinding.Server;
 import io.faultline.driver.ProbeFinding.Table;
 import io.faultline.model.RecordCopier;
-import io.faultline.scenario.Scenario;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,9 +120,14 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     @Override
-    String systemYaml(boolean isReplicated) {
-        return toYaml("apiVersion", Scenario.API_VERSION, "name", name())
-                + toYaml(stack.settings(isReplicated));
+    Map<String, Object> systemSettings(boolean isReplicated) {
+        return stack.settings(isReplicated);
+    }
+
+    @Override
+    SystemAccess access() {
+        return stack.access(
+                fallbackClient().map(ClientDraft::target).orElseGet(this::exampleTarget));
     }
 
     /// A table comes before a route, which may limit its list to more items than a trial writes.
@@ -206,15 +210,15 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     @Override
-    Optional<String> clientReadyTimeout() {
+    Optional<Duration> clientReadyTimeout() {
         return Optional.of(survey.duration())
                 .filter(it -> !targets.isEmpty() && it.compareTo(SLOW_START_THRESHOLD) > 0)
-                .map(it -> Survey.formatSeconds(it.multipliedBy(2)));
+                .map(it -> it.multipliedBy(2));
     }
 
     @Override
-    String trialReadyTimeout() {
-        return Survey.formatSeconds(survey.duration().plus(READY_TIMEOUT_MARGIN));
+    Duration trialReadyTimeout() {
+        return survey.duration().plus(READY_TIMEOUT_MARGIN);
     }
 
     @Override
@@ -260,7 +264,9 @@ public final class SurveyedScenario extends ScenarioDraft {
                     "the client's Authorization header has the administrator's password from the"
                             + " service's environment, in Base64");
         }
-        if (targets.isEmpty() && choice.client().isPresent()) {
+        if (targets.isEmpty()
+                && choice.client().equals(fallbackClient())
+                && choice.client().isPresent()) {
             lines.add(
                     "no request was answered, so the client is a guess that checks no data; "
                             + (stack instanceof ComposeStack

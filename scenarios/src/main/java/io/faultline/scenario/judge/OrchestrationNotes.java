@@ -37,6 +37,7 @@ final class OrchestrationNotes {
                 neverHealthyNote(program, hosts, run.trace()).ifPresent(notes::add);
             }
         }
+        UnreachedServices.noteFor(run).ifPresent(notes::add);
         return notes;
     }
 

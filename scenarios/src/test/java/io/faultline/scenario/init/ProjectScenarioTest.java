@@ -150,7 +150,7 @@ class ProjectScenarioTest {
                         scenario.candidateClients().stream().findFirst(),
                         scenario.canBeReplicated());
         return new Draft(
-                scenario.scenarioText(choice).replace("\"", ""),
+                scenario.scenarioText(choice, List.of()).replace("\"", ""),
                 scenario.todoItems(choice),
                 scenario.warnings(choice));
     }
