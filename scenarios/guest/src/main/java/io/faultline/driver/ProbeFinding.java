@@ -1,5 +1,6 @@
 package io.faultline.driver;
 
+import java.net.HttpURLConnection;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,42 @@ public sealed interface ProbeFinding {
         }
     }
 
+    /// A port that still fails when the system has had time to start.
+    record ServerError(String host, int port, String path, int status) implements ProbeFinding {
+
+        /// The status of a request without a response.
+        public static final int TIMED_OUT = 0;
+
+        /// Whether a proxy has not reached its upstream.
+        public boolean isFromGateway() {
+            return status == HttpURLConnection.HTTP_BAD_GATEWAY
+                    || status == HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
+        }
+
+        @Override
+        public List<Object> lineWords() {
+            return List.of("error", host, port, path, status);
+        }
+    }
+
+    /// A column that has the marked value of a request.
+    ///
+    /// @param request its number, from 0
+    /// @param column its name in a query
+    record Stored(int request, Table table, String column) implements ProbeFinding {
+        @Override
+        public List<Object> lineWords() {
+            return List.of(
+                    "stored",
+                    request,
+                    table.host,
+                    table.database,
+                    table.name,
+                    table.reference,
+                    column);
+        }
+    }
+
     default String toLine() {
         return lineWords().stream()
                 .map(it -> URLEncoder.encode(it.toString(), StandardCharsets.UTF_8))
@@ -131,6 +168,18 @@ public sealed interface ProbeFinding {
                                     Boolean.parseBoolean(words.next()),
                                     Boolean.parseBoolean(words.next()));
                     case "failure" -> new Failure(words.next(), words.next());
+                    case "error" ->
+                            new ServerError(
+                                    words.next(),
+                                    Integer.parseInt(words.next()),
+                                    words.next(),
+                                    Integer.parseInt(words.next()));
+                    case "stored" ->
+                            new Stored(
+                                    Integer.parseInt(words.next()),
+                                    new Table(
+                                            words.next(), words.next(), words.next(), words.next()),
+                                    words.next());
                     default -> null;
                 });
     }

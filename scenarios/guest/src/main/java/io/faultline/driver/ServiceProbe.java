@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 
 /// The main class of the program with which `init` examines a system in a simulation. It waits for
-/// the service, and prints a [ProbeFinding] for its OpenAPI document, for a path that answers, and
+/// the service, and prints a [ProbeFinding] for its OpenAPI document, for paths that answer, and
 /// for each column in its databases.
 ///
 /// When it has finished, it answers requests on [#COMPLETION_PORT]. A declared client waits for
@@ -74,12 +74,14 @@ public final class ServiceProbe {
                     "/ping",
                     "/",
                     "/api",
+                    "/api/",
                     "/docs",
                     "/admin/");
     private static final List<String> API_PREFIXES = List.of("/api/", "/", "/api/v1/", "/v1/");
     private static final List<Integer> TLS_PORTS = List.of(443, 8443);
     private static final int MAX_TABLES = 25;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration ERROR_POLL_INTERVAL = Duration.ofSeconds(10);
 
     /// A service may create its tables while it already listens.
     private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
@@ -88,10 +90,12 @@ public final class ServiceProbe {
     private static final Duration OTHER_HOSTS_TIMEOUT = Duration.ofSeconds(40);
 
     private final DriverArguments settings;
+    private final long startDeadline;
     private final List<HttpProbe> servers = new ArrayList<>();
 
     private ServiceProbe(DriverArguments settings) throws GeneralSecurityException {
         this.settings = settings;
+        startDeadline = System.nanoTime() + settings.duration("wait").toNanos();
         var client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
@@ -104,14 +108,20 @@ public final class ServiceProbe {
             servers.add(
                     new HttpProbe(
                             client,
-                            new Server(parts[0], port, TLS_PORTS.contains(port), ""),
+                            new Server(
+                                    parts[0],
+                                    port,
+                                    settings.optionalText("tls")
+                                            .map(Boolean::valueOf)
+                                            .orElse(TLS_PORTS.contains(port)),
+                                    ""),
                             settings.optionalText("account")));
         }
     }
 
     /// @param arguments as for [DriverArguments]: `addresses`, the best first; `health`, further
     ///   paths to try; `wait`; any `account`; and the settings of each of the `databases` below its
-    ///   name
+    ///   name. With [MarkedWrites], it only looks for their values, and `tls` says how to connect
     public static void main(String... arguments)
             throws InterruptedException, GeneralSecurityException, IOException {
         new ServiceProbe(DriverArguments.of(arguments)).probeService();
@@ -134,18 +144,52 @@ public final class ServiceProbe {
                         .toList();
         awaitHosts(paths);
         Thread.sleep(SETTLE_TIME);
+        awaitRecovery(paths);
+        if (settings.optionalText("writes").isPresent()) {
+            printStoredMarks();
+            return;
+        }
         var tables = new LinkedHashSet<String>();
         for (var database : settings.spaceSeparatedValues("databases")) {
-            try {
-                for (var column :
-                        SchemaProbe.listColumns(settings.section("database." + database))) {
-                    print(column);
-                    tables.add(column.table().name());
-                }
-            } catch (RequestException e) {
-                print(new Failure(database, e.getMessage()));
+            for (var column : columnsOf(database)) {
+                print(column);
+                tables.add(column.table().name());
             }
         }
+        printPages(paths, tables);
+    }
+
+    private List<ProbeFinding.Column> columnsOf(String database) {
+        try {
+            return SchemaProbe.listColumns(settings.section("database." + database));
+        } catch (RequestException e) {
+            print(new Failure(database, e.getMessage()));
+            return List.of();
+        }
+    }
+
+    private void printStoredMarks() throws InterruptedException {
+        var writes = new MarkedWrites(settings);
+        writes.sendTo(servers.getFirst());
+        for (var database : settings.spaceSeparatedValues("databases")) {
+            writes.findIn(settings.section("database." + database), columnsOf(database))
+                    .forEach(ServiceProbe::print);
+        }
+    }
+
+    /// A proxy may serve its own pages long before the service behind it has started.
+    private void awaitRecovery(List<String> paths) throws InterruptedException {
+        for (var server : servers) {
+            var error = server.findError(paths);
+            while (error.isPresent() && System.nanoTime() < startDeadline) {
+                Thread.sleep(ERROR_POLL_INTERVAL);
+                error = server.findError(paths);
+            }
+            error.ifPresent(ServiceProbe::print);
+        }
+    }
+
+    private void printPages(List<String> paths, Set<String> tables) throws InterruptedException {
         var plainHosts = new HashSet<String>();
         for (var server : servers) {
             var host = server.server().host();
@@ -153,10 +197,11 @@ public final class ServiceProbe {
                 continue; // It serves the same application without TLS.
             }
             if (server.isUp(paths)) {
-                var health = server.firstHealthyPage(paths);
-                health.ifPresent(_ -> plainHosts.add(host));
-                health.ifPresentOrElse(
-                        ServiceProbe::print, () -> print(new Failure(host, server.lastFailure())));
+                if (server.findHealthyPages(paths, ServiceProbe::print)) {
+                    plainHosts.add(host);
+                } else {
+                    print(new Failure(host, server.lastFailure()));
+                }
                 if (!printOpenApiDocuments(server)) {
                     printCollectionRoutes(server, tables);
                 }
@@ -173,7 +218,7 @@ public final class ServiceProbe {
                 servers.stream()
                         .map(it -> it.server().host())
                         .collect(Collectors.toCollection(LinkedHashSet::new));
-        long end = System.nanoTime() + settings.duration("wait").toNanos();
+        long end = startDeadline;
         for (; System.nanoTime() < end; Thread.sleep(POLL_INTERVAL)) {
             for (var server : servers) {
                 var host = server.server().host();

@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.format.Names;
+import io.faultline.scenario.init.CurlCommand;
 import io.faultline.scenario.preset.Presets;
 
 import picocli.CommandLine.Command;
@@ -112,6 +113,14 @@ final class InitCommand implements Callable<Integer> {
                             + " FILE.old.")
     private boolean redraft;
 
+    @Option(
+            names = "--curl",
+            paramLabel = "COMMAND",
+            description =
+                    "A curl command, in quotes, whose request the client repeats. It is sent only"
+                            + " inside the simulation, where init finds the table that stores it.")
+    private String curl;
+
     @Spec private CommandSpec spec;
 
     /// For shell completion.
@@ -138,23 +147,35 @@ final class InitCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         boolean isModel = like != null || shards != null || machines != null || zones != null;
         var scenario = file == null ? Path.of("faultline.yaml") : file;
+        var request =
+                UsageException.wrapInvalidArgument(
+                        () -> Optional.ofNullable(curl).map(CurlCommand::new));
         if (redraft) {
             if (isModel || program || entities) {
-                throw new UsageException("--redraft takes only a FILE; remove the other options");
+                throw new UsageException(
+                        "--redraft takes only a FILE and --curl; remove the other options");
             }
-            return finish(ProjectInitializer.redraft(scenario, spec.commandLine()), scenario);
+            return finish(
+                    ProjectInitializer.redraft(scenario, request, spec.commandLine()), scenario);
         }
-        if (program || entities) {
-            return writeStarterDirectory(isModel);
-        }
-        if (!isModel) {
-            var project = ProjectInitializer.findEnclosingProject(scenario);
+
+        if (!isModel && !program && !entities) {
+            var project = ProjectInitializer.findEnclosingProject(scenario, request);
             if (project.isPresent()) {
                 return finish(
                         project.get().generateScenario(requireAbsent(scenario), spec.commandLine()),
                         scenario);
             }
         }
+        if (request.isPresent()) {
+            throw new UsageException(
+                    "--curl applies only to a project; run init in its directory, without the"
+                            + " options for a model or a starter");
+        }
+        return program || entities ? writeStarterDirectory(isModel) : writeModel();
+    }
+
+    private int writeModel() throws IOException {
         file = requireAbsent(file == null ? Path.of("my-system.yaml") : file);
         if (promptInput.isPresent()) {
             promptForSettings(promptInput.get());

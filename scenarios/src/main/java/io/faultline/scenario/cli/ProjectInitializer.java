@@ -6,9 +6,11 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.init.CommandStack;
 import io.faultline.scenario.init.ComposeStack;
+import io.faultline.scenario.init.CurlCommand;
 import io.faultline.scenario.init.DraftSelection;
 import io.faultline.scenario.init.ExistingScenario;
 import io.faultline.scenario.init.ProjectScenario;
+import io.faultline.scenario.init.ScenarioDraft;
 import io.faultline.scenario.init.SeedCost;
 import io.faultline.scenario.init.Stack;
 import io.faultline.scenario.init.SurveyedScenario;
@@ -31,7 +33,8 @@ import java.util.stream.Stream;
 /// build, its Compose file or its command, tries the scenario once without faults and writes it.
 ///
 /// @param directory the absolute path of the project
-record ProjectInitializer(Path directory) {
+/// @param curl the request for the client, if the user has given one
+record ProjectInitializer(Path directory, Optional<CurlCommand> curl) {
 
     private static final String MODEL_HINT = ". To model a system instead, add --like or --shards";
 
@@ -46,7 +49,8 @@ record ProjectInitializer(Path directory) {
     }
 
     /// The project that a scenario file would belong to. A Maven or Gradle build comes first.
-    static Optional<ProjectInitializer> findEnclosingProject(Path file) {
+    static Optional<ProjectInitializer> findEnclosingProject(
+            Path file, Optional<CurlCommand> curl) {
         return candidateDirectories(file)
                 .filter(Project::hasBuildFile)
                 .findFirst()
@@ -59,7 +63,7 @@ record ProjectInitializer(Path directory) {
                                                         .stream()
                                                         .anyMatch(Files::isRegularFile))
                                 .findFirst())
-                .map(ProjectInitializer::new);
+                .map(it -> new ProjectInitializer(it, curl));
     }
 
     /// The directories between a file and the working directory, the nearest first. Faultline's own
@@ -96,7 +100,8 @@ record ProjectInitializer(Path directory) {
     }
 
     /// Drafts the client of a scenario again, and keeps the old file beside it.
-    static Outcome redraft(Path file, CommandLine command) throws IOException {
+    static Outcome redraft(Path file, Optional<CurlCommand> curl, CommandLine command)
+            throws IOException {
         var existing = new ExistingScenario(file);
         var stack =
                 existing.stack(file.toAbsolutePath().getParent().toRealPath(), System.getenv())
@@ -105,7 +110,8 @@ record ProjectInitializer(Path directory) {
                                         "--redraft needs a scenario with compose, but %s has none; run init with another file name"
                                                 .formatted(file)));
         var draft =
-                UsageException.wrapInvalidArgument(() -> draftFor(stack, progressPrinter(command)));
+                UsageException.wrapInvalidArgument(
+                        () -> draftFor(stack, curl, progressPrinter(command)));
         var text = existing.withClientOf(draft.scenarioText());
         var backup =
                 Stream.iterate(Path.of(file + ".old"), it -> Path.of(it + ".old"))
@@ -118,10 +124,18 @@ record ProjectInitializer(Path directory) {
     }
 
     /// Every trial reads the Compose file again, and would repeat its notes.
-    private static DraftSelection draftFor(Stack stack, Consumer<String> progress) {
+    private static DraftSelection draftFor(
+            Stack stack, Optional<CurlCommand> curl, Consumer<String> progress) {
         var printed = ConcurrentHashMap.<String>newKeySet();
         Consumer<String> once = line -> Optional.of(line).filter(printed::add).ifPresent(progress);
-        return new DraftSelection(new SurveyedScenario(stack, once), once);
+        return selectClient(new SurveyedScenario(stack, once), curl, once);
+    }
+
+    private static DraftSelection selectClient(
+            ScenarioDraft scenario, Optional<CurlCommand> curl, Consumer<String> progress) {
+        curl.ifPresent(
+                it -> UsageException.wrapInvalidArgument(() -> it.requireTargetIn(scenario)));
+        return new DraftSelection(scenario, curl, progress);
     }
 
     private static Outcome withCost(Outcome outcome, Path file, CommandLine command) {
@@ -145,7 +159,7 @@ record ProjectInitializer(Path directory) {
                 command.getErr().flush();
                 return Outcome.NOT_WRITTEN;
             }
-            draft = draftFor(stack.get(), progress);
+            draft = draftFor(stack.get(), curl, progress);
         } catch (IllegalArgumentException | ScenarioException e) {
             e.getMessage().lines().forEach(progress);
             progress.accept(
@@ -192,7 +206,7 @@ record ProjectInitializer(Path directory) {
             }
             var scenario = new ProjectScenario(build.project(), build.modules(), folder);
             files = scenario.linkProgramFiles();
-            draft = new DraftSelection(scenario, progress);
+            draft = selectClient(scenario, curl, progress);
         } catch (IllegalArgumentException e) {
             progress.accept(e.getMessage());
             progress.accept(
@@ -219,9 +233,13 @@ record ProjectInitializer(Path directory) {
         draft.warnings().forEach(line -> print.accept("note", line));
         draft.unreachedAddresses().forEach(line -> print.accept("note", line));
         draft.todoItems().forEach(line -> print.accept("to do", line));
-        var failure = draft.describeFailure(file.toString(), text);
-        if (failure.isPresent()) {
-            print.accept("failed", failure.get());
+        var failures =
+                Stream.concat(
+                                draft.defects().stream(),
+                                draft.describeFailure(file.toString(), text).stream())
+                        .toList();
+        if (!failures.isEmpty()) {
+            failures.forEach(line -> print.accept("failed", line));
             print.accept(
                     "logs", "" + draft.writeLogs(Results.folder(draft.scenarioName(), "init")));
         } else {
@@ -230,6 +248,6 @@ record ProjectInitializer(Path directory) {
         }
         files.ifPresent(
                 links -> print.accept("written", "" + file.resolveSibling(links.getFileName())));
-        return failure.isPresent() ? Outcome.TRIAL_FAILED : Outcome.TRIAL_PASSED;
+        return failures.isEmpty() ? Outcome.TRIAL_PASSED : Outcome.TRIAL_FAILED;
     }
 }

@@ -5,12 +5,12 @@ import java.util.List;
 
 /// Splits a `command` or `entrypoint` that is one text into words, as Compose does. Quotes and
 /// backslashes apply, but no shell runs: the command ends before an operator such as `&&` or `>`.
-final class CommandWords {
+public final class CommandWords {
 
     private CommandWords() {}
 
     /// @throws IllegalArgumentException if a quote is not closed
-    static List<String> split(String text) {
+    public static List<String> split(String text) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();
         boolean inWord = false;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// A candidate test client for the scenario that `init` generates. [DraftRun] tests whether it
 /// works.
-sealed interface ClientDraft permits WritingClient, ReadingClient, TestClient {
+sealed interface ClientDraft permits WritingClient, ReadingClient, TestClient, CurlClient {
 
     /// The name of the client in the scenario, and of the account that it registers.
     String NAME = "client";

@@ -376,6 +376,18 @@ public final class ComposeStack implements Stack {
                 Optional.of(this));
     }
 
+    @Override
+    public List<Address> publishedAddresses() {
+        return applicationServices()
+                .filter(it -> it.replicas() > 0 && !testServices.contains(it))
+                .flatMap(service ->
+                        applicationPorts(service)
+                                .filter(it -> it.published().isPresent())
+                                .map(it -> new Address(hostName(service), it.target())))
+                .distinct()
+                .toList();
+    }
+
     List<ComposeService> testServices() {
         return testServices;
     }
@@ -490,6 +502,7 @@ public final class ComposeStack implements Stack {
     /// If no declared port has answered, the ports on which the services have listened are tried.
     private boolean tryAddObservedPorts(Survey survey) {
         return survey.findingsOfType(ProbeFinding.Page.class).isEmpty()
+                && survey.findingsOfType(ProbeFinding.ServerError.class).isEmpty()
                 && candidateAddresses.addAll(
                         applicationServices()
                                 .map(ComposeStack::hostName)

@@ -16,6 +16,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.judge.StartupFailure;
 import io.faultline.scenario.judge.UnreachedAddresses;
 import io.faultline.scenario.judge.UnreachedServices;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -133,6 +135,13 @@ final class DraftRun {
 
     Trace trace() {
         return run.result().trace();
+    }
+
+    boolean isCalledByClient(String program) {
+        var hosts = scenario.clients().map(Clients::hosts).orElse(Set.of());
+        return run.remains().requests().dependencies().stream()
+                .anyMatch(
+                        it -> it.callee().equals(program) && hosts.contains(it.series().caller()));
     }
 
     boolean hasFalseStart() {

@@ -5,6 +5,7 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.judge.UnreachedServices;
 
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Selects a working scenario for `init` by testing the candidates in short trial runs
 /// ([DraftRun]), and holds the result.
@@ -36,10 +39,47 @@ public final class DraftSelection {
     /// Runs the trials.
     ///
     /// @param progressListener receives a progress message before each trial
-    public DraftSelection(ScenarioDraft scenario, Consumer<String> progressListener) {
+    /// @throws IllegalArgumentException if the user's command calls a host outside the system
+    public DraftSelection(
+            ScenarioDraft scenario, Optional<CurlCommand> curl, Consumer<String> progressListener) {
         this.scenario = scenario;
         this.progressListener = progressListener;
         tests = new TestSelection(scenario, progressListener);
+        curl.ifPresentOrElse(this::selectUsersRequest, this::selectTestOrDeclaredClient);
+    }
+
+    /// No other request takes its place if it fails.
+    private void selectUsersRequest(CurlCommand curl) {
+        var clients = CurlClient.candidatesFor(curl, scenario, progressListener);
+        progressListener.accept("trying the draft without faults");
+        selectAndRunTrial(Optional.of(clients.getFirst()));
+        if (trial.failure().filter(it -> !it.isStartupFailure()).isPresent()) {
+            selectFirstThatPasses(clients.subList(1, clients.size()));
+        }
+        if (Stream.of("Authorization", "Cookie").anyMatch(curl.request().headers()::containsKey)) {
+            warnings.add(
+                    "the client has the credentials of your command; remove any secrets before you"
+                            + " commit the scenario");
+        }
+        tryTwoReplicas();
+    }
+
+    /// @return whether there is one; if not, the choice stays as it was
+    private boolean selectFirstThatPasses(List<ClientDraft> clients) {
+        var previous = choice;
+        var previousTrial = trial;
+        for (var client : clients.stream().limit(MAX_CONFIRMATION_TRIALS).toList()) {
+            selectAndRunTrial(Optional.of(client));
+            if (trial.failure().isEmpty()) {
+                return true;
+            }
+        }
+        choice = previous;
+        trial = previousTrial;
+        return false;
+    }
+
+    private void selectTestOrDeclaredClient() {
         var test = tests.runTrials();
         if (test.filter(it -> it.run().hasWritten()).isEmpty()) {
             selectDeclaredClient();
@@ -117,17 +157,8 @@ public final class DraftSelection {
                         ? others
                         : DraftRun.runTrial(scenario, others, false, progressListener)
                                 .readyClients();
-        var first = choice;
-        var firstTrial = trial;
-        for (var client : ready.stream().limit(MAX_CONFIRMATION_TRIALS).toList()) {
-            selectAndRunTrial(Optional.of(client));
-            if (trial.failure().isEmpty()) {
-                return;
-            }
-        }
-        choice = first;
-        trial = firstTrial;
-        if (scenario.fallbackClient().isEmpty()
+        if (!selectFirstThatPasses(ready)
+                && scenario.fallbackClient().isEmpty()
                 && trial.failure().filter(it -> it.settingToEdit().endsWith("setup")).isPresent()) {
             // A registration does not give access, so the user has to name an account.
             others.stream()
@@ -139,7 +170,11 @@ public final class DraftSelection {
 
     /// The scenario file.
     public String scenarioText() {
-        return scenario.scenarioText(choice, tests.proposals(choice.client()));
+        return defects().stream()
+                        .map("To do: "::concat)
+                        .map(YamlWriter::comment)
+                        .collect(Collectors.joining())
+                + scenario.scenarioText(choice, tests.proposals(choice.client()));
     }
 
     public String scenarioName() {
@@ -172,6 +207,12 @@ public final class DraftSelection {
     /// What the user has to complete, one line each.
     public List<String> todoItems() {
         return scenario.todoItems(choice);
+    }
+
+    /// What is broken in the system whether or not the trial has passed, one line each. A program
+    /// that cannot start explains them all.
+    public List<String> defects() {
+        return trial.hasFalseStart() ? List.of() : scenario.defects(trial);
     }
 
     /// What the trial shows if it has passed; empty if the scenario has no client.

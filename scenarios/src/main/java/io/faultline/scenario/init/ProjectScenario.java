@@ -252,6 +252,16 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     @Override
+    List<Stack.Database> sqlDatabases() {
+        return hostByService().entrySet().stream()
+                .filter(it -> it.getKey().jdbcDriverCoordinates().isPresent())
+                .map(it ->
+                        new Stack.Database(
+                                it.getValue(), it.getKey(), Optional.empty(), Optional.empty()))
+                .toList();
+    }
+
+    @Override
     SystemAccess access() {
         var local = new TreeMap<Integer, Stack.Address>();
         hostByService()

@@ -64,6 +64,13 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
 
     abstract SystemAccess access();
 
+    abstract List<Stack.Database> sqlDatabases();
+
+    /// What is broken in the system even if a trial has passed, one line each.
+    List<String> defects(DraftRun trial) {
+        return List.of();
+    }
+
     /// The part of the scenario before its clients.
     final String systemYaml(Choice choice) {
         return toYaml("apiVersion", Scenario.API_VERSION, "name", name())

@@ -48,6 +48,11 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     /// The most likely first.
     List<Address> candidateAddresses();
 
+    /// Those of them that users reach from outside.
+    default List<Address> publishedAddresses() {
+        return List.of();
+    }
+
     /// The host on which a survey finds a program.
     default String firstHost(String program) {
         return program;

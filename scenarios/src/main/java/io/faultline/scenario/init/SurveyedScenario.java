@@ -37,6 +37,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     private final Stack stack;
     private final Survey survey;
     private final TableCatalog catalog;
+    private final StackDefects defects;
     private final Map<Server, ClientTarget> targets = new LinkedHashMap<>();
     private final List<String> openApiFindings = new ArrayList<>();
 
@@ -48,7 +49,13 @@ public final class SurveyedScenario extends ScenarioDraft {
         this.stack = stack;
         survey = Survey.runUntilSettingsStable(stack, progress);
         catalog = new TableCatalog(survey.findingsOfType(Column.class), stack.databases());
-        survey.findingsOfType(Page.class)
+        defects = new StackDefects(stack, survey);
+        // A client must not bypass a published port because that is broken.
+        boolean isBroken =
+                stack.publishedAddresses().stream()
+                        .anyMatch(it -> defects.portFailure(it).isPresent());
+        survey.findingsOfType(Page.class).stream()
+                .filter(it -> !isBroken || isPublished(it.server()))
                 .forEach(page ->
                         targets.computeIfAbsent(
                                 page.server(),
@@ -69,6 +76,11 @@ public final class SurveyedScenario extends ScenarioDraft {
                         .anyMatch(it -> it.server().equals(server) && it.isProtected())
                 ? Map.of("Authorization", stack.adminAuthorization().orElseThrow())
                 : Map.of();
+    }
+
+    private boolean isPublished(Server server) {
+        return stack.publishedAddresses()
+                .contains(new Stack.Address(programName(server), server.port()));
     }
 
     private String programName(Server server) {
@@ -125,6 +137,18 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     @Override
+    List<Stack.Database> sqlDatabases() {
+        return stack.databases().stream()
+                .filter(it -> it.kind().jdbcDriverCoordinates().isPresent())
+                .toList();
+    }
+
+    @Override
+    List<String> defects(DraftRun trial) {
+        return defects.describeAll(trial);
+    }
+
+    @Override
     SystemAccess access() {
         return stack.access(
                 fallbackClient().map(ClientDraft::target).orElseGet(this::exampleTarget));
@@ -166,20 +190,17 @@ public final class SurveyedScenario extends ScenarioDraft {
                 });
     }
 
-    /// Prefers a list, which needs the database. If no path has answered, the trial shows why.
+    /// Prefers a published port, a request that was seen to reach the most services, and a list. If
+    /// no path has answered, the trial shows why.
     @Override
     Optional<ClientDraft> fallbackClient() {
-        var answered =
-                targets.keySet().stream()
-                        .flatMap(server ->
-                                Stream.concat(
-                                                fetchedPages(Purpose.COLLECTION),
-                                                fetchedPages(Purpose.HEALTH))
-                                        .filter(it ->
-                                                it.server().equals(server) && !it.isProtected()))
-                        .min(Comparator.comparing(it -> it.purpose() != Purpose.COLLECTION));
-        return answered.or(() ->
-                        fetchedPages(Purpose.DOCUMENT).filter(it -> !it.isProtected()).findFirst())
+        return survey.findingsOfType(Page.class).stream()
+                .filter(it -> targets.containsKey(it.server()) && !it.isProtected())
+                .min(
+                        Comparator.comparing((Page it) -> !isPublished(it.server()))
+                                .thenComparing(it -> -survey.countHostsBehind(it))
+                                .thenComparing(it -> it.purpose() != Purpose.COLLECTION)
+                                .thenComparing(it -> it.purpose() != Purpose.HEALTH))
                 .<ClientDraft>map(it -> new ReadingClient(targets.get(it.server()), it.path()))
                 .or(() ->
                         stack.candidateAddresses().stream()
@@ -250,6 +271,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     @Override
     List<String> warnings(Choice choice) {
         var lines = new ArrayList<>(stack.warnings());
+        lines.addAll(defects.notes());
         for (var failure : survey.findingsOfType(ProbeFinding.Failure.class)) {
             if (stack.databases().stream().anyMatch(it -> it.host().equals(failure.host()))) {
                 lines.add(
@@ -284,8 +306,8 @@ public final class SurveyedScenario extends ScenarioDraft {
                             .filter(HttpRoute::isPost)
                             .toList();
             lines.add(
-                    "to check data, replace read with a request that stores $id (write) and one"
-                            + " that returns all stored ids (list), and expect exactly-once; "
+                    "to check data, give init a request that stores something, with --curl, or"
+                            + " replace read with a write and a list; "
                             + (routes.isEmpty()
                                     ? "the service showed no route for writes in an OpenAPI"
                                             + " document"

@@ -1,6 +1,11 @@
 package io.faultline.scenario.init;
 
 import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /// How a developer's tests and commands reach a system.
 ///
 /// @param directory the real path of the project
@@ -8,11 +13,6 @@ import java.net.URI;
 /// @param localPorts where each port of the developer's `localhost` leads
 /// @param hosts the names of all programs
 /// @param compose its containers, if it has any
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-
 record SystemAccess(
         Path directory,
         ClientTarget target,

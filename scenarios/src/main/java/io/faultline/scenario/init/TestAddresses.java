@@ -1,15 +1,14 @@
 package io.faultline.scenario.init;
 
 import java.net.URI;
-import java.net.URL;
-/// Points a test at the system, by the URLs and variables that its sources mention. These are
-/// guesses from text in any language, which a trial confirms.
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+/// Points a test at the system, by the URLs and variables that its sources mention. These are
+/// guesses from text in any language, which a trial confirms.
 record TestAddresses(SystemAccess access, String sources) {
 
     private static final int MAX_PORT = 65_535;

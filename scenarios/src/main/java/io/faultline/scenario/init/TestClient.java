@@ -15,7 +15,6 @@ import java.util.Optional;
 /// @param program its settings without `forward`; for a service, those that override it
 /// @param readyWithin the scenario's `clients.readyWithin`, if the default does not suit it
 /// @param notes what the user should know if it is chosen
-
 record TestClient(
         ClientTarget target,
         Optional<ProjectTest> test,

@@ -2,7 +2,6 @@ package io.faultline.scenario.init;
 
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.ScenarioException;
-/// Tries a project's tests, each alone and only in a simulation, until one passes and writes.
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+/// Tries a project's tests, each alone and only in a simulation, until one passes and writes.
 final class TestSelection {
 
     private static final int MAX_TRIALS = 6;

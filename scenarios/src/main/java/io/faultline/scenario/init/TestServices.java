@@ -3,12 +3,12 @@ package io.faultline.scenario.init;
 import io.faultline.scenario.compose.ComposeProject;
 import io.faultline.scenario.compose.ComposeService;
 import io.faultline.scenario.format.Yaml;
-/// Recognises the services of a Compose file that test the others, or send them load.
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Recognises the services of a Compose file that test the others, or send them load.
 final class TestServices {
 
     private static final List<String> TEST_NAMES =

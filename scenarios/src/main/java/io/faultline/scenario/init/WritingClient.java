@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex)
         implements ClientDraft {
 
+    static final String PASSED_TRIAL = "the client's writes succeed and are all listed";
+
     private static final int MAX_WORKLOADS = 6;
 
     /// Each of the first clients with every way to log in.
@@ -93,7 +95,7 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
 
     @Override
     public String describePassedTrial() {
-        return "the client's writes succeed and are all listed";
+        return PASSED_TRIAL;
     }
 
     @Override

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Produces verdict notes on settings that may be mistakes: costs that applied to no request, and
-/// health checks that never passed.
+/// Produces verdict notes on settings that may be mistakes: costs that applied to no request,
+/// health checks that never passed, and services that no client uses.
 final class OrchestrationNotes {
 
     private OrchestrationNotes() {}
