@@ -127,17 +127,26 @@ public final class CommandStack implements Stack {
         var mentioned = new HashSet<String>();
         for (var file :
                 CommandProject.findSourceFiles(
-                        projectDirectory, ".js", ".mjs", ".cjs", ".ts", ".py", ".go")) {
+                        projectDirectory,
+                        ".js",
+                        ".mjs",
+                        ".cjs",
+                        ".ts",
+                        ".py",
+                        ".go",
+                        "environment-variables.json",
+                        "environment-variables.yml")) {
             var text = CommandProject.readTextOrEmpty(file);
             // In Node.js, process.env.PORT; elsewhere, the name is quoted or is a field of a
-            // settings class.
+            // settings class. node-config has it as a value in a file of its own.
             usual.keySet().stream()
                     .filter(it ->
                             Stream.of(
                                             "env." + it,
                                             '"' + it + '"',
                                             "'" + it + "'",
-                                            " " + it + ": str")
+                                            " " + it + ": str",
+                                            ": " + it + "\n")
                                     .anyMatch(text::contains))
                     .forEach(mentioned::add);
         }

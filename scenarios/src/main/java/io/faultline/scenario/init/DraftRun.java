@@ -230,9 +230,7 @@ final class DraftRun {
         var open =
                 run.result().verdict().judgements().stream()
                         .filter(it ->
-                                it.answer() != Answer.HELD
-                                        && (it.concern() != Concern.COVERAGE
-                                                || it.check().kind() == CheckKind.TEST_PASSES))
+                                it.answer() != Answer.HELD && it.concern() != Concern.COVERAGE)
                         .toList();
         var decisive =
                 open.stream()

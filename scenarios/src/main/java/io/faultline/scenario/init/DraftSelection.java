@@ -81,7 +81,7 @@ public final class DraftSelection {
 
     private void selectTestOrDeclaredClient() {
         var test = tests.runTrials();
-        if (test.filter(it -> it.run().hasWritten()).isEmpty()) {
+        if (test.filter(TestTrial::isDecisive).isEmpty()) {
             selectDeclaredClient();
         }
         test.filter(this::isBetterThanChoice)
@@ -90,7 +90,7 @@ public final class DraftSelection {
 
     /// A test that only reads must not displace a client that checks data or reaches more services.
     private boolean isBetterThanChoice(TestTrial test) {
-        return test.run().hasWritten()
+        return test.isDecisive()
                 || trial.failure().isPresent()
                 || choice.client().isEmpty()
                 || !trial.hasWritten()
@@ -102,7 +102,7 @@ public final class DraftSelection {
         choice = new ScenarioDraft.Choice(Optional.of(test.confirmedClient(scenario)), false);
         trial = test.run();
         warnings.addAll(test.client().notes());
-        if (!trial.hasWritten()) {
+        if (!test.isDecisive()) {
             warnings.add(test.client().title() + " only reads, so no data is checked");
         }
     }
@@ -190,13 +190,14 @@ public final class DraftSelection {
     public List<String> warnings() {
         var lines = new ArrayList<>(scenario.warnings(choice));
         lines.addAll(warnings);
+        tests.proposals(choice.client()).forEach(it -> lines.addAll(it.client().notes()));
         tests.proposals(choice.client()).stream()
                 .filter(it -> it.reason().isPresent())
                 .forEach(it -> lines.add(it.describe()));
         if (trial.failure().isEmpty()) {
             UnreachedServices.note(trial.unreachedServices()).ifPresent(it -> lines.add(it.text()));
         }
-        return lines;
+        return lines.stream().distinct().toList();
     }
 
     /// The addresses that the programs never reached in the deciding trial, one line each.

@@ -108,12 +108,16 @@ final class TestFinder {
                 .limit(MAX_PARTS);
     }
 
+    /// Copies of a file count once.
     private Stream<ProjectTest> singleFiles() {
-        return files.stream()
-                .flatMap(file ->
-                        toolOf(file)
-                                .map(it -> new ProjectTest(it, file, Optional.empty(), read(file)))
-                                .stream());
+        var byText = new LinkedHashMap<String, ProjectTest>();
+        files.forEach(file ->
+                toolOf(file)
+                        .ifPresent(tool ->
+                                byText.computeIfAbsent(
+                                        read(file),
+                                        it -> new ProjectTest(tool, file, Optional.empty(), it))));
+        return byText.values().stream();
     }
 
     private Optional<Tool> toolOf(Path file) {

@@ -71,7 +71,7 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
                 containers.stream()
                         .flatMap(service ->
                                 mountedPath(service, path)
-                                        .map(it -> inContainer(test, service, it, Map.of()))
+                                        .map(it -> inContainer(test, service, it, List.of()))
                                         .stream())
                         .findFirst();
         var built =
@@ -101,23 +101,28 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
     /// npm needs the manifest beside the image's packages. Python finds those from anywhere.
     private TestClient inBuiltImage(ProjectTest test, ComposeService service) {
         return test.tool() == Tool.NPM
-                ? inContainer(test, service, test.path().getFileName(), Map.of())
+                ? inContainer(test, service, test.path().getFileName(), List.of())
                 : inContainer(
                         test,
                         service,
                         Path.of(PROJECT_MOUNT).resolve(test.path()),
-                        Map.of("volumes", List.of("./" + projectPath() + ":" + PROJECT_MOUNT)));
+                        List.of("./" + projectPath() + ":" + PROJECT_MOUNT));
     }
 
     private TestClient inContainer(
-            ProjectTest test, ComposeService service, Path path, Map<String, Object> mounts) {
+            ProjectTest test, ComposeService service, Path path, List<String> mounts) {
         boolean isClient = access.compose().orElseThrow().testServices().contains(service);
         var name = ComposePrograms.programName(service.name());
         var program = isClient ? ScenarioDraft.mapOf() : ScenarioDraft.mapOf("like", name);
         var words = escape(new TestCommand(test, access).withPath(path));
         program.put("entrypoint", words.subList(0, 1));
         program.put("command", words.subList(1, words.size()));
-        program.putAll(mounts);
+        var volumes =
+                Stream.concat(isClient ? Stream.empty() : privateMounts(service), mounts.stream())
+                        .toList();
+        if (!volumes.isEmpty()) {
+            program.put("volumes", volumes);
+        }
         if (!isClient) {
             program.put("healthcheck", Map.of("test", List.of("NONE")));
             program.put(
@@ -135,6 +140,22 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
                 program,
                 variables,
                 List.of());
+    }
+
+    /// If the test shared a volume with the service, it would keep a crash from losing that
+    /// volume's data.
+    private Stream<String> privateMounts(ComposeService service) {
+        return service.mounts().stream()
+                .filter(it -> it.kind() != ComposeService.Mount.Kind.TMPFS)
+                .map(it ->
+                        it.kind() == ComposeService.Mount.Kind.BIND
+                                ? "./"
+                                        + scenarioDirectory.relativize(
+                                                Path.of(it.source().orElseThrow()))
+                                        + ":"
+                                        + it.target()
+                                : it.target())
+                .map(ProgramDraft::escapeDollarSigns);
     }
 
     private TestClient onHost(ProjectTest test) {

@@ -5,6 +5,7 @@ import io.faultline.scenario.ScenarioException;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,6 @@ final class TestSelection {
     private final List<TestClient> tried = new ArrayList<>();
     private final Map<String, Proposal> rejectedByTitle = new LinkedHashMap<>();
     private Optional<TestTrial> best = Optional.empty();
-    private boolean isSystemBroken;
 
     /// A test that the scenario has as a comment.
     ///
@@ -50,12 +50,10 @@ final class TestSelection {
                         : List.of();
     }
 
-    /// The first test that passes and writes, or else the first that passes.
+    /// The first trial that is decisive, or else the first that passes.
     Optional<TestTrial> runTrials() {
         for (var test : candidates) {
-            if (isSystemBroken
-                    || tried.size() == MAX_TRIALS
-                    || best.filter(it -> it.run().hasWritten()).isPresent()) {
+            if (tried.size() == MAX_TRIALS || best.filter(TestTrial::isDecisive).isPresent()) {
                 break;
             }
             if (tried.stream().filter(it -> toolOf(it).equals(toolOf(test))).count()
@@ -92,8 +90,9 @@ final class TestSelection {
             rejectedByTitle.remove(test.title()); // A trial says more than a missing tool.
         }
         tried.add(test);
-        isSystemBroken = trial.run().hasFalseStart();
-        if (rejection.isEmpty() && (best.isEmpty() || trial.run().hasWritten())) {
+        if (best.isEmpty()
+                ? rejection.isEmpty() || trial.isDecisive()
+                : rejection.isEmpty() && trial.isDecisive()) {
             best = Optional.of(trial);
         }
         rejection
@@ -111,7 +110,13 @@ final class TestSelection {
     /// The tests other than the chosen client, the rejected ones first.
     List<Proposal> proposals(Optional<ClientDraft> chosen) {
         var all = new LinkedHashMap<>(rejectedByTitle);
-        candidates.forEach(it -> all.putIfAbsent(it.title(), new Proposal(it, Optional.empty())));
+        // One test shows how to run the others of its tool.
+        var tools = new HashSet<>(tried.stream().map(TestSelection::toolOf).toList());
+        for (var test : candidates) {
+            if (tools.add(toolOf(test)) || test.test().isEmpty()) {
+                all.putIfAbsent(test.title(), new Proposal(test, Optional.empty()));
+            }
+        }
         if (chosen.orElse(null) instanceof TestClient test) {
             all.remove(test.title());
         }

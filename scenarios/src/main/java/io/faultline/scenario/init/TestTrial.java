@@ -53,6 +53,14 @@ record TestTrial(TestClient client, DraftRun run) {
                         isLoad() && client.test().filter(it -> !it.tool().isLoad()).isPresent());
     }
 
+    /// Whether no other client could do better: the test passes and writes, or the system does not
+    /// start and the test has sent no request that could have caused that.
+    boolean isDecisive() {
+        return rejection().isEmpty()
+                ? run.hasWritten()
+                : run.hasFalseStart() && !run.trace().has(ClientTraffic.RequestSent.class);
+    }
+
     private boolean isLoad() {
         return run.trace()
                 .all(ClientReadiness.class)
@@ -61,6 +69,9 @@ record TestTrial(TestClient client, DraftRun run) {
 
     /// The client with only the ports that it has used, and with the time that it needs.
     TestClient confirmedClient(ScenarioDraft scenario) {
+        if (run.hasFalseStart()) {
+            return client;
+        }
         var access = scenario.access();
         var used =
                 run.trace()

@@ -109,4 +109,38 @@ class CommandProjectsTest {
                 .contains("form: { name: \"$id\" }", "/v1/guests?limit=100000");
         assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isOne();
     }
+
+    @Test
+    void aServiceWithoutItsTablesIsNotReady() throws IOException {
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+        copyProject("python", "python3", "psql");
+        project.replaceInFile(
+                "server.py", "sql('create", "sql('create table migrations (id int) -- create");
+        assertThat(project.init().output()).contains("db has no tables").doesNotContain("ready:");
+    }
+
+    @Test
+    void aCurlCommandGetsTheIdInTheFieldThatATableStores() throws IOException {
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+        copyProject("python", "python3", "psql");
+        var curl =
+                "curl localhost:7070/notes/ -H 'Authorization: Bearer secret' --json"
+                        + " '{\"price\":\"$5\",\"noteText\":\"milk\"}'";
+        assertThat(project.init("--curl", curl).output())
+                .contains(
+                        "POST /notes/, and reads table Note",
+                        "writes succeed",
+                        "remove any secrets");
+        assertThat(project.scenarioText()).contains("select note_text from").doesNotContain("milk");
+    }
+
+    @Test
+    void aCurlCommandThatFailsIsNotReplacedByAnotherRequest() throws IOException {
+        copyProject("node", "node");
+        assertThat(project.init("--curl", "curl shop.invalid/orders -d item=book").output())
+                .contains("not part of the system");
+        assertThat(project.init("--curl", "curl localhost:8080/orders -d item=book").output())
+                .contains("failed:", "status 404")
+                .doesNotContain("ready:");
+    }
 }

@@ -43,8 +43,9 @@ record TrialProject(Path directory) {
                 Files.readString(directory.resolve(file)).replace(text, other));
     }
 
-    Outcome init() {
-        return runCommand(Stream.of("init", "" + scenarioFile()));
+    Outcome init(String... options) {
+        return runCommand(
+                Stream.concat(Stream.of("init", "" + scenarioFile()), Stream.of(options)));
     }
 
     /// Runs the scenario briefly, with these settings instead of random faults.
