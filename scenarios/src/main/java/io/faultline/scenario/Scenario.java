@@ -13,6 +13,7 @@ import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SystemCallObserved;
 import io.faultline.model.program.Program;
+import io.faultline.model.runtime.template.TemplateStatus;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.diagnosis.QuorumLoss;
 import io.faultline.scenario.client.Clients;
@@ -156,18 +157,21 @@ public record Scenario(
         return hasCluster ? expect.tolerating(new QuorumLoss()) : expect;
     }
 
-    /// The same scenario with the warm-up of one of its runs, which lasts until its clients are
-    /// ready.
+    /// The same scenario with the warm-up of one of its runs, which lasts until its clients and
+    /// test templates are ready, and with its chaos phase, which the comparison of effects
+    /// prolongs.
     public Scenario asRun(Trace trace) {
-        return new ComparedEffects(withWarmupOf(trace)).withChaosOf(trace);
-    }
-
-    private Scenario withWarmupOf(Trace trace) {
-        return clients.map(it ->
-                        withWarmup(
-                                it.actualWarmup(phases.warmup(), trace)
-                                        .orElseGet(() -> it.longestWarmup(phases.warmup()))))
-                .orElse(this);
+        var least =
+                TemplateStatus.in(trace)
+                        .map(it -> Duration.ofNanos(it.warmupNanos()))
+                        .orElse(phases.warmup());
+        var warmup =
+                clients.map(it ->
+                                it.actualWarmup(least, trace)
+                                        .orElseGet(() -> it.longestWarmup(least)))
+                        .orElse(least);
+        return new ComparedEffects(warmup.equals(phases.warmup()) ? this : withWarmup(warmup))
+                .withChaosOf(trace);
     }
 
     /// The time by which every decided run has ended, however long its clients wait.

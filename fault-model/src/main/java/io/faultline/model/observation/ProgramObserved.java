@@ -19,19 +19,28 @@ public sealed interface ProgramObserved extends OfPart {
     @Sentence(about = TRUTH, value = "exits with code {code}")
     record ProgramExited(int code) implements ProgramObserved {}
 
-    @Definition("a program that is a client or a check begins a run; `run` numbers them, from 1")
-    @Sentence(about = TRUTH, value = "begins run {run}")
-    record TestStarted(int run) implements ProgramObserved {}
+    @Definition(
+            "a client, a check or the `command` of a test template begins a run; `run` numbers"
+                    + " them, from 1")
+    @Sentence(about = TRUTH, value = "begins run {run}[command? ({command})]")
+    record TestStarted(int run, String command) implements ProgramObserved {}
 
     @Definition(
-            "a program that is a client or a check ends its run `run` with exit code `code`;"
-                    + " `timed-out` is true if Faultline has killed it at its time limit")
+            "a client, a check or the `command` of a test template ends its run `run` with exit"
+                + " code `code`; `timed-out` is true if Faultline has killed it at its time limit")
     @Sentence(
             about = TRUTH,
             value =
                     "[timedOut?is killed at the time limit of run {run}:ends run {run} with code"
-                            + " {code}]")
-    record TestEnded(int run, int code, boolean timedOut) implements ProgramObserved {}
+                            + " {code}][command? ({command})]")
+    record TestEnded(int run, int code, boolean timedOut, String command)
+            implements ProgramObserved {}
+
+    @Definition(
+            "the run `run` of a test template's `command` is killed with its host, or for an"
+                    + " `eventually_` command")
+    @Sentence(about = TRUTH, value = "is interrupted in run {run} ({command})")
+    record TestInterrupted(int run, String command) implements ProgramObserved {}
 
     @Definition(
             "a process of a native program, which runs `executable`, is ended by a signal that"

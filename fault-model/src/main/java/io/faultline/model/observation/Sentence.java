@@ -23,8 +23,8 @@ public @interface Sentence {
     /// for a number with a space between its thousands.
     ///
     /// `[missing?without {missing}:in time]` yields its first text if the value is true, non-zero
-    /// or a non-empty list, and otherwise its second. `[entities=1?is:are]` yields the first if the
-    /// value is 1. The second text is optional. An empty result omits the observation.
+    /// or a non-empty list or text, and otherwise its second. `[entities=1?is:are]` yields the
+    /// first if the value is 1. The second text is optional. An empty result omits the observation.
     String value();
 
     /// The topic under which reports list an observation.

@@ -126,9 +126,11 @@ public class EffectComparison {
 
     /// Called at the start of chaos.
     @NonEvent
-    public void begin() {
+    public void begin(boolean hasTestTemplates) {
         isActive = true;
-        if (tests.values().stream().anyMatch(it -> it.is(ClientReadiness.Role.LOAD))) {
+        if (hasTestTemplates) {
+            giveUp("the commands of a test template run beside the test");
+        } else if (tests.values().stream().anyMatch(it -> it.is(ClientReadiness.Role.LOAD))) {
             giveUp("a load runs all the time, so no effect belongs to one request");
 
         } else {

@@ -16,6 +16,7 @@ import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.supervisor.ExecRequest;
 import io.faultline.supervisor.PendingRequest;
 import io.faultline.supervisor.ProcessObserver;
 import io.faultline.supervisor.SimulatedHost;
@@ -165,6 +166,11 @@ final class NativePlatform implements SimulatedHost {
     @Override
     public Consumer<byte[]> openSdkOutput() {
         return new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)))::add;
+    }
+
+    @Override
+    public void onExecRequest(ExecRequest request) {
+        process.templateHost().onExecRequest(request);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.faultline.supervisor.file.HostFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntConsumer;
@@ -37,6 +38,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private final HostDisks disks;
     private final Path root;
     private final HostMounts mounts;
+    private final TemplateHost templateHost;
 
     /// The real directory of `/dev/shm`, which is empty at each start.
     private final Path sharedMemoryDirectory;
@@ -73,6 +75,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         root = Path.of(FileTree.canonicalPath(spec.folder().toString()));
         sharedMemoryDirectory = root.resolveSibling("." + root.getFileName()).resolve("shm");
         mounts = new HostMounts(world, root, spec.fileSystem());
+        templateHost = new TemplateHost(this, spec);
         if (launch.first().container().isPresent()) {
             NameService.of(world).registerContainer(host(), () -> !isAtRest());
         }
@@ -92,7 +95,9 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                             launch.compiler());
             disks.setBeforeCopyCallback(spec.node().name(), mounts::completeForCopy);
             spec.setup().ifPresent(this::restore);
-            TestTemplates.find(root, launch.first().container()).ifPresent(this::annotateStart);
+        }
+        if (step.isEmpty()) {
+            templateHost.onProgramStarted();
         }
         isInFirstContainerStart = start == 1 && launch.first().container().isPresent();
         FileTree.createOrClear(sharedMemoryDirectory);
@@ -134,6 +139,15 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         return Optional.ofNullable(files);
     }
 
+    TemplateHost templateHost() {
+        return templateHost;
+    }
+
+    /// Null before the first start.
+    Supervisor supervisor() {
+        return supervisor;
+    }
+
     HostMounts mounts() {
         return mounts;
     }
@@ -170,7 +184,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
 
     @Override
     Runnable execute(List<String> command, IntConsumer exited) {
-        return supervisor.execute(command, exited);
+        return supervisor.execute(command, Map.of(), exited::accept);
     }
 
     boolean allowsUnsupported(String feature) {
@@ -181,9 +195,13 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         socketFilter.ifPresent(SocketFilter::onIdle);
         if (isInFirstContainerStart && network().listening().size() > listeningPortCount) {
             listeningPortCount = network().listening().size();
-            disk().syncfs(_ -> {});
-            mounts.syncVolumes();
+            syncDisks();
         }
+    }
+
+    void syncDisks() {
+        disk().syncfs(_ -> {});
+        mounts.syncVolumes();
     }
 
     void traceSystemCalls() {
@@ -215,6 +233,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         if (supervisor != null) {
             supervisor.killAllProcesses();
         }
+        templateHost.onProgramEnded();
         socketFilter.ifPresent(SocketFilter::close);
         socketFilter = Optional.empty();
     }

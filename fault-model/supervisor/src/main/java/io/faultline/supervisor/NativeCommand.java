@@ -60,8 +60,9 @@ public record NativeCommand(
 
     /// Another command in the same environment, which also finds the programs that are installed
     /// beside this one.
-    NativeCommand sideCommand(List<String> other) {
-        var variables = new TreeMap<>(environment);
+    NativeCommand sideCommand(List<String> other, Map<String, String> defaults) {
+        var variables = new TreeMap<>(defaults);
+        variables.putAll(environment);
         variables.putIfAbsent(
                 "PATH", Path.of(arguments.getFirst()).getParent() + ":" + SYSTEM_PATH);
         return new NativeCommand(other, variables, installations, directory, spinLimit, container);

@@ -14,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The simulated kernel's process table: creates and ends the native processes and threads of a
@@ -58,7 +59,8 @@ final class ProcessTable {
     void startSideCommand(NativeCommand command, SideCommand side) {
         side.firstProcess = new GuestProcess(++lastId, () -> ++lastInode);
         side.firstProcess.sideCommand = side;
-        start(side.firstProcess, command, IgnoredProcess.INSTANCE::onOutput);
+        side.listener.onStart();
+        start(side.firstProcess, command, side.listener::onOutput);
     }
 
     void kill(SideCommand side) {
@@ -78,6 +80,7 @@ final class ProcessTable {
         var path = command.arguments().getFirst();
         try {
             process.workingDirectory = command.directory();
+            reportExecRequest(process, path, command::arguments);
             command.container().ifPresent(it -> process.credentials = it.credentials());
             kernel.mounts().setCallerCredentials(process.credentials);
             var file =
@@ -105,9 +108,21 @@ final class ProcessTable {
                         "%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
             } else {
                 process.observer = IgnoredProcess.INSTANCE;
+                process.sideCommand.listener.onStartError(e.getMessage());
                 terminate(process, EXIT_COMMAND_NOT_FOUND << Byte.SIZE);
             }
         }
+    }
+
+    private void reportExecRequest(
+            GuestProcess process, String path, Supplier<List<String>> arguments) {
+        kernel.host()
+                .onExecRequest(
+                        new ExecRequest(
+                                process.workingDirectory,
+                                path,
+                                arguments,
+                                process.sideCommand != null));
     }
 
     private GuestThread registerProcess(GuestProcess process, Tracee leader) {
@@ -135,8 +150,9 @@ final class ProcessTable {
 
     /// As `execve(2)`.
     void execute(GuestThread caller, String path, long arguments, long environment) {
-        var file = ExecutableFile.find(kernel, caller.process, path);
         var memory = caller.tracee.memory();
+        reportExecRequest(caller.process, path, () -> memory.readStringTable(arguments));
+        var file = ExecutableFile.find(kernel, caller.process, path);
         var leading =
                 JvmDefaults.appliesTo(kernel, file)
                         ? JvmDefaults.leadingArguments(

@@ -68,6 +68,8 @@ public interface SimulatedHost {
     /// @return receives the text of one open file
     Consumer<byte[]> openSdkOutput();
 
+    void onExecRequest(ExecRequest request);
+
     /// Reports that a process has loaded an executable.
     ///
     /// @param name its file name

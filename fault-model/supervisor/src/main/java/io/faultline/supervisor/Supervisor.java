@@ -13,7 +13,6 @@ import io.faultline.supervisor.ptrace.Watchdog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /// Runs a simulated host's unmodified Linux processes under `ptrace`, in virtual time. It starts
@@ -127,16 +126,18 @@ public final class Supervisor {
     /// Runs another command in an event of the host, with the environment and the working directory
     /// of the first.
     ///
-    /// @param exited receives its exit code, unless the first process ends before
+    /// @param defaults further variables, unless that environment has them
     /// @return kills the command and its descendants
-    public Runnable execute(List<String> arguments, IntConsumer exited) {
-        var side = new SideCommand(exited);
+    public Runnable execute(
+            List<String> arguments, Map<String, String> defaults, SideCommandListener listener) {
+        var side = new SideCommand(listener);
         kernel.scheduler()
                 .after(
                         0,
                         () ->
                                 kernel.processes()
-                                        .startSideCommand(command.sideCommand(arguments), side));
+                                        .startSideCommand(
+                                                command.sideCommand(arguments, defaults), side));
         return () -> kernel.scheduler().after(0, () -> kernel.processes().kill(side));
     }
 

@@ -33,6 +33,7 @@ import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
 import io.faultline.model.observation.ProgramObserved.TestEnded;
+import io.faultline.model.observation.ProgramObserved.TestInterrupted;
 import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.ThreadFreed;
@@ -74,6 +75,7 @@ public final class MergedLog {
                     ProgramExited.class,
                     TestStarted.class,
                     TestEnded.class,
+                    TestInterrupted.class,
                     NodeCrashed.class,
                     NodeStopped.class,
                     NodePaused.class,
@@ -224,18 +226,28 @@ public final class MergedLog {
         }
     }
 
+    private static String runLabel(int run, String command) {
+        return "run " + run + (command.isEmpty() ? "" : " (" + command + ")");
+    }
+
     private static LogLine programEventLine(Trace.Entry entry, ProgramObserved what) {
         return switch (what) {
             case ProgramStarted(int start) ->
                     eventLine(entry, INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
                     eventLine(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
-            case TestStarted(int run) -> eventLine(entry, INFO, "began run " + run);
-            case TestEnded(int run, int code, boolean timedOut) ->
+            case TestStarted it ->
+                    eventLine(entry, INFO, "began " + runLabel(it.run(), it.command()));
+            case TestEnded it ->
                     eventLine(
                             entry,
-                            code == 0 ? INFO : ERROR,
-                            "run " + run + (timedOut ? " timed out" : " ended with code " + code));
+                            it.code() == 0 ? INFO : ERROR,
+                            runLabel(it.run(), it.command())
+                                    + (it.timedOut()
+                                            ? " timed out"
+                                            : " ended with code " + it.code()));
+            case TestInterrupted it ->
+                    eventLine(entry, INFO, runLabel(it.run(), it.command()) + " was interrupted");
             case ProcessCrashed(var executable, var cause) ->
                     eventLine(entry, ERROR, executable + " crashed with " + cause);
             case ProgramHealthy _ -> eventLine(entry, INFO, "healthy");

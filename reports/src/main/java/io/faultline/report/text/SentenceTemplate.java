@@ -154,6 +154,7 @@ public final class SentenceTemplate {
             case Number number -> number.longValue();
             case Duration span -> span.toNanos();
             case List<?> list -> list.size();
+            case String text -> text.length();
             default -> throw new IllegalArgumentException("the value is not countable: " + value);
         };
     }

@@ -64,6 +64,12 @@ public record Assertion(AssertionType demand, String message) {
                         });
     }
 
+    /// Whether a line is the SDK's `setup_complete` signal.
+    public static boolean isSetupComplete(String line) {
+        return line.contains(SETUP_KEY)
+                && Message.in(line).filter(it -> SETUP_KEY.equals(it.key)).isPresent();
+    }
+
     /// The assertion that a line names, whether it reports an evaluation or only declares it.
     static Optional<Assertion> parseAssertion(String line) {
         return Message.in(line)

@@ -34,6 +34,8 @@ public enum CheckKind {
     HAS_EXPECTATIONS("something is expected of the %s"),
     TESTS_SOMETHING("something was put to the test"),
     TEST_TEMPLATES("test templates ran"),
+    /// The key is a command of a test template.
+    TEST_COMMAND("%s passes"),
     FAULT_EFFECTS("faults took effect"),
     ACTOR_FAULTS("faults reach the actors"),
     SIMULATED_THREADS("all threads are part of the run"),

@@ -110,6 +110,7 @@ class DocumentedCommandsTest {
                 "own-tests",
                 "recovery",
                 "services",
+                "test-templates",
                 "../reference/linux"
             })
     void everyNativeExamplePrintsWhatThePageShows(String page, @TempDir Path checkout)

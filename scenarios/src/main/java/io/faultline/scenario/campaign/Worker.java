@@ -15,6 +15,7 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.execution.SimulationRunner;
 import io.faultline.scenario.guidance.Feedback;
+import io.faultline.scenario.judge.TestTemplateCheck;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.worker.SimulationHandle;
@@ -206,6 +207,7 @@ public final class Worker {
         var programs = PreparedPrograms.of(scenario.system().code());
         var exercised =
                 new HashMap<>(programs.assertions().satisfiedByCheckName(run.result().trace()));
+        exercised.putAll(TestTemplateCheck.decidedByCheckName(run.result().trace()));
         // Only some seeds take out a replica and nothing else.
         run.result().verdict().judgements().stream()
                 .filter(it -> it.is(CheckKind.FAILOVER))

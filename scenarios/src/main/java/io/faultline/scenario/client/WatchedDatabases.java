@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The servers of PostgreSQL and MariaDB in which the effects of tests are compared.
+///
 /// @param hosts those of all programs
 /// @param resolver gives the hosts of a program or an alias
 public record WatchedDatabases(

@@ -31,10 +31,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Drives a simulation through its phases when the scenario declares clients. It extends the
-/// warm-up until the clients are ready, then schedules the faults, and notifies the clients of each
-/// new phase. All of this happens between events. Without clients, the faults are scheduled
-/// immediately and the simulation simply runs.
+/// Drives a simulation through its phases when it has clients or test templates. It extends the
+/// warm-up until these are ready, then schedules the faults, and notifies the clients of each new
+/// phase. All of this happens between events. Without either, the faults are scheduled immediately
+/// and the simulation simply runs.
 final class ClientPhases {
 
     private final Simulation simulation;
@@ -48,9 +48,10 @@ final class ClientPhases {
     private Outcome lastOutcome;
     private World world;
     private RunExtension extension;
+    private Optional<TemplatePhases> templates = Optional.empty();
 
     /// When the next phase may begin; empty if none will.
-    private Optional<SimTime> nextPhaseAt;
+    private Optional<SimTime> nextPhaseAt = Optional.empty();
 
     ClientPhases(Scenario scenario, Simulation simulation) {
         this.scenario = scenario;
@@ -65,7 +66,6 @@ final class ClientPhases {
                                         it.readyWithin().dividedBy(2)))
                         .orElseGet(ClientPrograms::none);
         audits = new ClientAudits(scenario, programs);
-        nextPhaseAt = scenario.clients().map(_ -> scenario.phases().start());
     }
 
     /// The processes of the clients.
@@ -123,11 +123,18 @@ final class ClientPhases {
         effects = EffectPhases.of(scenario, simulation, world, programs);
         programs.observeCalls(world);
         extension = new RunExtension(scenario, simulation, world);
-        if (scenario.clients().isPresent()) {
+        templates = TemplatePhases.of(scenario, simulation, world);
+        if (awaitsReadiness()) {
+            nextPhaseAt = Optional.of(scenario.phases().start());
             faultScheduler = plan;
         } else {
             plan.accept(scenario);
         }
+    }
+
+    private boolean awaitsReadiness() {
+        return scenario.clients().isPresent()
+                || templates.filter(TemplatePhases::hasWorkload).isPresent();
     }
 
     /// Orders the episodes of the run, once the length of its warm-up is known; empty if it has
@@ -146,7 +153,8 @@ final class ClientPhases {
                         phases.at(phases.chaos()),
                         (one, other) -> services.apply(one).equals(services.apply(other)),
                         audits.answeredIn(RequestLog.of(world)));
-        effects.ifPresent(it -> it.beginChaos(episodes));
+        effects.ifPresent(it ->
+                it.beginChaos(episodes, templates.filter(TemplatePhases::hasWorkload).isPresent()));
         return Optional.of(episodes);
     }
 
@@ -154,18 +162,22 @@ final class ClientPhases {
     ///
     /// @param advance runs the simulation until a time
     Ended run(Function<SimTime, Outcome> advance) {
-        if (scenario.clients().isEmpty()) {
-            var ended = AbortWatch.of(scenario).run(simulation, advance);
-            return new Ended(extension.prolongEnd(ended.outcome(), advance), ended.failed());
-        }
         while (phase == RunPhase.WARMUP && nextPhaseAt.isPresent() && !isCutShort()) {
             runUntil(nextPhaseAt.get(), advance);
         }
-        if (phase == RunPhase.WARMUP) {
+        if (phase == RunPhase.WARMUP && awaitsReadiness()) {
             return Ended.byItself(lastOutcome);
         }
         var ended = AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
-        var outcome = ended.outcome();
+        var last =
+                scenario.clients().isPresent()
+                        ? finishClients(ended.outcome(), advance)
+                        : extension.prolongEnd(ended.outcome(), advance);
+        return new Ended(templates.map(it -> it.close(last, advance)).orElse(last), ended.failed());
+    }
+
+    private Outcome finishClients(Outcome planned, Function<SimTime, Outcome> advance) {
+        var outcome = planned;
         while ((extraQuiet().isPositive() || effects.isPresent())
                 && RunExtension.ranToEnd(outcome)
                 && outcome.clock().isBefore(endOfVerify())) {
@@ -175,7 +187,7 @@ final class ClientPhases {
         var settled = settling.run(outcome, advance);
         var decided = extension.prolongEnd(settled, advance);
         var last = decided.equals(settled) ? settled : settling.run(decided, advance);
-        return new Ended(runChecks(last, advance), ended.failed());
+        return runChecks(last, advance);
     }
 
     /// The checks come last, because they need a system without load.
@@ -208,13 +220,13 @@ final class ClientPhases {
 
     /// Runs until a time, unless the run ends before or has passed it.
     Outcome runUntil(SimTime end, Function<SimTime, Outcome> advance) {
-        if (scenario.clients().isEmpty()) {
+        if (!awaitsReadiness()) {
             return advance.apply(end);
         }
         while (nextPhaseAt.isPresent() && !nextPhaseAt.get().isAfter(end) && !isCutShort()) {
             lastOutcome = advance.apply(nextPhaseAt.get());
             if (!isCutShort()) {
-                tryNextPhase(scenario.clients().get());
+                tryNextPhase();
             }
         }
         boolean hasGivenUp = phase == RunPhase.WARMUP && nextPhaseAt.isEmpty();
@@ -228,29 +240,51 @@ final class ClientPhases {
         return lastOutcome != null && !RunExtension.ranToEnd(lastOutcome);
     }
 
-    private void tryNextPhase(Clients clients) {
+    /// If the warm-up is not over, plans its next step or gives up.
+    private boolean tryEndWarmup() {
+        var next =
+                nextPhaseAt
+                        .map(it -> it.plus(Clients.WARMUP_STEP))
+                        .filter(_ -> !programs.hasAnyGivenUp());
+        if (templates.filter(TemplatePhases::prolongWarmup).isPresent()) {
+            nextPhaseAt = next;
+            return false;
+        }
+        if (templates.filter(TemplatePhases::hasGivenUp).isPresent()) {
+            nextPhaseAt = Optional.empty();
+            return false;
+        }
+        var least = scenario.phases().warmup();
+        var unready =
+                scenario.clients()
+                        .filter(it -> it.actualWarmup(least, simulation.trace()).isEmpty());
+        unready.map(it -> SimTime.of(it.longestWarmup(least)))
+                .ifPresent(limit -> nextPhaseAt = next.filter(it -> !it.isAfter(limit)));
+        return unready.isEmpty();
+    }
+
+    private boolean prolongChaos(EffectPhases comparison) {
+        var chaos = scenario.phases().chaos();
+        if (!comparison.prolongChaos(chaos)) {
+            extension.checkHangsAt(endOfVerify());
+            return false;
+        }
+        scenario = new ComparedEffects(scenario).withChaos(chaos.plus(EffectPhases.STEP));
+        nextPhaseAt = Optional.of(scenario.phases().parts().quiet());
+        return true;
+    }
+
+    private void tryNextPhase() {
         if (phase == RunPhase.WARMUP) {
-            var least = scenario.phases().warmup();
-            if (clients.actualWarmup(least, simulation.trace()).isEmpty()) {
-                var limit = SimTime.of(clients.longestWarmup(least));
-                nextPhaseAt =
-                        nextPhaseAt
-                                .map(now -> now.plus(Clients.WARMUP_STEP))
-                                .filter(time -> !time.isAfter(limit) && !programs.hasAnyGivenUp());
+            if (!tryEndWarmup()) {
                 return;
             }
             scenario = scenario.asRun(simulation.trace());
             simulation.within(() -> faultScheduler.accept(scenario));
+            templates.ifPresent(TemplatePhases::beginChaos);
         }
-        if (phase == RunPhase.CHAOS && effects.isPresent()) {
-            if (effects.get().prolongChaos(scenario.phases().chaos())) {
-                scenario =
-                        new ComparedEffects(scenario)
-                                .withChaos(scenario.phases().chaos().plus(EffectPhases.STEP));
-                nextPhaseAt = Optional.of(scenario.phases().parts().quiet());
-                return;
-            }
-            extension.checkHangsAt(endOfVerify());
+        if (phase == RunPhase.CHAOS && effects.filter(this::prolongChaos).isPresent()) {
+            return;
         }
         phase =
                 switch (phase) {
@@ -272,7 +306,7 @@ final class ClientPhases {
         var parts = scenario.phases().parts();
         nextPhaseAt =
                 switch (phase) {
-                    case CHAOS -> Optional.of(parts.quiet());
+                    case CHAOS -> scenario.clients().map(_ -> parts.quiet());
                     case QUIET, EXTENDED_LOAD -> Optional.of(parts.verify().plus(extraQuiet()));
                     default -> Optional.empty();
                 };

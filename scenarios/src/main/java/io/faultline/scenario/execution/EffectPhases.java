@@ -57,9 +57,9 @@ final class EffectPhases {
                         new EffectPhases(scenario, simulation, programs.compareEffects(world, it)));
     }
 
-    void beginChaos(Episodes all) {
+    void beginChaos(Episodes all, boolean hasTestTemplates) {
         episodes = all;
-        comparison.begin();
+        comparison.begin(hasTestTemplates);
     }
 
     /// Called at the end of chaos. [Scenario#asRun] then has its new length.

@@ -33,6 +33,7 @@ final class CoverageCheck implements Check {
                 run.expectations().isEmpty()
                         && scenario.thresholds().isEmpty()
                         && !hasJudgedClientProgram(run)
+                        && new TestTemplateCheck().judge(run).isEmpty()
                         && run.assertionResults().isEmpty()
                         && run.output().invariants().isEmpty();
         if (expectsNothing && !run.hasShards()) {

@@ -29,6 +29,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.observation.ProgramObserved.TestEnded;
+import io.faultline.model.observation.ProgramObserved.TestInterrupted;
 import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
@@ -64,6 +65,7 @@ enum HostKind {
                     ProgramExited.class,
                     TestStarted.class,
                     TestEnded.class,
+                    TestInterrupted.class,
                     ProcessCrashed.class,
                     ProgramHealthy.class,
                     ProgramUnhealthy.class,

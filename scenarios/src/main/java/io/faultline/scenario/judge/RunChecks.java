@@ -32,6 +32,7 @@ public final class RunChecks {
                                                             run.clientHistory())
                                                     .judge(run.isComplete()))
                                     .orElse(List.of()),
+                    new TestTemplateCheck(),
                     TestCheck::judgeAll,
                     SettledStateCheck::judgeAll,
                     run -> new EffectCheck(run).judge(),
@@ -50,7 +51,6 @@ public final class RunChecks {
                     FailoverCheck::judge,
                     RunChecks::judgeSevereFindings,
                     new CoverageCheck(),
-                    new TestTemplateCheck(),
                     run -> SubstituteChecks.judgeRefusedRequests(run.trace()));
 
     private RunChecks() {}
@@ -102,6 +102,7 @@ public final class RunChecks {
         new EffectCheck(run).note().ifPresent(notes::add);
         ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));
         TestCheck.of(run).forEach(it -> it.note().ifPresent(notes::add));
+        TestTemplateCheck.note(run).ifPresent(notes::add);
         UnreadCalls.in(run).forEach(it -> notes.add(it.note()));
         var servers = run.clientHistory().ignoredServers();
         if (!servers.isEmpty()) {

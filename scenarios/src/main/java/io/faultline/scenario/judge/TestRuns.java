@@ -17,6 +17,8 @@ import io.faultline.report.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The runs of one host whose program is a client, as the trace has them.
 final class TestRuns {
@@ -123,18 +125,24 @@ final class TestRuns {
 
     /// The end of its output, for the end of a sentence.
     String quoteOutput(TestRun run) {
-        var lines = new ArrayList<String>();
-        for (int i = run.end.index();
-                i > run.start.index() && lines.size() < MAX_QUOTED_LINES;
-                i--) {
-            var entry = trace.get(i);
-            if (entry.actor().equals(run.end.actor())
-                    && entry.what() instanceof Printed(var line, _)
-                    && isWorthQuoting(line)) {
-                lines.addFirst(
-                        Excerpts.truncate(Printable.sanitize(line).strip(), MAX_QUOTE_LENGTH));
-            }
-        }
+        return quoteEnd(
+                IntStream.iterate(run.end.index(), i -> i > run.start.index(), i -> i - 1)
+                        .mapToObj(trace::get)
+                        .filter(it ->
+                                it.actor().equals(run.end.actor()) && it.what() instanceof Printed)
+                        .map(it -> ((Printed) it.what()).line()));
+    }
+
+    /// @param backwards the lines of some output, the last one first
+    static String quoteEnd(Stream<String> backwards) {
+        var lines =
+                backwards
+                        .filter(TestRuns::isWorthQuoting)
+                        .limit(MAX_QUOTED_LINES)
+                        .map(it ->
+                                Excerpts.truncate(Printable.sanitize(it).strip(), MAX_QUOTE_LENGTH))
+                        .toList()
+                        .reversed();
         return lines.isEmpty()
                 ? "it printed nothing"
                 : "its output ends with '" + String.join("', '", lines) + "'";

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /// Native programs and containers as clients.
 @Tag("slow")
@@ -113,30 +112,5 @@ class OwnTestsTest {
                         .run();
 
         assertThat(run.code()).as(run.out() + run.err()).isEqualTo(exitCode);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"parallel_driver_buy, 2", "helper_buy, 0"})
-    void aTestCommandThatNothingRunsMakesTheRunInconclusive(String name, int exitCode)
-            throws IOException {
-        Files.writeString(Files.createDirectory(directory.resolve("main")).resolve(name), "exit 1");
-        Files.write(
-                directory.resolve("setup.sh"),
-                List.of("echo '{\"antithesis_setup\":{\"status\":\"complete\"}}'", "sleep 99"));
-        var run =
-                new ComposeScenario(directory)
-                        .write(
-                                """
-                                services:
-                                  workload:
-                                    <<: *sh
-                                    volumes: ["./main:/opt/antithesis/test/v1/main", "./setup.sh:/setup.sh"]
-                                    command: [bash /setup.sh]
-                                """,
-                                "")
-                        .run();
-
-        assertThat(run.code()).as(run.out() + run.err()).isEqualTo(exitCode);
-        assertThat(run.out().contains("main/" + name)).isEqualTo(exitCode != 0);
     }
 }

@@ -124,6 +124,8 @@ public final class ClientHistory {
                             .onClientEnded(entry.index());
                     lastCrashEntries.put(node.name(), entry.index());
                 }
+                // The other processes of its host outlive a test command.
+                case TestEnded it when !it.command().isEmpty() -> {}
                 case ProgramExited _, TestEnded _ ->
                         clients.computeIfAbsent(entry.actor(), ClientLog::new)
                                 .onClientEnded(entry.index());
