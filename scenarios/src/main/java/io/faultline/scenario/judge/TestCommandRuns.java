@@ -157,7 +157,7 @@ final class TestCommandRuns {
         }
         return switch (stage) {
             case FAULT_ACTIVE ->
-                    "it never ran, because a fault did not end; give every fault a duration";
+                    "it never ran, because a fault did not end; end the faults within the phases";
             case COMMAND_KILLED ->
                     "it never ran, because another command was killed; keep their hosts out of"
                             + " swarm.nodes";

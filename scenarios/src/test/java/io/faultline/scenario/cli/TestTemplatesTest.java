@@ -216,8 +216,8 @@ class TestTemplatesTest {
 
     @Tag("extended")
     @ParameterizedTest
-    @CsvSource({"'for: 30s,', 1, exited with code 1", "'', 2, a fault did not end"})
-    void aClosingCommandWaitsForTheFaults(String length, int exitCode, String text)
+    @CsvSource({"'for: 9s,', 1, exited with code 1", "'', 2, a fault did not end"})
+    void aClosingCommandRunsOnlyIfTheFaultsHaveEnded(String length, int exitCode, String text)
             throws IOException {
         commands.putAll(Map.of("main/serial_driver_x", "true", "main/eventually_x", "false"));
         var fault = "--set=faults=[{ at: 1s, %s pause: { nodes: [other] } }]".formatted(length);
