@@ -13,6 +13,7 @@ import io.faultline.scenario.guidance.EpisodeResults.Attempt;
 import io.faultline.scenario.guidance.EpisodeResults.Outcome;
 import io.faultline.scenario.guidance.EpisodeRun;
 import io.faultline.scenario.guidance.GuidedPlan;
+import io.faultline.scenario.guidance.Trial;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Reduces a failing run of episodes to those that its failure needs, and attributes a result to
 /// each trial. It tries the most suspicious episode alone, and then uses delta debugging.
@@ -79,13 +81,12 @@ final class EpisodeReducer {
         var calls = whole.calls();
         var attempts = new ArrayList<>(whole.attempts(held, calls));
         var reduced = read(smallest);
+        // The reduced run cannot show the differences of the others, so these keep their priority.
+        differingTrials(whole).forEach(trial -> attempts.removeIf(it -> it.trial().equals(trial)));
         needed.forEach(episode ->
                 reduced.lastTrialOf(episode)
                         .ifPresent(it -> attempts.add(new Attempt(it, Outcome.VIOLATED))));
-        reduced.begun().stream()
-                .filter(it -> reduced.hasDiffered(it, scenario.expect().tolerates()))
-                .flatMap(it -> reduced.lastTrialOf(it).stream())
-                .forEach(it -> attempts.add(new Attempt(it, Outcome.DIFFERED)));
+        differingTrials(reduced).forEach(it -> attempts.add(new Attempt(it, Outcome.DIFFERED)));
         var result = smallest.run.orElseThrow().result();
         var results =
                 new EpisodeResults(
@@ -99,6 +100,12 @@ final class EpisodeReducer {
                                 .map(whole::effectCoverage));
         return new Execution(
                 smallest.task, smallest.record.map(it -> it.with(results)), smallest.run);
+    }
+
+    private Stream<Trial> differingTrials(EpisodeRun run) {
+        return run.begun().stream()
+                .filter(it -> run.hasDiffered(it, scenario.expect().tolerates()))
+                .flatMap(it -> run.lastTrialOf(it).stream());
     }
 
     /// Only the most suspicious one, if the reduction is incomplete.
