@@ -77,7 +77,7 @@ public final class ComposeStack implements Stack {
     private final Set<Address> candidateAddresses = new LinkedHashSet<>();
 
     /// The command that creates the tables, by the host that runs it.
-    private final Map<String, List<String>> migrationCommandByHost = new TreeMap<>();
+    private Optional<ComposeMigration> migration = Optional.empty();
 
     /// @param allProfiles the project with the services of every profile
     ComposeStack(
@@ -328,21 +328,7 @@ public final class ComposeStack implements Stack {
         var settings =
                 ScenarioDraft.mapOf(
                         ComposePrograms.COMPOSE_KEY, compose.size() == 1 ? filesSetting : compose);
-        migrationCommandByHost.forEach((host, command) ->
-                settings.put(
-                        "programs",
-                        Map.of(
-                                host,
-                                Map.of(
-                                        "before",
-                                        List.of(
-                                                Map.of(
-                                                        "command",
-                                                        command.stream()
-                                                                .map(
-                                                                        ProgramDraft
-                                                                                ::escapeDollarSigns)
-                                                                .toList()))))));
+        migration.ifPresent(it -> settings.put("programs", it.programSettings(databases())));
         existing.flatMap(it -> it.section("programs"))
                 .ifPresent(it -> settings.put("programs", it));
         return settings;
@@ -472,31 +458,17 @@ public final class ComposeStack implements Stack {
 
     @Override
     public boolean correctSettingsFrom(Survey survey) {
-        return survey.findingsOfType(ProbeFinding.Column.class).isEmpty() && tryAddDjangoMigration()
+        return survey.findingsOfType(ProbeFinding.Column.class).isEmpty() && tryAddMigration()
                 || tryAddObservedPorts(survey);
     }
 
-    /// A Django project often leaves `migrate` to a separate `docker compose run`.
-    ///
     /// @return whether it has added the step
-    boolean tryAddDjangoMigration() {
-        if (existing.isPresent() || !migrationCommandByHost.isEmpty() || databases().isEmpty()) {
+    boolean tryAddMigration() {
+        if (existing.isPresent() || migration.isPresent() || databases().isEmpty()) {
             return false;
         }
-        for (var service : services) {
-            var command = service.command().orElse(List.of());
-            int end = command.indexOf("runserver");
-            if (end > 0 && command.get(end - 1).endsWith("manage.py")) {
-                migrationCommandByHost.put(
-                        hostName(service),
-                        Stream.concat(
-                                        command.stream().limit(end),
-                                        Stream.of("migrate", "--noinput"))
-                                .toList());
-                return true;
-            }
-        }
-        return false;
+        migration = services.stream().flatMap(it -> ComposeMigration.of(it).stream()).findFirst();
+        return migration.isPresent();
     }
 
     /// If no declared port has answered, the ports on which the services have listened are tried.
@@ -525,8 +497,7 @@ public final class ComposeStack implements Stack {
                                 services.stream()
                                         .map(ComposeService::name)
                                         .collect(Collectors.joining(", "))));
-        migrationCommandByHost.forEach((host, command) ->
-                lines.add("%s: migration %s".formatted(host, String.join(" ", command))));
+        migration.map(ComposeMigration::describe).ifPresent(lines::add);
         return lines;
     }
 

@@ -41,8 +41,9 @@ import java.util.function.Consumer;
 /// it shows which of them become ready.
 final class DraftRun {
 
-    /// In real time. A search could not repeat a test that takes longer.
-    private static final Duration TEST_TIME_LIMIT = Duration.ofMinutes(3);
+    /// In real time, for a test or for several drafts together. A search could not repeat a client
+    /// that takes longer.
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(3);
 
     private final Scenario scenario;
     private final Run run;
@@ -106,7 +107,10 @@ final class DraftRun {
                                 + rest,
                         scenario.scenarioDirectory(),
                         progress);
-        return new DraftRun(parsed, clients, runWithProgress(parsed, progress));
+        return new DraftRun(
+                parsed,
+                clients,
+                drafts.size() > 1 ? runWithinLimit(parsed) : runWithProgress(parsed, progress));
     }
 
     /// @throws ScenarioException if the test's tool or image is missing
@@ -125,12 +129,16 @@ final class DraftRun {
                                 + rest,
                         scenario.scenarioDirectory(),
                         progress);
+        return new DraftRun(parsed, Map.of(scenario.clientName(), test), runWithinLimit(parsed));
+    }
+
+    private static Run runWithinLimit(Scenario scenario) {
         var isLate =
                 new CompletableFuture<Boolean>()
-                        .completeOnTimeout(true, TEST_TIME_LIMIT.toSeconds(), TimeUnit.SECONDS);
-        var run = Run.of(parsed, "", "", simulation -> isLate.thenRun(simulation::interrupt));
+                        .completeOnTimeout(true, TIME_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        var run = Run.of(scenario, "", "", simulation -> isLate.thenRun(simulation::interrupt));
         isLate.cancel(false);
-        return new DraftRun(parsed, Map.of(scenario.clientName(), test), run);
+        return run;
     }
 
     Trace trace() {
@@ -199,7 +207,7 @@ final class DraftRun {
                     new Failure(
                             "clients",
                             "its trial was stopped after %s of real time; choose a smaller test"
-                                    .formatted(Survey.formatSeconds(TEST_TIME_LIMIT)),
+                                    .formatted(Survey.formatSeconds(TIME_LIMIT)),
                             false));
         }
         if (run.limitation().isPresent()) {

@@ -126,10 +126,23 @@ class ComposeStackTest {
                         web: { build: ., command: "python src/manage.py runserver 0.0.0.0:8000" }
                         """);
 
-        assertThat(stack.tryAddDjangoMigration()).isTrue();
-        assertThat(stack.tryAddDjangoMigration()).isFalse();
+        assertThat(stack.tryAddMigration()).isTrue();
+        assertThat(stack.tryAddMigration()).isFalse();
         assertThat(ScenarioDraft.toYaml(stack.settings(false)).replace("\"", ""))
                 .contains("web:", "command: [python, src/manage.py, migrate, --noinput]");
+    }
+
+    @Test
+    void aServiceWithAlembicGetsAMigrationThatWaitsForItsDatabase() throws IOException {
+        var services = "db: { image: postgres }\nweb: { build: . }";
+        assertThat(stackWithServices(services).tryAddMigration()).isFalse();
+
+        Files.writeString(directory.resolve("alembic.ini"), "[alembic]\n");
+        var stack = stackWithServices(services);
+
+        assertThat(stack.tryAddMigration()).isTrue();
+        assertThat(ScenarioDraft.toYaml(stack.settings(false)))
+                .contains("command: [alembic, upgrade, head]", "depends_on: [db]");
     }
 
     @Test
