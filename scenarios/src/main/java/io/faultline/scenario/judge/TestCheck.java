@@ -233,7 +233,7 @@ final class TestCheck {
 
     private Judgement violation(TestRun last) {
         var failures = lastFailures();
-        var summary = "it still " + runs.describeOutcome(last);
+        var summary = host + " keeps failing: it " + runs.describeOutcome(last);
         return new Judgement(
                         checkId(),
                         Concern.SAFETY,

@@ -103,13 +103,25 @@ final class TestRuns {
                 .toList();
     }
 
-    /// For example `exited with code 1 (POST /orders to shop:8080 got status 500)`.
+    /// For example `exited with code 1 (POST /orders to shop:8080 got status 500)`. A call that
+    /// also fails when the test passes explains nothing.
     String describeOutcome(TestRun run) {
-        var failed = failedCallsOf(run);
+        var usual =
+                ofWarmup().reversed().stream()
+                        .filter(it -> it.hasPassed() && !run.hasPassed())
+                        .limit(1)
+                        .flatMap(it -> failedCallsOf(it).stream())
+                        .map(this::describeEnd)
+                        .toList();
+        var failed =
+                failedCallsOf(run).stream()
+                        .map(this::describeEnd)
+                        .filter(it -> !usual.contains(it))
+                        .toList();
         return (run.ending().timedOut()
                         ? "did not end within " + Quantity.time(run.toNanos() - run.fromNanos())
                         : "exited with code " + run.ending().code())
-                + (failed.isEmpty() ? "" : " (" + describeEnd(failed.getLast()) + ")");
+                + (failed.isEmpty() ? "" : " (" + failed.getLast() + ")");
     }
 
     private String describeEnd(ClientCall call) {

@@ -70,6 +70,16 @@ class ClientProgramsTest {
                 .contains("expected 201, but got 500");
     }
 
+    @Test
+    @Tag("extended")
+    void aCallThatTheTestExpectsToFailIsNotBlamed() {
+        var result = run("wrong-status", "test", KILL);
+
+        assertThat(judgement(result, "buyer passes again").finding())
+                .contains("expected 201, but got 200")
+                .doesNotContain("/missing");
+    }
+
     @Tag("extended")
     @ParameterizedTest
     @CsvSource({

@@ -69,6 +69,7 @@ final class ShopPrograms {
                 case "broken", "always-broken before a restart" -> 500;
                 case "flaky" -> order % 2 == 0 ? 500 : 201;
                 case "refusing" -> 403;
+                case "wrong-status" -> 200;
                 case "slow-to-recover" -> uptimeNanos < 20e9 ? 503 : 201;
                 case "one-order before a restart" -> order > 1 ? 409 : 201;
                 case "one-error before a restart" -> order == 3 ? 500 : 201;
