@@ -187,7 +187,7 @@ record ProjectInitializer(Path directory, Optional<CurlCommand> curl) {
                             + " project has "
                             + Names.listed(others.stream().map(Path::toString).toList()));
         }
-        return CommandStack.in(directory.toRealPath(), folder, progress).or(() -> compose);
+        return CommandStack.in(directory.toRealPath(), folder, compose, progress).or(() -> compose);
     }
 
     private Outcome generateForBuild(

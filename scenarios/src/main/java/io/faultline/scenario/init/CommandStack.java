@@ -47,7 +47,11 @@ public final class CommandStack implements Stack {
     private final Map<String, String> forwardedHostByPort = new TreeMap<>();
     private final Map<String, ServiceClients> servicesByAlias = new TreeMap<>();
 
-    private CommandStack(Path projectDirectory, Path scenarioDirectory, CommandProject project)
+    private CommandStack(
+            Path projectDirectory,
+            Path scenarioDirectory,
+            CommandProject project,
+            Map<Integer, Address> published)
             throws IOException {
         this.projectDirectory = projectDirectory;
         this.scenarioDirectory = scenarioDirectory;
@@ -65,23 +69,39 @@ public final class CommandStack implements Stack {
                 ServiceClients.ALL.stream()
                         .filter(it ->
                                 it.isUsedBy(project.packages())
+                                        || published.values().stream()
+                                                .anyMatch(address ->
+                                                        address.port() == it.kind().port())
                                         || configuredVariables.values().stream()
                                                 .anyMatch(it::matchesUrl))
                         .toList();
         setConventionalVariables();
+        published.forEach(this::forwardRemappedPort);
     }
 
     /// The project in a directory; empty if there is none that `init` can start.
     ///
     /// @param directory a real path
     /// @param folder the real path of the directory of the scenario file
+    /// @param compose the project's Compose file, which has only its databases
     /// @throws IllegalArgumentException if the project is invalid, or does not build
-    public static Optional<Stack> in(Path directory, Path folder, Consumer<String> progress)
+    public static Optional<Stack> in(
+            Path directory, Path folder, Optional<ComposeStack> compose, Consumer<String> progress)
             throws IOException {
         var project = CommandProject.in(directory, progress);
+        var published = compose.map(ComposeStack::addressesByPublishedPort).orElse(Map.of());
         return project.isPresent()
-                ? Optional.of(new CommandStack(directory, folder, project.get()))
+                ? Optional.of(new CommandStack(directory, folder, project.get(), published))
                 : Optional.empty();
+    }
+
+    /// The survey recognises a service only by its usual port.
+    private void forwardRemappedPort(int localPort, Address published) {
+        services.stream()
+                .filter(it -> it.kind().port() == published.port() && localPort != published.port())
+                .forEach(it ->
+                        forwardedHostByPort.put(
+                                "" + localPort, it.host() + ":" + published.port()));
     }
 
     /// A program reads its own `.env`, whose values so stay out of the scenario. It cannot see one

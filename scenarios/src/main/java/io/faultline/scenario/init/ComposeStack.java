@@ -341,6 +341,15 @@ public final class ComposeStack implements Stack {
 
     @Override
     public SystemAccess access(ClientTarget target) {
+        return new SystemAccess(
+                projectDirectory,
+                target,
+                addressesByPublishedPort(),
+                services.stream().map(ComposeStack::hostName).toList(),
+                Optional.of(this));
+    }
+
+    Map<Integer, Address> addressesByPublishedPort() {
         var local = new TreeMap<Integer, Address>();
         services.forEach(service ->
                 service.ports().stream()
@@ -354,12 +363,7 @@ public final class ComposeStack implements Stack {
                                                         new Address(
                                                                 hostName(service),
                                                                 port.target())))));
-        return new SystemAccess(
-                projectDirectory,
-                target,
-                local,
-                services.stream().map(ComposeStack::hostName).toList(),
-                Optional.of(this));
+        return local;
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 /// What `init` reads from a project in Node.js or Python, before it runs it.
 class CommandStackTest {
@@ -25,7 +26,9 @@ class CommandStackTest {
             Files.createDirectories(file.getParent());
             Files.writeString(file, files[i + 1]);
         }
-        return CommandStack.in(project, project, _ -> {}).orElseThrow();
+        return CommandStack.in(
+                        project, project, ComposeStack.in(project, project, Map.of()), _ -> {})
+                .orElseThrow();
     }
 
     private static String settingsYaml(Stack stack) {
@@ -111,6 +114,20 @@ class CommandStackTest {
                 .contains("manage.py, runserver", "manage.py, migrate", "service: mariadb")
                 .doesNotContain("redis");
         assertThat(stack.todoItems()).singleElement().asString().contains("celery");
+    }
+
+    @Test
+    void aDatabaseThatComposePublishesIsAddedAndItsPortForwarded() throws IOException {
+        var stack =
+                stackFromFiles(
+                        "package.json",
+                        "{}",
+                        "server.js",
+                        "",
+                        "compose.yaml",
+                        "services: { mysql: { image: mysql, ports: ['3307:3306'] } }");
+
+        assertThat(settingsYaml(stack)).contains("service: mariadb", "forward: { 3307: db:3306 }");
     }
 
     @Test
