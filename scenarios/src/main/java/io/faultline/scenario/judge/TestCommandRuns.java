@@ -145,8 +145,8 @@ final class TestCommandRuns {
 
     private String describeAbsence(Stage stage) {
         if (interrupted > 0) {
-            return "its host stopped before it could end; keep the entry point running, and the"
-                    + " host out of swarm.nodes";
+            return "it was killed before it could end; lengthen phases.chaos, keep the entry point"
+                    + " running, and keep its host out of swarm.nodes";
         }
         if (started > 0) {
             return "it was still running when the run ended";

@@ -203,6 +203,25 @@ class TestTemplatesTest {
     }
 
     @Tag("extended")
+    @Test
+    void aLongDriverThatAnEventuallyCommandKillsMayPassInAnotherRun() throws IOException {
+        commands.putAll(
+                Map.of(
+                        "main/first_x",
+                        "true",
+                        "main/first_y",
+                        "touch long",
+                        "main/singleton_driver_x",
+                        "test ! -e long || sleep 9999",
+                        "main/eventually_x",
+                        "true"));
+        assertResult(search(), 0, "CLEAN");
+
+        commands.put("main/singleton_driver_x", "sleep 9999");
+        assertResult(search(), 2, "never satisfied: main/singleton_driver_x passes");
+    }
+
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"kill", "crash", "graceful-stop"})
     void aCommandThatAFaultKillsHasNotFailedButRulesOutFinally(String kind) throws IOException {

@@ -117,13 +117,14 @@ public final class TemplateScheduler {
                 && continueAlone(plan.closing());
     }
 
-    /// An `eventually_` command waits only for the commands that have yet to pass once.
+    /// An `eventually_` command waits only for the commands that have yet to pass once. Harnesses
+    /// rely on it to kill their long drivers, so that is no hang.
     private boolean continueDraining() {
         if (pool.wasAnyKilled()) {
             plan = plan.avoidingFinally();
         }
         if (plan.closesWith(CommandKind.EVENTUALLY)
-                && pool.running().stream().allMatch(pool::hasPassed)) {
+                && (!hasTime() || pool.running().stream().allMatch(pool::hasPassed))) {
             return pool.killAll(Ending.INTERRUPTED);
         }
         return awaitRunning();
