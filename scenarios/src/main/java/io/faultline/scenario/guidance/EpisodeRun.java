@@ -2,6 +2,7 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.model.effect.EffectReport;
 import io.faultline.model.fault.IncompleteRecovery;
+import io.faultline.model.history.ClientReadiness;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.report.Result;
 import io.faultline.report.timeline.FaultPeriod;
@@ -189,6 +190,7 @@ public final class EpisodeRun {
     public List<SeenCall> calls() {
         var calls = new LinkedHashMap<Route, SeenCall>();
         var early = new HashSet<Route>(); // looked up, never iterated
+        var totals = new HashMap<Route, Integer>(); // looked up, never iterated
         var phases = result.phases();
         for (var entry : result.trace().only(CallSent.class)) {
             var call = (CallSent) entry.what();
@@ -205,12 +207,22 @@ public final class EpisodeRun {
                             episode.filter(_ -> isInChaos)
                                     .flatMap(it -> it.prelude().or(it::trial)));
             calls.merge(seen.route(), seen, SeenCall::plus);
+            totals.merge(seen.route(), 1, Integer::sum);
             if (isInChaos && episode.isEmpty()) {
                 early.add(seen.route());
             }
         }
+        // A slow test runs only once or twice during chaos, so its runs in the other phases count
+        // too.
+        boolean repeatsTest =
+                begun.isEmpty()
+                        && result.trace()
+                                .all(ClientReadiness.class)
+                                .anyMatch(it -> it.role() == ClientReadiness.Role.TEST);
         calls.replaceAll((route, it) ->
-                early.contains(route) && it.count() > CALLS_PER_START * (begun.size() + 1)
+                early.contains(route)
+                                && (repeatsTest ? totals.get(route) : it.count())
+                                        > CALLS_PER_START * (begun.size() + 1)
                         ? new SeenCall(route, it.access(), it.count(), true, Optional.empty())
                         : it);
         var kept =

@@ -54,6 +54,13 @@ class EffectSearchTest {
     }
 
     @Test
+    void theCallsOfATestThatRarelyRunsAreStruckToo() {
+        var search = search("--guided", "--seeds=1..1", "--set=clients.buyer.restartAfter=5s");
+
+        assertThat(search.out()).as(search.err()).contains("2 held, 2 differed");
+    }
+
+    @Test
     void aViolationIsReducedToItsEpisode() throws IOException {
         var search = search("--guided", "--seeds=1..1", REQUIRED);
 
