@@ -78,17 +78,21 @@ public final class RecordedLog {
                                     new SimTime(event.number("t")),
                                     event.text("actor"),
                                     (Observation)
-                                            expandAbbreviations(event.fields("what")).as(kind),
+                                            expandAbbreviations(event.fields("what"), kind)
+                                                    .as(kind),
                                     Trace.NO_CAUSE));
         } catch (IllegalArgumentException _) {
             throw new DamagedResults(eventsFile, "line " + number + " is not an event");
         }
     }
 
-    /// Undoes two abbreviations of the stored form: a node is written as its name, and `occurrence`
-    /// is omitted when it is 1.
-    private static Fields expandAbbreviations(Fields what) {
+    /// Undoes the stored form: keys are in kebab case, a node is written as its name, and
+    /// `occurrence` is omitted when it is 1.
+    private static Fields expandAbbreviations(Fields what, Class<? extends Record> kind) {
         var values = new LinkedHashMap<>(what.values());
+        for (var component : kind.getRecordComponents()) {
+            values.computeIfAbsent(component.getName(), it -> what.values().get(Kind.kebab(it)));
+        }
         for (var key : List.of("node", "peer")) {
             values.computeIfPresent(
                     key, (_, name) -> new Fields(new LinkedHashMap<>(Map.of("name", name))));

@@ -68,6 +68,8 @@ class OwnTestsTest {
         assertThat(Files.readString(stored)).containsOnlyOnce("episode:");
         assertThat(Cli.run("run", stored.toString(), "--out=" + directory.resolve("run")).out())
                 .contains("VIOLATED", "buyer passes again");
+        var logs = Cli.run("logs", directory.resolve("run").toString(), "buyer");
+        assertThat(logs.out()).as(logs.err()).contains("ends run 1 with code 0");
     }
 
     /// The name of a stopped container does not resolve, so some calls have no connection.
