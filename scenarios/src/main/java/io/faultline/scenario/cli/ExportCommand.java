@@ -51,7 +51,9 @@ final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!Files.exists(results)) {
-            throw ScenarioException.missing(results.toString(), "no such file or directory");
+            throw ScenarioException.missing(
+                    results.toString(),
+                    "no such file or directory; name the results of a run or a search");
         }
         if (out == null) {
             var printed = new TextStream(spec.commandLine().getOut());

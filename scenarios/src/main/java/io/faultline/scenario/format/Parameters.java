@@ -175,8 +175,13 @@ public final class Parameters {
         if (entry == null) {
             problems.add(
                     reference.place(),
-                    "unknown parameter '%s'%s"
-                            .formatted(name, Names.known(name, parameters.keySet())));
+                    "unknown parameter '%s'%s%s"
+                            .formatted(
+                                    name,
+                                    Names.known(name, parameters.keySet()),
+                                    Character.isUpperCase(name.charAt(0))
+                                            ? "; for a dollar sign, write $$"
+                                            : ""));
             return null;
         }
         // Anything else is reported where the parameter is declared.

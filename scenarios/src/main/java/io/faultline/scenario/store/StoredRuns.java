@@ -176,7 +176,9 @@ public final class StoredRuns {
             Path path, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
         if (!Files.exists(path)) {
-            throw ScenarioException.missing(path.toString(), "no such file or directory");
+            throw ScenarioException.missing(
+                    path.toString(),
+                    "no such file or directory; name the results of a run or a search");
         }
         if (!Files.isDirectory(path)) {
             return readSingleFile(path, statistics, wanted);

@@ -102,6 +102,7 @@ class ClientSettingsTest {
                     key: $id                  | key: x                       | write must contain $id
                     key: $id                  | key: $from                   | write has no $from; it has $id, $key
                     key: $id                  | key: $idd                    | unknown parameter 'idd'
+                    key: $id                  | key: Outer$Inner             | for a dollar sign, write $$
                     post: /orders             | post: orders                 | a path must begin with '/'
                     post: /orders             | post: /a b                   | is not a valid path
                     post: /orders             | get: /orders                 | write must use post, put or patch
