@@ -2,6 +2,7 @@ package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.ClientReadiness;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -24,8 +25,8 @@ final class StartupProgress {
     /// Of the hosts that Faultline adds, such as the probe of `init`.
     private static final String INTERNAL_HOST_PREFIX = "faultline-";
 
-    /// The hosts that have yet to listen, become healthy or exit, with the one that printed last at
-    /// the front.
+    /// The hosts that have yet to listen, become healthy or ready, or exit, with the one that
+    /// printed last at the front.
     private final SequencedMap<String, String> lastLineByHost = new LinkedHashMap<>();
 
     private volatile String description = "";
@@ -49,7 +50,8 @@ final class StartupProgress {
         }
         switch (entry.what()) {
             case FaultInjected _ -> lastLineByHost.clear();
-            case PortOpened _, ProgramHealthy _, ProgramExited _ -> lastLineByHost.remove(host);
+            case PortOpened _, ProgramHealthy _, ProgramExited _, ClientReadiness _ ->
+                    lastLineByHost.remove(host);
             case ProgramStarted _ -> lastLineByHost.putFirst(host, "no output yet");
             // The beginning of a line is usually a timestamp.
             case Printed(var line, _) when !line.isBlank() ->
