@@ -23,6 +23,7 @@ import io.faultline.model.fault.FailureTrace;
 import io.faultline.model.fault.Outage;
 import io.faultline.model.fault.PartialSplit;
 import io.faultline.model.fault.Selector;
+import io.faultline.model.observation.Observed.NodeRestarted;
 import io.faultline.model.observation.Observed.StatusChanged;
 
 import org.junit.jupiter.api.Test;
@@ -254,6 +255,7 @@ class DetectorKindsTest {
                 new TestRun(settingsWith(kind.apply(new Ring(2, 1, Optional.empty()))), 5)
                         .during(30_200, 31_100, crash)
                         .until(90_000);
+        assertThat(run.trace().all(NodeRestarted.class)).hasSize(1);
         assertThat(run.trace().all(StatusChanged.class))
                 .extracting(StatusChanged::partition)
                 .allMatch(new PartitionId(2)::equals);
