@@ -127,7 +127,8 @@ class CommandStackTest {
                         "compose.yaml",
                         "services: { mysql: { image: mysql, ports: ['3307:3306'] } }");
 
-        assertThat(settingsYaml(stack)).contains("service: mariadb", "forward: { 3307: db:3306 }");
+        assertThat(settingsYaml(stack))
+                .contains("service: mariadb", "forward: { 3307: mariadb:3306 }");
     }
 
     @Test
