@@ -65,7 +65,7 @@ public record ComparedEffects(Scenario scenario) {
 
     private long serverCount() {
         var clients = scenario.clients().orElseThrow();
-        return scenario.system().expandName().stream()
+        return scenario.system().hosts().stream()
                 .filter(it ->
                         !clients.hosts().contains(it)
                                 && !clients.checkHosts().contains(new NodeId(it)))
@@ -82,7 +82,7 @@ public record ComparedEffects(Scenario scenario) {
     public WatchedDatabases databases() {
         var programs = (Programs) scenario.system();
         return new WatchedDatabases(
-                programs.expandName(),
+                programs.hosts(),
                 programs::resolveHosts,
                 new ClientServers(programs::resolvedSettings),
                 scenario.clients().orElseThrow());

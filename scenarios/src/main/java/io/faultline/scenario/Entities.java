@@ -51,7 +51,7 @@ public record Entities(
     }
 
     @Override
-    public List<String> expandName() {
+    public List<String> hosts() {
         return entities.keySet().stream().flatMap(it -> expandName(it).stream()).toList();
     }
 

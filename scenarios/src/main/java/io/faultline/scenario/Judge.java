@@ -155,7 +155,7 @@ public record Judge(Scenario scenario) {
     public static Set<String> serverNames(Scenario scenario) {
         var named = new HashSet<String>();
         var system = scenario.system();
-        system.expandName().stream()
+        system.hosts().stream()
                 .filter(it -> system.serviceKind(it).isPresent())
                 .forEach(named::add);
         scenario.clients().stream()
@@ -223,7 +223,7 @@ public record Judge(Scenario scenario) {
 
     private ProgramSetup setup(SimulationOutput output, RunTimeline timeline) {
         var system = scenario.system();
-        var hosts = system.expandName();
+        var hosts = system.hosts();
         var expect = scenario.expect();
         var clients = scenario.clients().map(Clients::clients).orElse(Map.of());
         return new ProgramSetup(

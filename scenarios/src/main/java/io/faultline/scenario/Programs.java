@@ -148,7 +148,7 @@ public record Programs(
     }
 
     @Override
-    public List<String> expandName() {
+    public List<String> hosts() {
         return programs.keySet().stream().flatMap(name -> expandName(name).stream()).toList();
     }
 
@@ -305,7 +305,7 @@ public record Programs(
     public Containers containers(Topology topology) {
         var ordered = new LinkedHashMap<String, ProgramSettings>();
         var visited = new HashSet<String>();
-        expandName().forEach(it -> addAfterDependencies(it, visited, ordered));
+        hosts().forEach(it -> addAfterDependencies(it, visited, ordered));
         ordered.values().removeIf(it -> it.image().isEmpty());
         return new Containers(
                 new Containers.Plan(

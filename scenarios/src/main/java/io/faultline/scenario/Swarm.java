@@ -405,7 +405,7 @@ public record Swarm(
     /// The kinds that the default leaves out, although the programs could be affected.
     public List<String> omittedByDefault(Scenario scenario) {
         return scenario.system() instanceof Programs programs
-                        && programs.expandName().size() > 1
+                        && programs.hosts().size() > 1
                         && faults > 0
                         && hasDefaultKinds(scenario)
                 ? Stream.of(ADDRESS_CHANGE)

@@ -133,7 +133,7 @@ final class SwarmTargets {
                         : Optional.of(TrafficProfile.of(scenario, from));
         this.hosts =
                 scenario.entities()
-                        .map(it -> it.expandName().stream().map(NodeId::new))
+                        .map(it -> it.hosts().stream().map(NodeId::new))
                         .orElseGet(() ->
                                 scenario.topology().nodeIds().stream()
                                         .filter(this::startsBeforeChaosEnds))

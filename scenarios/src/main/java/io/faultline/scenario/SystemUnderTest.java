@@ -43,7 +43,7 @@ public sealed interface SystemUnderTest
     }
 
     /// The names of the hosts that run programs or entities.
-    default List<String> expandName() {
+    default List<String> hosts() {
         return List.of();
     }
 

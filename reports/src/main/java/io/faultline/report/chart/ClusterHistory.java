@@ -70,7 +70,7 @@ final class ClusterHistory {
     private final ClusterMoments moments;
     private final Course course;
     private final Belief belief;
-    private final Buckets addBucketLine;
+    private final Buckets buckets;
     private final Leaders leaders;
     private final Map<NodeId, Integer> spotByNode = new HashMap<>(); // looked up, never iterated
     private final Map<PartitionId, Integer> spotOfShard =
@@ -121,7 +121,7 @@ final class ClusterHistory {
         }
         course = new Course(trace);
         belief = course.belief();
-        addBucketLine = course.buckets();
+        buckets = course.buckets();
         leaders = course.leaders();
         subscribe();
     }
@@ -294,7 +294,7 @@ final class ClusterHistory {
         addStateLine(lines, "suspected", all, suspected);
         addRoleLines(lines, spot);
         if (trace.has(BucketPlaced.class)) {
-            addBucketLine(lines, "serves", all.stream().map(addBucketLine::of).toList());
+            addBucketLine(lines, "serves", all.stream().map(buckets::of).toList());
             addBucketLine(
                     lines,
                     "replicates",

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class SetMix implements OperationMix {
 
     private final UniqueIds ids;
-    private final ServiceOperation sendWrite;
+    private final ServiceOperation write;
     private final ServiceOperation listOperation;
     private final Optional<ServiceOperation> readOperation;
     private final Optional<ServiceOperation> copyOperation;
@@ -34,12 +34,11 @@ final class SetMix implements OperationMix {
 
     SetMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
-        sendWrite = endpoints.get("write");
+        write = endpoints.get("write");
         listOperation = endpoints.get("list");
         readOperation = Optional.ofNullable(endpoints.get("read"));
         copyOperation = Optional.ofNullable(endpoints.get("copy"));
-        serviceAssignedIds =
-                sendWrite.requestTemplate().optionalText("save.id").map(ServiceIds::new);
+        serviceAssignedIds = write.requestTemplate().optionalText("save.id").map(ServiceIds::new);
     }
 
     @Override
@@ -138,14 +137,14 @@ final class SetMix implements OperationMix {
         var values = ids.nextWriteValues(ids.randomKey());
         var what = "add " + ids.clientName() + " " + values.get(ID);
         if (serviceAssignedIds.isEmpty()) {
-            session.call(what, sendWrite, values, Decoder.NO_RESULT);
+            session.call(what, write, values, Decoder.NO_RESULT);
             return values;
         }
         return Map.of(
                 KEY,
                 values.get(KEY),
                 ID,
-                session.call(what, sendWrite, values, serviceAssignedIds.get()::assignedId));
+                session.call(what, write, values, serviceAssignedIds.get()::assignedId));
     }
 
     @Override

@@ -99,7 +99,7 @@ final class EntityChecks extends ScenarioValidator {
     }
 
     private void checkNodes(Entities entities) {
-        var hosts = new HashSet<>(entities.expandName());
+        var hosts = new HashSet<>(entities.hosts());
         boolean hasCoordinator = hosts.remove(COORDINATOR);
         bindings.at("topology", Topology.class)
                 .map(it -> it.value().names())
@@ -121,7 +121,7 @@ final class EntityChecks extends ScenarioValidator {
         }
         for (var by : bindings.all(String.class)) {
             if (by.path().endsWith(".by")
-                    && entities.expandName().stream().noneMatch(by.value()::equals)
+                    && entities.hosts().stream().noneMatch(by.value()::equals)
                     && entities.entities().containsKey(by.value())) {
                 problems.add(
                         by.place(),
@@ -138,7 +138,7 @@ final class EntityChecks extends ScenarioValidator {
                         .map(it -> it.value().name())
                         .noneMatch(it ->
                                 it.matches(name + "\\d+")
-                                        && !entities().orElseThrow().expandName().contains(it))) {
+                                        && !entities().orElseThrow().hosts().contains(it))) {
             return;
         }
         for (var key : settings.parameters().keySet()) {

@@ -78,7 +78,7 @@ final class NameChecks extends ScenarioValidator {
             var name = ForwardedPort.parse(port, target).targetHost();
             var known =
                     Stream.concat(
-                                    programs.expandName().stream(),
+                                    programs.hosts().stream(),
                                     programs.hostsByAlias().keySet().stream().map(Alias::name))
                             .distinct()
                             .toList();

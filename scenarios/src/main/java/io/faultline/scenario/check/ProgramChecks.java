@@ -81,7 +81,7 @@ final class ProgramChecks extends ScenarioValidator {
 
     private void checkRestartVersion(Programs programs, Restart restart, Binding<String> version) {
         var named = restart.nodes().nodes().stream().map(NodeId::name).toList();
-        programs.expandName().stream()
+        programs.hosts().stream()
                 .filter(host -> named.isEmpty() || named.contains(host))
                 .filter(host -> !programs.otherVersionNames(host).contains(version.value()))
                 .findFirst()

@@ -113,7 +113,7 @@ final class FilesCommand implements Callable<Integer> {
     }
 
     private void checkAgainstScenario(Scenario scenario) {
-        var hosts = scenario.system().expandName();
+        var hosts = scenario.system().hosts();
         if (hosts.isEmpty()) {
             throw new UsageException(
                     "only programs have files, but %s has no 'programs'"

@@ -21,28 +21,28 @@ public final class EnvFile {
 
     private final String file;
     private final List<String> lines;
-    private final Variables parseVariables;
+    private final Variables variables;
     private final Problems problems;
     private int nextLineIndex;
 
-    EnvFile(String file, String text, Variables parseVariables, Problems problems) {
+    EnvFile(String file, String text, Variables variables, Problems problems) {
         this.file = file;
         this.lines = text.lines().toList();
-        this.parseVariables = parseVariables;
+        this.variables = variables;
         this.problems = problems;
     }
 
     /// The variables of a file, without any from the process. Invalid lines are left out.
     public static Map<String, String> parseVariables(String text) {
         var problems = new Problems();
-        var variables = new LinkedHashMap<String, String>();
+        var values = new LinkedHashMap<String, String>();
         for (var entry :
                 new EnvFile("", text, new Variables(Map.of(), problems), problems)
                         .read(Map.of(), false)
                         .entries()) {
-            variables.put(entry.name(), ((Scalar) entry.value()).text());
+            values.put(entry.name(), ((Scalar) entry.value()).text());
         }
-        return variables;
+        return values;
     }
 
     /// @param earlier the variables of earlier files, to which this file may refer
@@ -65,7 +65,7 @@ public final class EnvFile {
             }
             var value =
                     parts.length == 1
-                            ? parseVariables.get(name)
+                            ? variables.get(name)
                             : Optional.of(isRaw ? parts[1] : parseValue(place, parts[1], known));
             value.ifPresent(it -> {
                 known.put(name, it);
@@ -82,7 +82,7 @@ public final class EnvFile {
         if (text.startsWith("'")) {
             return readQuoted(place, text);
         }
-        return parseVariables.interpolate(
+        return variables.interpolate(
                 place,
                 text.startsWith("\"") ? readQuoted(place, text) : text.split(" #", 2)[0].strip(),
                 known);

@@ -63,7 +63,7 @@ public final class CrashLoop {
 
     private CrashLoop(Scenario scenario, Programs programs) {
         this.programs = programs;
-        var hosts = programs.expandName();
+        var hosts = programs.hosts();
         hosts.stream()
                 .filter(host -> !waitsForInitSteps(programs, host))
                 .forEach(unstartedHosts::add);
@@ -173,8 +173,7 @@ public final class CrashLoop {
 
     /// How many equal exits of a host make a loop.
     public static int exitsPerLoop(Programs programs, String host) {
-        return programs.resolvedSettings(host).image().isPresent()
-                        && programs.expandName().size() > 1
+        return programs.resolvedSettings(host).image().isPresent() && programs.hosts().size() > 1
                 ? CONTAINER_EXITS_PER_LOOP
                 : EXITS_PER_LOOP;
     }

@@ -122,7 +122,7 @@ public final class InProcessRunner implements SimulationRunner {
                             scenario.system() instanceof Programs programs
                                     ? SimulationHandle.of(
                                             simulation,
-                                            new StartupProgress(programs.expandName(), simulation)
+                                            new StartupProgress(programs.hosts(), simulation)
                                                     ::describe)
                                     : SimulationHandle.of(simulation));
             alteration.reroll().ifPresent(reroll -> runAndReseed(ready, reroll));

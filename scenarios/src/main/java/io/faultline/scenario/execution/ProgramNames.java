@@ -23,7 +23,7 @@ final class ProgramNames {
                                 alias,
                                 hosts.stream().map(NodeId::new).map(world::node).toList(),
                                 world::plays));
-        for (var host : programs.expandName()) {
+        for (var host : programs.hosts()) {
             programs.resolvedSettings(host)
                     .forward()
                     .orElse(Map.of())

@@ -63,12 +63,12 @@ record ProgramProcesses(
                         .map(it -> it.toPacingText(beginning.plus(phases.warmup()).toEpochMilli()));
         var policies =
                 new HostPolicies(
-                        programs.expandName().stream()
+                        programs.hosts().stream()
                                 .collect(Collectors.toMap(NodeId::new, this::hostPolicy)),
                         observesHealth);
         return Stream.concat(
                         Stream.of(policies),
-                        programs.expandName().stream()
+                        programs.hosts().stream()
                                 .map(host ->
                                         createNativeSpec(host)
                                                 .<Part>map(it -> it.named(host))

@@ -62,7 +62,7 @@ public final class ExistingScenario {
     }
 
     boolean hasReplicas(String program) {
-        return !parsed.scenario().system().expandName().contains(program);
+        return !parsed.scenario().system().hosts().contains(program);
     }
 
     /// A top-level entry, as a draft takes it.

@@ -28,7 +28,7 @@ final class MisplacedFiles {
     /// The remedy for the first such file.
     static Optional<String> hint(Programs programs, Trace trace) {
         var files = new HashMap<String, ProgramFiles>(); // looked up, never iterated
-        for (var host : programs.expandName()) {
+        for (var host : programs.hosts()) {
             var settings = programs.resolvedSettings(host);
             if (settings.command().isPresent() && settings.image().isEmpty()) {
                 settings.files().ifPresent(it -> files.put(host, it));

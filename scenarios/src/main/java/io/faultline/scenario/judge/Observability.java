@@ -120,7 +120,7 @@ final class Observability {
 
     /// Whether a host runs a command, whose code is not searched for SDK assertions.
     boolean hasCommandHosts() {
-        return programs.expandName().stream()
+        return programs.hosts().stream()
                 .anyMatch(it ->
                         programs.resolvedSettings(it).isCommandOrImage()
                                 && !hostKinds(it).contains(HostKind.SERVER));
@@ -143,12 +143,12 @@ final class Observability {
             return programs.expandName(host.get());
         }
         var own =
-                programs.expandName().stream()
+                programs.hosts().stream()
                         .filter(it ->
                                 !hostKinds(it).contains(HostKind.SERVER)
                                         && !clientHosts.contains(it))
                         .toList();
-        return own.isEmpty() ? programs.expandName() : own;
+        return own.isEmpty() ? programs.hosts() : own;
     }
 
     /// A command may run processes of several kinds.

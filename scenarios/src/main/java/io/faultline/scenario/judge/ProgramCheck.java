@@ -99,7 +99,7 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                 started.add(entry.actor());
             }
         }
-        return programs.expandName().stream()
+        return programs.hosts().stream()
                 .filter(name -> !started.contains(name))
                 .map(name ->
                         new Judgement(

@@ -54,7 +54,7 @@ public final class UnreachedAddresses {
             SystemUnderTest system, SimulationOutput output) {
         return output.unreached().stream()
                 .filter(it ->
-                        system.expandName().contains(it.host())
+                        system.hosts().contains(it.host())
                                 && system.serviceKind(it.host()).isEmpty());
     }
 

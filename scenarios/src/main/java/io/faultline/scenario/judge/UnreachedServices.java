@@ -65,7 +65,7 @@ public final class UnreachedServices {
                         .flatMap(it -> it.actualWarmup(scenario.phases().warmup(), trace));
         if (warmup.isEmpty()
                 || !(scenario.system() instanceof Programs programs)
-                || programs.expandName().size() < 2) {
+                || programs.hosts().size() < 2) {
             return List.of();
         }
         var clients = new HashSet<>(scenario.clients().orElseThrow().hosts());
@@ -104,7 +104,7 @@ public final class UnreachedServices {
     /// A request can also travel as a file, or through a Unix socket.
     private void connectByVolumes() {
         var mounts =
-                programs.expandName().stream()
+                programs.hosts().stream()
                         .map(this::programOn)
                         .distinct()
                         .flatMap(name ->

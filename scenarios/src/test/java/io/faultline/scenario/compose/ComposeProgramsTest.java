@@ -151,10 +151,10 @@ class ComposeProgramsTest {
                 """);
         var programs = parsePrograms(COMPOSE_SETTING);
 
-        assertThat(programs.expandName())
+        assertThat(programs.hosts())
                 .filteredOn(it -> programs.restartsProgramOn(it, 0))
                 .containsExactly("web");
-        assertThat(programs.expandName()).allMatch(it -> programs.restartsProgramOn(it, 1));
+        assertThat(programs.hosts()).allMatch(it -> programs.restartsProgramOn(it, 1));
     }
 
     @Test
@@ -187,7 +187,7 @@ class ComposeProgramsTest {
         var check = programs.resolvedSettings("my-db").healthcheck().orElseThrow();
         assertThat(check.interval()).hasSeconds(1);
         assertThat(check.test()).map(it -> it.text()).containsExactly("CMD-SHELL", "ready");
-        assertThat(programs.expandName()).containsExactly("web", "migrate", "my-db", "extra");
+        assertThat(programs.hosts()).containsExactly("web", "migrate", "my-db", "extra");
     }
 
     @Test
@@ -217,7 +217,7 @@ class ComposeProgramsTest {
     void anExcludedServiceIsNotAwaitedButStillBuildsItsImage() throws IOException {
         var programs = parsePrograms("compose: { files: [compose.yaml], exclude: [web, My_Db] }");
 
-        assertThat(programs.expandName()).containsExactly("migrate");
+        assertThat(programs.hosts()).containsExactly("migrate");
         assertThat(programs.resolvedSettings("migrate").dependencyNames()).isEmpty();
         assertThat(programs.resolvedSettings("migrate").image().orElseThrow().build())
                 .contains("docker compose -f compose.yaml build web");
@@ -229,11 +229,9 @@ class ComposeProgramsTest {
                 "compose.override.yaml",
                 "services: { mail: { image: mail }, admin: { image: admin, profiles: [tools] } }");
 
-        assertThat(parsePrograms(COMPOSE_SETTING).expandName())
-                .contains("mail")
-                .doesNotContain("admin");
-        assertThat(parsePrograms("compose: [compose.yaml]").expandName()).doesNotContain("mail");
-        assertThat(parsePrograms("compose: { files: compose.yaml, profiles: tools }").expandName())
+        assertThat(parsePrograms(COMPOSE_SETTING).hosts()).contains("mail").doesNotContain("admin");
+        assertThat(parsePrograms("compose: [compose.yaml]").hosts()).doesNotContain("mail");
+        assertThat(parsePrograms("compose: { files: compose.yaml, profiles: tools }").hosts())
                 .contains("admin");
     }
 
@@ -273,7 +271,7 @@ class ComposeProgramsTest {
                 volumes: { own: {}, data: {} }
                 """);
 
-        assertThat(parsePrograms(COMPOSE_SETTING).expandName())
+        assertThat(parsePrograms(COMPOSE_SETTING).hosts())
                 .containsExactly("web", "worker", "cache1", "cache2");
         assertThat(notes)
                 .map(it -> it.split(": ")[1])

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// One manifest record of the RocksDB substitute: the sequence number, and the files of each column
-/// family. Each record holds the complete state, and the file `CURRENT_FILE` names the active
-/// manifest.
+/// family. Each record holds the complete state, and the file `CURRENT` names the active manifest.
 record ManifestState(long sequenceNumber, int lastFamilyId, List<Stored> families) {
 
     static final String CURRENT_FILE = "CURRENT";
