@@ -72,6 +72,7 @@ public final class ScenarioSchema {
         if (below(schema, "properties").containsKey("programs")) {
             programsAreASystem(schema);
             clientsHaveDefaults(schema);
+            messagesMayBeMethods(below(below(schema, "$defs"), "message-type"));
         }
         return RecordJson.toIndentedJson(schema);
     }
@@ -146,10 +147,20 @@ public final class ScenarioSchema {
         var required = new ArrayList<>((List<?>) schema.get("required"));
         required.remove("topology");
         schema.put("required", required);
+        var types = below(schema, "$defs");
+        var model = new LinkedHashMap<String, Object>();
+        model.put("required", List.of("topology"));
+        model.put(
+                "properties",
+                Map.of(
+                        "topology",
+                        Map.of("required", below(types, "topology").remove("required"))));
+        acceptSingleName(below(types, "swarm"), "nodes");
         schema.put(
                 "anyOf",
                 List.of(
-                        Map.of("required", List.of("topology")),
+                        model,
+                        Map.of("required", List.of("entities")),
                         Map.of("required", List.of("programs")),
                         Map.of("required", List.of("compose"))));
     }
@@ -168,14 +179,33 @@ public final class ScenarioSchema {
         schema.put("if", Map.of("required", List.of("clients")));
         schema.put("else", without);
         clientsMayBePrograms(types);
-        for (var service : List.of("http-service", "kafka-cluster", "sql-database")) {
-            var properties = below(below(types, service), "properties");
-            var hosts = below(properties, "hosts");
-            var description = (String) hosts.remove("description");
-            properties.put(
-                    "hosts",
-                    text(description, Map.of("anyOf", List.of(hosts, Map.of("type", "string")))));
+        for (var service :
+                List.of(
+                        "http-service",
+                        "kafka-cluster",
+                        "sql-database",
+                        "mongo-db-database",
+                        "redis-database")) {
+            acceptSingleName(below(types, service), "hosts");
         }
+    }
+
+    /// A fault selects the messages of entities by the names of their methods.
+    private static void messagesMayBeMethods(Map<String, Object> type) {
+        var choices = new ArrayList<Object>((List<?>) type.get("anyOf"));
+        var method = text("a method of an entity", Map.of("type", "string"));
+        method.put("pattern", "^[a-z]\\w*$");
+        choices.add(method);
+        type.put("anyOf", choices);
+    }
+
+    /// The name of a program or an entity stands for the list of its hosts.
+    private static void acceptSingleName(Map<String, Object> type, String key) {
+        var properties = below(type, "properties");
+        var list = below(properties, key);
+        var description = (String) list.remove("description");
+        properties.put(
+                key, text(description, Map.of("anyOf", List.of(list, Map.of("type", "string")))));
     }
 
     /// A client or a check may have the settings of a program.
