@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 /// A caller that sends the commands `ADD 1`, `ADD 2` and so on, by default ten a second, and a
 /// callee that prints them. The argument is `callee`, or what the caller does after an error:
 /// `retry`, `count` and retry, `skip` or `hang`.
-final class CounterPrograms {
+public final class CounterPrograms {
     private static final int PORT = 7000;
 
     private static int next = 1;

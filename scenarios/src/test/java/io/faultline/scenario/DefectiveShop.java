@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 
 /// An HTTP service that keeps orders, values, lists and accounts in memory, with at most one
 /// defect. Requests are `METHOD /resource/argument/…`.
-final class DefectiveShop {
+public final class DefectiveShop {
 
-    enum Flaw {
+    public enum Flaw {
         NONE,
         /// It stores a retried order again.
         NO_DEDUPLICATION,

@@ -47,7 +47,7 @@ class FailuresTest {
     }
 
     static List<Row> rows() {
-        return ROW.matcher(Golden.read(Path.of("../docs/guide/scenarios.md")))
+        return ROW.matcher(Golden.read(Path.of("../docs/reference/failures.md")))
                 .results()
                 .map(row ->
                         new Row(

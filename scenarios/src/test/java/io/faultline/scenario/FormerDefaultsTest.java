@@ -68,7 +68,7 @@ class FormerDefaultsTest {
                         .findFirst()
                         .orElseThrow()
                         .byDefault();
-        assertThat(Golden.read(Path.of("../docs/guide/scenario-format.md")))
+        assertThat(Golden.read(Path.of("../docs/reference/format.md")))
                 .containsPattern(
                         "\\.%s`.* \\|%s\\|%s\\|"
                                 .formatted(

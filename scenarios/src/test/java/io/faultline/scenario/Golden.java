@@ -7,14 +7,14 @@ import java.nio.file.Path;
 
 /// Files that tests compare their results with. `-Dgolden=write` writes the results instead, to be
 /// reviewed as a diff.
-final class Golden {
+public final class Golden {
     private Golden() {}
 
-    static boolean isWriting() {
+    public static boolean isWriting() {
         return "write".equals(System.getProperty("golden"));
     }
 
-    static String read(Path file) {
+    public static String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -22,7 +22,7 @@ final class Golden {
         }
     }
 
-    static void write(Path file, String text) {
+    public static void write(Path file, String text) {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {

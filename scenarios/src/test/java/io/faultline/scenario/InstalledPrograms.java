@@ -23,7 +23,7 @@ public final class InstalledPrograms {
         }
     }
 
-    static void skip(String reason) {
+    public static void skip(String reason) {
         if (Boolean.getBoolean("servers.required")) {
             throw new AssertionError(reason);
         }

@@ -13,14 +13,15 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /// Runs short scenarios whose programs are classes of the tests.
-final class LaunchedPrograms {
+public final class LaunchedPrograms {
 
     private LaunchedPrograms() {}
 
     /// Writes a scenario file and reads it.
     ///
     /// @param programs the lines below `programs:`, and any further top-level keys
-    static Scenario writeAndParseScenario(Path directory, String programs) throws IOException {
+    public static Scenario writeAndParseScenario(Path directory, String programs)
+            throws IOException {
         var text =
                 """
                 apiVersion: faultline/v2
@@ -39,11 +40,11 @@ final class LaunchedPrograms {
                 .scenario();
     }
 
-    static Run run(Path directory, String programs) throws IOException {
+    public static Run run(Path directory, String programs) throws IOException {
         return Run.of(writeAndParseScenario(directory, programs), "", "");
     }
 
-    static List<String> printedLines(Run run, String host) {
+    public static List<String> printedLines(Run run, String host) {
         return run.result().trace().stream()
                 .filter(entry -> entry.actor().equals(host) && entry.what() instanceof Printed)
                 .map(entry -> ((Printed) entry.what()).line())
@@ -53,7 +54,7 @@ final class LaunchedPrograms {
     /// Writes a jar.
     ///
     /// @param attributes of its manifest, each as `Name: value`
-    static void writeJar(Path file, List<String> attributes, Class<?>... classes)
+    public static void writeJar(Path file, List<String> attributes, Class<?>... classes)
             throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

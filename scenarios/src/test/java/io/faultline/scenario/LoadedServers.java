@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 
 /// Runs a declared client against [SimpleServer]s named `web`.
-final class LoadedServers {
+public final class LoadedServers {
 
     private LoadedServers() {}
 
@@ -18,7 +18,7 @@ final class LoadedServers {
     /// @param http the further `http` settings of the client
     /// @param load its other settings
     /// @param rest the other sections of the scenario
-    static Scenario scenario(String web, String http, String load, String rest) {
+    public static Scenario scenario(String web, String http, String load, String rest) {
         return InlineRuns.scenario(
                 """
                 programs: { web: { main: %s, %s } }
@@ -29,12 +29,12 @@ final class LoadedServers {
                 SimpleServer.class.getName(), web, http, load, rest);
     }
 
-    static Result run(String web, String http, String load, String rest) {
+    public static Result run(String web, String http, String load, String rest) {
         return Run.of(scenario(web, http, load, rest), "replay", "test").result();
     }
 
     /// The one certain finding of a kind, whose certificate must hold.
-    static Finding verifiedFinding(Result result, String label) {
+    public static Finding verifiedFinding(Result result, String label) {
         var found =
                 result.findings().stream().filter(it -> it.is(label) && it.isCertain()).toList();
         assertThat(found).as("%s among %s", label, result.findings()).hasSize(1);
@@ -42,12 +42,12 @@ final class LoadedServers {
         return found.getFirst();
     }
 
-    static double metricMillis(Result result, String metric, Statistic statistic) {
+    public static double metricMillis(Result result, String metric, Statistic statistic) {
         return InlineRuns.metricStatistic(result, metric, statistic) / 1e6;
     }
 
     /// The seconds at which an observation occurred.
-    static List<Double> observationSeconds(Result result, Class<?> kind, String actor) {
+    public static List<Double> observationSeconds(Result result, Class<?> kind, String actor) {
         return StreamSupport.stream(result.trace().only(kind).spliterator(), false)
                 .filter(it -> it.actor().equals(actor))
                 .map(it -> Math.round(it.time().nanos() / 1e8) / 10.0)

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Runs a command on the real Linux, in surroundings like those of a simulated host: as an ordinary
 /// user, with a minimal environment, and in its own copy of a directory.
-final class RealLinux {
+public final class RealLinux {
 
     /// Like the user of a simulated host, user 1 has an entry in `/etc/passwd`, as `daemon`.
     private static final String ENTER_NAMESPACE_SCRIPT =
@@ -29,7 +29,7 @@ exec unshare --user --map-user=1 --map-group=1 "$@"
     private RealLinux() {}
 
     /// A command that runs another in a network namespace that has only IPv4 loopback.
-    static List<String> inNetworkNamespace(List<String> command) {
+    public static List<String> inNetworkNamespace(List<String> command) {
         return Stream.concat(
                         Stream.of(
                                 "unshare",
@@ -46,7 +46,7 @@ exec unshare --user --map-user=1 --map-group=1 "$@"
 
     /// Skips the test where an ordinary user cannot create namespaces, unless the build requires
     /// it.
-    static void assumeNamespacesAvailable() {
+    public static void assumeNamespacesAvailable() {
         InstalledPrograms.assumeInstalled("unshare", "ip");
         if (!runUnprivileged(Path.of("/"), inNetworkNamespace(List.of("echo", "entered")))
                 .contains("entered")) {
@@ -57,7 +57,7 @@ exec unshare --user --map-user=1 --map-group=1 "$@"
     }
 
     /// The standard output of a command.
-    static List<String> run(Path directory, List<String> command) {
+    public static List<String> run(Path directory, List<String> command) {
         try {
             var copy = Files.createTempDirectory("faultline-real");
             try {
@@ -74,7 +74,7 @@ exec unshare --user --map-user=1 --map-group=1 "$@"
     }
 
     /// Runs a tool that prepares a test, and requires its success.
-    static void execute(String... command) throws IOException {
+    public static void execute(String... command) throws IOException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.onExit().join().exitValue()).as(output).isZero();

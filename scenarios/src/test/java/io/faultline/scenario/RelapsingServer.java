@@ -29,7 +29,7 @@ import java.util.Map;
 ///
 /// A second argument changes the first start: with `always` it has the defect too, and with
 /// `one-error` its third request gets status 500.
-final class RelapsingServer {
+public final class RelapsingServer {
     private static final int PORT = 8080;
     private static final Map<String, Integer> ERRORS =
             Map.of("half-failing", 500, "half-refusing", 429);

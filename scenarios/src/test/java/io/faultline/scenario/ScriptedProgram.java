@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// A program that performs its arguments in order. It prints an argument that is no command.
-final class ScriptedProgram {
+public final class ScriptedProgram {
 
     private ScriptedProgram() {}
 

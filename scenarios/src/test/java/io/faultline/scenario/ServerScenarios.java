@@ -20,18 +20,18 @@ public final class ServerScenarios {
 
     private ServerScenarios() {}
 
-    static Sketch of(String service) {
+    public static Sketch of(String service) {
         return of(service, service + ".yaml");
     }
 
     /// Another scenario that needs a real server.
-    static Sketch of(String service, String file) {
+    public static Sketch of(String service, String file) {
         assumeServerAvailable(ServiceKind.valueOf(service.toUpperCase(Locale.ROOT)));
         return Sketch.of(Source.of(DIRECTORY.resolve(file)));
     }
 
     /// Another scenario of the services, whose PostgreSQL and Redis have a value for `substitute`.
-    static Sketch withSubstitute(String file, String use) {
+    public static Sketch withSubstitute(String file, String use) {
         var sketch = Sketch.of(Source.of(DIRECTORY.resolveSibling(file)));
         var programs = sketch.scenario().programs().orElseThrow();
         for (var name : programs.programs().keySet()) {
@@ -74,7 +74,7 @@ public final class ServerScenarios {
     }
 
     /// The lines that a host has printed.
-    static List<String> printedLines(Run run, String host) {
+    public static List<String> printedLines(Run run, String host) {
         var lines = new ArrayList<String>();
         for (var entry : run.result().trace().only(Printed.class)) {
             if (entry.actor().equals(host)) {

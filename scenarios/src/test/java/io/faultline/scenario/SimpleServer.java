@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /// Its system properties: `threads`, how many requests it serves at once; `warmUp`, the
 /// milliseconds before it listens at a restart; `follows`, a host whose loss makes it exit; and
 /// `peer`, a host that it connects to once.
-final class SimpleServer {
+public final class SimpleServer {
 
     private static final int PORT = 8080;
     private static final Set<String> ITEMS = new ConcurrentSkipListSet<>();

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// a line `…` stands for any lines. The commands of a page run one after the other in one folder.
 /// `-Dgolden=write` writes what they print into the page, as many lines before and after `…` as
 /// there were.
-class TranscriptTest {
+public class TranscriptTest {
 
     private static final Pattern FILE_OR_COMMAND_BLOCK =
             Pattern.compile(
@@ -162,7 +162,7 @@ class TranscriptTest {
     }
 
     /// As a shell reads them; single quotes are all that pages need.
-    static String[] splitShellWords(String command) {
+    public static String[] splitShellWords(String command) {
         return SHELL_WORD
                 .matcher(command)
                 .results()
