@@ -28,7 +28,7 @@ import java.util.TreeMap;
 
 /// Attributes outages, failed requests and data loss to the fault injection that caused them, for
 /// the impact report. It follows the trace's causal chain where there is one, and otherwise picks
-/// the most recently active fault. docs/guide/impact.md states the rules.
+/// the most recently active fault. docs/reference/impact.md states the rules.
 final class Attribution {
 
     /// Stands for no fault.

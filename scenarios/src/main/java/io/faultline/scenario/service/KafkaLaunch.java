@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Generates the main class, arguments and `server.properties` for one Kafka broker (KRaft mode) of
-/// a simulated `kafka` service. `docs/guide/services.md` gives the reason for each setting.
+/// a simulated `kafka` service. `docs/reference/services.md` gives the reason for each setting.
 final class KafkaLaunch {
 
     private static final String CONFIG_FILE = "server.properties";

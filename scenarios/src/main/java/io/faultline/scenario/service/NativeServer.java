@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// The base class for backing services that run as real Linux executables in the simulation, such
 /// as PostgreSQL, Redis or etcd. A subclass defines where the server is installed from, its default
 /// settings and command line, and its scripts for initialisation, crash repair and joining a
-/// cluster. `docs/guide/services.md` gives the reason for each setting.
+/// cluster. `docs/reference/services.md` gives the reason for each setting.
 public abstract class NativeServer {
     /// Where every service keeps its data.
     public static final String DATA_DIRECTORY = "/data";

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Generates the main class, `zoo.cfg` and `myid` for one server of a simulated `zookeeper`
-/// service. `docs/guide/services.md` gives the reason for each setting.
+/// service. `docs/reference/services.md` gives the reason for each setting.
 final class ZooKeeperLaunch {
 
     private static final String CONFIG_FILE = "zoo.cfg";

@@ -153,7 +153,7 @@ class ComposeReaderTest {
                         ServiceKeys.IGNORED_KEYS.stream(),
                         ServiceKeys.RULES.stream().flatMap(it -> it.keys().stream()));
 
-        assertThat(Files.readString(Path.of("../docs/guide/compose.md")))
+        assertThat(Files.readString(Path.of("../docs/reference/compose.md")))
                 .contains(keys.map(it -> "`" + it + "`").toList());
     }
 }

@@ -79,7 +79,7 @@ class ServiceSettingsTest {
             throws IOException {
         var rows = new TreeMap<String, String>();
         Files.readAllLines(Path.of("../docs", page)).stream()
-                .dropWhile(line -> !line.equals("### " + heading))
+                .dropWhile(line -> !line.startsWith("#") || !line.endsWith("# " + heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
                 .filter(line -> line.startsWith("| `"))
@@ -105,7 +105,7 @@ class ServiceSettingsTest {
             throws IOException {
         var installation = new ServerInstallation(Path.of("/usr/bin/server"), heading, "18.0");
 
-        assertThat(documentedSettings("guide/services.md", heading))
+        assertThat(documentedSettings("reference/services.md", heading))
                 .isEqualTo(
                         service.nativeServer()
                                 .orElseThrow()
@@ -115,8 +115,8 @@ class ServiceSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "KAFKA, guide/services.md, Kafka",
-        "ZOOKEEPER, guide/services.md, ZooKeeper",
+        "KAFKA, reference/services.md, Kafka",
+        "ZOOKEEPER, reference/services.md, ZooKeeper",
         "POSTGRES, reference/substitutes.md, PostgreSQL settings",
         "REDIS, reference/substitutes.md, Redis settings"
     })
