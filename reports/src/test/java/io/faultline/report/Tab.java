@@ -255,10 +255,25 @@ public final class Tab implements AutoCloseable {
                         "clickCount", 1));
     }
 
+    /// Writes a picture of the first element that matches a selector, as PNG.
+    public Path screenshot(Path file, String selector) {
+        var clip =
+                evaluate(
+                        """
+                        (() => { const r = document.querySelector('%s').getBoundingClientRect();
+                          return {x: r.left + scrollX, y: r.top + scrollY, width: r.width, height: r.height, scale: 1} })()
+                        """
+                                .formatted(selector));
+        return capture(file, Map.of("captureBeyondViewport", true, "clip", clip));
+    }
+
     /// Writes a picture of the whole page, or of its window, as PNG.
     public Path screenshot(Path file, boolean whole) {
-        var picture =
-                callDevTools("Page.captureScreenshot", Map.of("captureBeyondViewport", whole));
+        return capture(file, Map.of("captureBeyondViewport", whole));
+    }
+
+    private Path capture(Path file, Map<String, ?> options) {
+        var picture = callDevTools("Page.captureScreenshot", options);
         try {
             return Files.write(file, Base64.getDecoder().decode(picture.get("data").stringValue()));
         } catch (IOException e) {
