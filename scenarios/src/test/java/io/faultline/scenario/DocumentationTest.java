@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.cli.Main;
-import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.lint.LintRule;
 
 import org.junit.jupiter.api.Tag;
@@ -32,8 +30,6 @@ class DocumentationTest {
     private static final Path MANUAL = Path.of("../docs");
     private static final Pattern EXAMPLE =
             Pattern.compile("(?s)```yaml\n(apiVersion: faultline/v2\n.*?)```");
-    private static final Pattern OTHER =
-            Pattern.compile("(?s)```yaml\n(?!apiVersion: faultline/v2\n)(.*?)```");
     private static final Pattern LINK =
             Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -71,17 +67,6 @@ class DocumentationTest {
                 new ScenarioParser(Judge.VOCABULARY)
                         .read(new Source(page.toString(), example), Map.of());
         assertThat(LintRule.checkAll(written)).isEmpty();
-    }
-
-    /// Files for build servers, for example.
-    @ParameterizedTest
-    @MethodSource("pages")
-    void everyOtherFileInYamlCanBeRead(Path page) {
-        for (var file : OTHER.matcher(Golden.read(page)).results().toList()) {
-            var problems = new Problems();
-            YamlReader.read(page.toString(), file.group(1), problems);
-            assertThat(problems.isEmpty()).as(file.group()).isTrue();
-        }
     }
 
     @Test

@@ -179,7 +179,7 @@ class ScenarioSchemaTest {
     }
 
     /// What the schemas have against a file: that of the newest version, and that of its own.
-    private static List<?> complaints(String yaml) {
+    static List<?> complaints(String yaml) {
         var problems = new Problems();
         var tree = YamlReader.read("x", yaml, problems).orElseThrow();
         assertThat(problems.sorted()).isEmpty();
