@@ -9,29 +9,47 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// Finds the hosts that are replicas of each other: those of one program, and those of programs
 /// that run the same service, main class or command with other arguments.
 public final class ReplicaGroups {
 
-    /// Their first argument, not their name, tells what they run.
-    private static final List<String> INTERPRETERS =
-            List.of(
-                    "python",
-                    "node",
-                    "ruby",
-                    "php",
-                    "perl",
-                    "java",
-                    "sh",
+    /// Interpreters, launchers and their subcommands, without a version. The next word names the
+    /// code that runs.
+    private static final Set<String> LAUNCHERS =
+            Set.of(
                     "bash",
+                    "bun",
+                    "bundle",
+                    "deno",
+                    "dotnet",
                     "env",
+                    "exec",
+                    "gunicorn",
+                    "java",
+                    "node",
+                    "nodejs",
                     "npm",
                     "npx",
-                    "bundle",
-                    "gunicorn",
-                    "uvicorn");
+                    "perl",
+                    "php",
+                    "pnpm",
+                    "poetry",
+                    "pypy",
+                    "python",
+                    "ruby",
+                    "run",
+                    "sh",
+                    "uv",
+                    "uvicorn",
+                    "yarn");
+
+    private static final Pattern VERSION_SUFFIX = Pattern.compile("[0-9.]+$");
+
+    private static final Pattern OPTION_OR_VARIABLE = Pattern.compile("-.*|\\w+=\\S*");
 
     private ReplicaGroups() {}
 
@@ -96,15 +114,16 @@ public final class ReplicaGroups {
                     settings.entrypoint(),
                     settings.image().get().impliedServiceKind().isPresent() ? List.of() : words);
         }
-        var significant =
-                words.isEmpty() || !isInterpreter(words.getFirst())
-                        ? words.stream().limit(1)
-                        : words.stream().filter(it -> !it.startsWith("-")).limit(2);
-        return List.of(settings.main(), settings.project(), significant.toList());
+        return List.of(
+                settings.main(),
+                settings.project(),
+                words.stream().findFirst(),
+                words.stream().dropWhile(ReplicaGroups::precedesCode).findFirst());
     }
 
-    private static boolean isInterpreter(String executable) {
-        var name = executable.substring(executable.lastIndexOf('/') + 1);
-        return INTERPRETERS.stream().anyMatch(name::startsWith);
+    private static boolean precedesCode(String word) {
+        var name = word.substring(word.lastIndexOf('/') + 1);
+        return OPTION_OR_VARIABLE.matcher(word).matches()
+                || LAUNCHERS.contains(VERSION_SUFFIX.matcher(name).replaceFirst(""));
     }
 }
