@@ -5,6 +5,8 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.history.ClientReadiness;
 import io.faultline.model.history.ClientReadiness.Role;
 import io.faultline.model.history.ClientTraffic;
+import io.faultline.model.history.ClientTraffic.CallFailed;
+import io.faultline.model.history.ClientTraffic.ResponseArrived;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.TestEnded;
 import io.faultline.model.observation.ProgramObserved.TestStarted;
@@ -103,30 +105,56 @@ final class TestRuns {
                 .toList();
     }
 
-    /// For example `exited with code 1 (POST /orders to shop:8080 got status 500)`. A call that
-    /// also fails when the test passes explains nothing.
+    /// For example `exited with code 1 (POST /orders to shop:8080 got status 500)`.
     String describeOutcome(TestRun run) {
+        return (run.ending().timedOut()
+                        ? "did not end within " + Quantity.time(run.toNanos() - run.fromNanos())
+                        : "exited with code " + run.ending().code())
+                + suspectCall(run).map(it -> " (" + describeEnd(it) + ")").orElse("");
+    }
+
+    /// Whether a run shows a service that was not available: it timed out, or a call got a server
+    /// error or no response.
+    boolean hasMissedService(TestRun run) {
+        return run.ending().timedOut()
+                || failedCallsOf(run).stream()
+                        .anyMatch(it ->
+                                !(endOf(it) instanceof ResponseArrived response)
+                                        || response.isServerError());
+    }
+
+    /// The last failed call of a run. A call that also fails when the test passes explains nothing.
+    private Optional<ClientCall> suspectCall(TestRun run) {
         var usual =
                 ofWarmup().reversed().stream()
                         .filter(it -> it.hasPassed() && !run.hasPassed())
                         .limit(1)
                         .flatMap(it -> failedCallsOf(it).stream())
-                        .map(this::describeEnd)
                         .toList();
-        var failed =
-                failedCallsOf(run).stream()
-                        .map(this::describeEnd)
-                        .filter(it -> !usual.contains(it))
-                        .toList();
-        return (run.ending().timedOut()
-                        ? "did not end within " + Quantity.time(run.toNanos() - run.fromNanos())
-                        : "exited with code " + run.ending().code())
-                + (failed.isEmpty() ? "" : " (" + failed.getLast() + ")");
+        return failedCallsOf(run).reversed().stream()
+                .filter(call -> usual.stream().noneMatch(it -> haveFailedAlike(call, it)))
+                .findFirst();
+    }
+
+    private boolean haveFailedAlike(ClientCall one, ClientCall other) {
+        return one.object().equals(other.object())
+                && switch (endOf(one)) {
+                    case ResponseArrived first ->
+                            endOf(other) instanceof ResponseArrived second
+                                    && first.status() == second.status();
+                    case CallFailed first ->
+                            endOf(other) instanceof CallFailed second
+                                    && first.cause() == second.cause();
+                    default -> !(endOf(other) instanceof ClientTraffic);
+                };
+    }
+
+    private Object endOf(ClientCall call) {
+        return trace.get(call.endIndex().orElseThrow()).what();
     }
 
     private String describeEnd(ClientCall call) {
-        var last = trace.get(call.endIndex().orElseThrow()).what();
-        return last instanceof ClientTraffic ? last.toString() : call + " failed";
+        return endOf(call) instanceof ClientTraffic last ? last.toString() : call + " failed";
     }
 
     /// Neither a rule nor a stack frame of Java or JavaScript.

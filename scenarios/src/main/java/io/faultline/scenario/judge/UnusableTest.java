@@ -49,7 +49,9 @@ record UnusableTest(String host, TestRuns runs) {
                         last,
                         READY,
                         host + " did not pass twice in a row without faults: it " + outcome,
-                        "if the service is only slow to start, raise clients.readyWithin");
+                        runs.hasMissedService(last) || all.stream().anyMatch(TestRun::hasPassed)
+                                ? "if the service is only slow to start, raise clients.readyWithin"
+                                : "see hosts/%s/ for the rest".formatted(host));
     }
 
     /// A test that fails by itself says nothing about the faults.

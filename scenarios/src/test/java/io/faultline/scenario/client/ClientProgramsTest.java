@@ -120,6 +120,8 @@ class ClientProgramsTest {
     @ParameterizedTest
     @CsvSource({
         "always-broken, test, did not pass twice in a row",
+        "always-broken, test, only slow to start",
+        "always-refusing, test, see hosts/buyer/",
         "always-broken, lenient, none of its calls succeeded",
         "always-broken, load, neither exited nor made a successful HTTP call",
         "one-error, test, before any fault",

@@ -68,7 +68,7 @@ final class ShopPrograms {
             return switch (defect) {
                 case "broken", "always-broken before a restart" -> 500;
                 case "flaky" -> order % 2 == 0 ? 500 : 201;
-                case "refusing" -> 403;
+                case "refusing", "always-refusing before a restart" -> 403;
                 case "wrong-status" -> 200;
                 case "slow-to-recover" -> uptimeNanos < 20e9 ? 503 : 201;
                 case "one-order before a restart" -> order > 1 ? 409 : 201;
