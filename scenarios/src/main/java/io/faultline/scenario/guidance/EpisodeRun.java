@@ -1,5 +1,6 @@
 package io.faultline.scenario.guidance;
 
+import io.faultline.kernel.Trace;
 import io.faultline.model.effect.EffectReport;
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.ClientReadiness;
@@ -189,47 +190,57 @@ public final class EpisodeRun {
     /// The kinds of call, in the order in which they were first sent.
     public List<SeenCall> calls() {
         var calls = new LinkedHashMap<Route, SeenCall>();
-        var early = new HashSet<Route>(); // looked up, never iterated
-        var totals = new HashMap<Route, Integer>(); // looked up, never iterated
-        var phases = result.phases();
+        var steady = steadyRoutes();
         for (var entry : result.trace().only(CallSent.class)) {
             var call = (CallSent) entry.what();
-            boolean isInChaos =
-                    !entry.time().isBefore(phases.chaos()) && entry.time().isBefore(phases.quiet());
+            var route = Route.of(call);
             var episode =
                     Optional.ofNullable(begun.floorEntry(entry.index())).map(Map.Entry::getValue);
             var seen =
                     new SeenCall(
-                            Route.of(call),
+                            route,
                             call.access(),
-                            isInChaos ? 1 : 0,
-                            false,
-                            episode.filter(_ -> isInChaos)
+                            isInChaos(entry) ? 1 : 0,
+                            steady.contains(route),
+                            episode.filter(_ -> isInChaos(entry) && !steady.contains(route))
                                     .flatMap(it -> it.prelude().or(it::trial)));
-            calls.merge(seen.route(), seen, SeenCall::plus);
-            totals.merge(seen.route(), 1, Integer::sum);
-            if (isInChaos && episode.isEmpty()) {
-                early.add(seen.route());
-            }
+            calls.merge(route, seen, SeenCall::plus);
         }
-        // A slow test runs only once or twice during chaos, so its runs in the other phases count
-        // too.
-        boolean repeatsTest =
-                begun.isEmpty()
-                        && result.trace()
-                                .all(ClientReadiness.class)
-                                .anyMatch(it -> it.role() == ClientReadiness.Role.TEST);
-        calls.replaceAll((route, it) ->
-                early.contains(route)
-                                && (repeatsTest ? totals.get(route) : it.count())
-                                        > CALLS_PER_START * (begun.size() + 1)
-                        ? new SeenCall(route, it.access(), it.count(), true, Optional.empty())
-                        : it);
         var kept =
                 calls.values().stream()
                         .sorted(Comparator.comparingInt(it -> -it.count()))
                         .limit(MAX_ROUTES)
                         .collect(Collectors.toSet());
         return calls.values().stream().filter(kept::contains).toList();
+    }
+
+    /// The calls that were sent during chaos before the first episode, and more often than starts
+    /// and recoveries explain. The set is looked up, never iterated.
+    private Set<Route> steadyRoutes() {
+        // A slow test runs only once or twice during chaos, so its runs in the other phases count
+        // too.
+        boolean countsAllPhases =
+                begun.isEmpty()
+                        && result.trace()
+                                .all(ClientReadiness.class)
+                                .anyMatch(it -> it.role() == ClientReadiness.Role.TEST);
+        var early = new HashSet<Route>();
+        var counts = new HashMap<Route, Integer>();
+        for (var entry : result.trace().only(CallSent.class)) {
+            var route = Route.of((CallSent) entry.what());
+            if (countsAllPhases || isInChaos(entry)) {
+                counts.merge(route, 1, Integer::sum);
+            }
+            if (isInChaos(entry) && begun.floorKey(entry.index()) == null) {
+                early.add(route);
+            }
+        }
+        early.removeIf(it -> counts.get(it) <= CALLS_PER_START * (begun.size() + 1));
+        return early;
+    }
+
+    private boolean isInChaos(Trace.Entry entry) {
+        var phases = result.phases();
+        return !entry.time().isBefore(phases.chaos()) && entry.time().isBefore(phases.quiet());
     }
 }
