@@ -28,7 +28,7 @@ public final class ClientDriver {
     private static final int SESSIONS_PER_POLL = 16;
 
     /// The final state is read several times, so that lagging replicas can be compared.
-    private static final int FINAL_READ_ROUNDS = 4;
+    public static final int FINAL_READ_ROUNDS = 4;
 
     private final DriverArguments settings;
     private final boolean isRestart = RunPhase.CHAOS.hasBegun();

@@ -1,5 +1,6 @@
 package io.faultline.scenario.execution;
 
+import io.faultline.driver.ClientDriver;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
@@ -23,9 +24,6 @@ import java.util.function.Function;
 /// @param scenario with the actual warm-up
 record Settling(Scenario scenario, Simulation simulation, World world) {
 
-    /// The clients read this often in a verify phase.
-    private static final int READS_PER_VERIFY_PHASE = 4;
-
     /// Runs until no write is missing or `clients.settleWithin` has passed.
     ///
     /// @param verified how the verify phase ended
@@ -43,23 +41,14 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
                         || FinalReads.in(history, clients).stream()
                                 .anyMatch(it -> !it.lateArrivals().isEmpty());
         var deadline = verified.clock().plus(clients.maxSettleTime(isDeferred));
-        var period = scenario.phases().verify().dividedBy(READS_PER_VERIFY_PHASE);
+        var period = scenario.phases().verify().dividedBy(ClientDriver.FINAL_READ_ROUNDS);
+        var step = Collections.max(List.of(period, Clients.WARMUP_STEP));
         var outcome = verified;
         while (ranToEnd(outcome)
                 && outcome.clock().isBefore(deadline)
                 && mayHaveLateWrites(history, clients)) {
             outcome =
-                    runUntil.apply(
-                            Collections.min(
-                                    List.of(
-                                            deadline,
-                                            outcome.clock()
-                                                    .plus(
-                                                            Collections.max(
-                                                                    List.of(
-                                                                            period,
-                                                                            Clients
-                                                                                    .WARMUP_STEP))))));
+                    runUntil.apply(Collections.min(List.of(deadline, outcome.clock().plus(step))));
             history = history();
         }
         return outcome;

@@ -76,7 +76,7 @@ public final class ComposeStack implements Stack {
     private final List<String> todoItems = new ArrayList<>();
     private final Set<Address> candidateAddresses = new LinkedHashSet<>();
 
-    /// The command that creates the tables, by the host that runs it.
+    /// The step that creates the tables, if the first start has left the database without any.
     private Optional<ComposeMigration> migration = Optional.empty();
 
     /// @param allProfiles the project with the services of every profile
