@@ -32,6 +32,15 @@ record Headline(Result result, List<ThreadFailure> failures) {
 
     private static final int MAX_SCENARIO_NAME = 50;
 
+    /// The names of these checks read as good news, and their violations name the client or
+    /// command.
+    private static final List<CheckKind> NAMED_AS_SUCCESS =
+            List.of(
+                    CheckKind.CLIENT_PROGRESS,
+                    CheckKind.FAILOVER,
+                    CheckKind.TEST_PASSES,
+                    CheckKind.TEST_COMMAND);
+
     /// The scenario's name and the sentence.
     ///
     /// @param used how many characters precede it in the line
@@ -110,9 +119,11 @@ record Headline(Result result, List<ThreadFailure> failures) {
         return finding.diagnosis() + " from " + finding.from() + ": " + finding.summary();
     }
 
-    /// The cause of an incomplete run says more than the name of its check, which it contradicts.
+    /// Leaves out the name of a check if the finding contradicts it.
     private static String describe(Judgement reason) {
-        if (reason.concern() == Concern.COMPLETION) {
+        if (reason.concern() == Concern.COMPLETION
+                || reason.answer() == Answer.VIOLATED
+                        && NAMED_AS_SUCCESS.stream().anyMatch(reason::is)) {
             return reason.finding();
         }
         var name =

@@ -91,8 +91,8 @@ final class TestCommandRuns {
     private Judgement violation(Annotation<Failure> failure) {
         var end = failure.entry();
         var summary =
-                "it exited with code %s on %s at %s"
-                        .formatted(ending(failure).code(), end.actor(), end.time());
+                "%s exited with code %s on %s at %s"
+                        .formatted(command.file(), ending(failure).code(), end.actor(), end.time());
         return new Judgement(
                         check,
                         Concern.SAFETY,

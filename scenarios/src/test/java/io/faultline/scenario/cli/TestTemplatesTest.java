@@ -85,7 +85,8 @@ class TestTemplatesTest {
         assertResult(
                 faultline("run"),
                 1,
-                "main/singleton_driver_buy passes, it exited with code 3",
+                ": singleton_driver_buy exited with code 3",
+                "violated main/singleton_driver_buy passes",
                 "ends with 'no stock'",
                 "held main/anytime_talk passes");
     }
@@ -108,7 +109,7 @@ class TestTemplatesTest {
         assertResult(faultline("run"), 0, name + " passes");
 
         commands.put(name, "false");
-        assertResult(faultline("run"), 1, name + " passes, it exited with code 1");
+        assertResult(faultline("run"), 1, ": " + kind + "_x exited with code 1");
 
         commands.put(name, "sleep 9999");
         assertResult(faultline("run"), 2, kind + "_x was still running on workload");
