@@ -67,7 +67,9 @@ final class BuildGuard {
             err.println(
                     "faultline: these runs are inconclusive because they may come from different"
                             + " builds: while they ran, "
-                            + changes.get());
+                            + changes.get()
+                            + "; run them again, and keep files that change, such as a log, out of"
+                            + " the programs' directories");
         }
         return changes.isEmpty();
     }
