@@ -94,10 +94,12 @@ plans:
       - { after: { fsync-started: { node: etcd, file: /wal/ }, delay: 5ms }, within: 14s..18s, times: 1, for: 100ms, crash: { nodes: [etcd] } }
 
   # The isolated primary acknowledges writes until it demotes itself, and is rewound afterwards.
+  # Either server can win the race to initialise the cluster, so each is isolated in turn.
   postgres-failover:
     seed: 1
     faults: |
-      - { during: 5s..35s, network-split: { groups: [[db1, client], [db2, etcd]] } }
+      - { during: 2s..17s, network-split: { groups: [[db1, client], [db2, etcd]] } }
+      - { during: 24s..39s, network-split: { groups: [[db2, client], [db1, etcd]] } }
 
   # The isolated master acknowledges writes, and discards them when it becomes a replica.
   redis-failover:
