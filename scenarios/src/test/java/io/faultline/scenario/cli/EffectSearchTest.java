@@ -72,7 +72,14 @@ class EffectSearchTest {
 
     @Test
     void theFixedShopIsCleanAlthoughItsRandomRunComparesNothing() {
-        var search = search("--guided", "--seeds=1..2", "--set=fixed=true", REQUIRED);
+        // Frequent calls let the short random faults of the second run take effect.
+        var search =
+                search(
+                        "--guided",
+                        "--seeds=1..2",
+                        "--set=fixed=true",
+                        "--set=clients.buyer.restartAfter=200ms",
+                        REQUIRED);
 
         assertThat(search.code()).as(search.out() + search.err()).isZero();
     }
