@@ -9,47 +9,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /// Finds the hosts that are replicas of each other: those of one program, and those of programs
 /// that run the same service, main class or command with other arguments.
 public final class ReplicaGroups {
-
-    /// Interpreters, launchers and their subcommands, without a version. The next word names the
-    /// code that runs.
-    private static final Set<String> LAUNCHERS =
-            Set.of(
-                    "bash",
-                    "bun",
-                    "bundle",
-                    "deno",
-                    "dotnet",
-                    "env",
-                    "exec",
-                    "gunicorn",
-                    "java",
-                    "node",
-                    "nodejs",
-                    "npm",
-                    "npx",
-                    "perl",
-                    "php",
-                    "pnpm",
-                    "poetry",
-                    "pypy",
-                    "python",
-                    "ruby",
-                    "run",
-                    "sh",
-                    "uv",
-                    "uvicorn",
-                    "yarn");
-
-    private static final Pattern VERSION_SUFFIX = Pattern.compile("[0-9.]+$");
-
-    private static final Pattern OPTION_OR_VARIABLE = Pattern.compile("-.*|\\w+=\\S*");
 
     private ReplicaGroups() {}
 
@@ -118,12 +82,6 @@ public final class ReplicaGroups {
                 settings.main(),
                 settings.project(),
                 words.stream().findFirst(),
-                words.stream().dropWhile(ReplicaGroups::precedesCode).findFirst());
-    }
-
-    private static boolean precedesCode(String word) {
-        var name = word.substring(word.lastIndexOf('/') + 1);
-        return OPTION_OR_VARIABLE.matcher(word).matches()
-                || LAUNCHERS.contains(VERSION_SUFFIX.matcher(name).replaceFirst(""));
+                Launchers.codeOf(words));
     }
 }
