@@ -117,10 +117,11 @@ final class TestRuns {
     /// error or no response.
     boolean hasMissedService(TestRun run) {
         return run.ending().timedOut()
-                || failedCallsOf(run).stream()
-                        .anyMatch(it ->
-                                !(endOf(it) instanceof ResponseArrived response)
-                                        || response.isServerError());
+                || !failedCallsOf(run).stream().allMatch(this::hasClientError);
+    }
+
+    private boolean hasClientError(ClientCall call) {
+        return endOf(call, ResponseArrived.class).filter(it -> !it.isServerError()).isPresent();
     }
 
     /// The last failed call of a run. A call that also fails when the test passes explains nothing.
@@ -138,23 +139,28 @@ final class TestRuns {
 
     private boolean haveFailedAlike(ClientCall one, ClientCall other) {
         return one.object().equals(other.object())
-                && switch (endOf(one)) {
-                    case ResponseArrived first ->
-                            endOf(other) instanceof ResponseArrived second
-                                    && first.status() == second.status();
-                    case CallFailed first ->
-                            endOf(other) instanceof CallFailed second
-                                    && first.cause() == second.cause();
-                    default -> !(endOf(other) instanceof ClientTraffic);
-                };
+                && statusOf(one).equals(statusOf(other))
+                && causeOf(one).equals(causeOf(other));
     }
 
-    private Object endOf(ClientCall call) {
-        return trace.get(call.endIndex().orElseThrow()).what();
+    private Optional<Integer> statusOf(ClientCall call) {
+        return endOf(call, ResponseArrived.class).map(ResponseArrived::status);
+    }
+
+    private Optional<ClientTraffic.Cause> causeOf(ClientCall call) {
+        return endOf(call, CallFailed.class).map(CallFailed::cause);
+    }
+
+    /// Empty if the call ended in another way, such as with a call line.
+    private <T extends ClientTraffic> Optional<T> endOf(ClientCall call, Class<T> kind) {
+        return call.endIndex()
+                .map(it -> trace.get(it).what())
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 
     private String describeEnd(ClientCall call) {
-        return endOf(call) instanceof ClientTraffic last ? last.toString() : call + " failed";
+        return endOf(call, ClientTraffic.class).map(Object::toString).orElse(call + " failed");
     }
 
     /// Neither a rule nor a stack frame of Java or JavaScript.
