@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.InstalledPrograms;
+import io.faultline.scenario.campaign.Fields;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ class EffectSearchTest {
     }
 
     @Test
-    void theFixedShopIsCleanAlthoughItsRandomRunComparesNothing() {
+    void theFixedShopIsCleanAlthoughItsRandomRunComparesNothing() throws IOException {
         // Frequent calls let the short random faults of the second run take effect.
         var search =
                 search(
@@ -82,6 +83,9 @@ class EffectSearchTest {
                         REQUIRED);
 
         assertThat(search.code()).as(search.out() + search.err()).isZero();
+        assertThat(Files.readAllLines(directory.resolve("runs.ndjson")))
+                .map(it -> Fields.read(it).fields("guidance").values().containsKey("episodes"))
+                .containsExactlyInAnyOrder(true, false);
     }
 
     @Test

@@ -2,13 +2,20 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -111,6 +118,24 @@ class OtherBuildTest {
         writeJar("1", 1_800_000_000_000L);
         Files.writeString(folder.resolve("Notes.java"), "class Notes {}");
         assertThat(resume().code()).isZero();
+    }
+
+    @Test
+    void aFileThatChangesDuringASearchIsNamedWithARemedy() throws IOException {
+        var scenario =
+                new ScenarioParser()
+                        .read(Source.of(folder.resolve("build.yaml")), Map.of())
+                        .scenario();
+        var results = Files.createDirectory(folder.resolve("results"));
+        var err = new StringWriter();
+        var guard = new BuildGuard(List.of(scenario), new PrintWriter(err));
+        assertThat(guard.verifyBuildUnchanged(results)).isTrue();
+
+        Files.writeString(folder.resolve("conf/search.log"), "seed 1");
+
+        assertThat(guard.verifyBuildUnchanged(results)).isFalse();
+        assertThat(err.toString())
+                .contains("search.log is new", "out of the programs' directories");
     }
 
     @Test
