@@ -130,7 +130,7 @@ record Headline(Result result, List<ThreadFailure> failures) {
                 Diagnosis.named(reason.check().key())
                         .map(kind -> reason.check().kind().idWithKey(kind.name()).name())
                         .orElse(reason.name());
-        return name + ", " + reason.remark();
+        return (reason.is(CheckKind.THRESHOLD) ? "expected " : "") + name + ", " + reason.remark();
     }
 
     /// The error of a program that failed to start needs the room of the check's name.

@@ -59,7 +59,7 @@ public record Metastable() implements Diagnosis {
     @Override
     public String summary(Finding finding) {
         return finding.certificate() instanceof GoodputCollapse.Collapse
-                ? "goodput stayed low for %s after its trigger had gone"
+                ? "goodput stayed low for %s after the last fault or load peak"
                         .formatted(Quantity.time(finding.length().toNanos()))
                 : Diagnosis.super.summary(finding);
     }

@@ -64,6 +64,21 @@ public record RecoveryLivelock() implements Diagnosis {
     }
 
     @Override
+    public String summary(Finding finding) {
+        return switch (finding.certificate()) {
+            case FutileRecovery.RestartLoop loop ->
+                    loop.host() + " keeps restarting without progress";
+            case FutileRecovery.ElectionLoop loop ->
+                    "hosts keep taking the role " + loop.role() + ", but no write succeeds";
+            case RepeatedSteps.StepLoop loop -> loop.host() + " keeps repeating a step that fails";
+            default ->
+                    finding.subtype().equals(SPINNING)
+                            ? "shard recoveries repeat without progress"
+                            : Diagnosis.super.summary(finding);
+        };
+    }
+
+    @Override
     public DiagnosisScope searched(History history) {
         return history.unlessEndedEarly(
                 history.circumstances().window(), history.searchedStretches());

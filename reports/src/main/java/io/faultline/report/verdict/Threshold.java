@@ -202,6 +202,9 @@ public record Threshold(
                 yield statistic == Statistic.Plain.COUNT
                         ? Quantity.count(samples)
                         : Quantity.time(Math.round(value))
+                                + (part.metric() == ProgramMetrics.SUCCESS_GAP
+                                        ? " without a successful call,"
+                                        : "")
                                 + " over "
                                 + Quantity.count(samples, "sample");
             }

@@ -26,7 +26,7 @@ class HeadlineTest {
     @CsvSource({
         "cascade, failures spread from 5 shards to",
         "quorum-loss, the quorum is permanently lost",
-        "recovery-livelock, recoveries repeat without progress"
+        "recovery-livelock, shard recoveries repeat without progress"
     })
     void aFailureIsNamedInPlainWordsWithItsCost(String failure, String summary) {
         assertThat(firstLine("scale/" + failure, "shards=100"))

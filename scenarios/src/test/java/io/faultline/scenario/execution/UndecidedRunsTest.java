@@ -199,6 +199,12 @@ class UndecidedRunsTest {
     }
 
     @Test
+    void theSummaryOfAResynchronisationLoopNamesItsHost() {
+        assertThat(runWithKill("resyncing", "expect: { never: [recovery-livelock] }").findings())
+                .anyMatch(it -> it.summary().equals("web keeps repeating a step that fails"));
+    }
+
+    @Test
     void aRecurringWarningAloneIsNeitherALivelockNorARecovery() {
         var check =
                 InlineRuns.judgement(

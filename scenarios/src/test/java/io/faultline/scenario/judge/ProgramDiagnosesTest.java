@@ -134,6 +134,8 @@ class ProgramDiagnosesTest {
                         ScriptedProgram.class.getName(), rounds);
 
         assertThat(answer(result, "recovery-livelock")).isEqualTo(answer);
+        assertThat(result.findings())
+                .allMatch(it -> it.summary().startsWith("hosts keep taking the role leader"));
         assertThat(result.findings()).allMatch(it -> it.certificate().verify(result.trace()));
     }
 

@@ -86,7 +86,7 @@ class SevereFindingCheckTest {
                 .startsWith("VIOLATED (SAFETY)  bad-end: never partition-failed, at ")
                 .contains("; the quorum is permanently lost; availability 1.11 %");
         assertThat(headline("thresholds: { suspicion.latency: [max<1s] }"))
-                .startsWith("VIOLATED (THRESHOLD)  bad-end: suspicion.latency max<1s, ")
+                .startsWith("VIOLATED (THRESHOLD)  bad-end: expected suspicion.latency max<1s, ")
                 .contains("; the quorum is permanently lost; availability 1.11 %");
     }
 

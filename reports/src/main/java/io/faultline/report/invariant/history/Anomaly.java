@@ -2,6 +2,7 @@ package io.faultline.report.invariant.history;
 
 import io.faultline.report.text.Quantity;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -79,9 +80,22 @@ public record Anomaly(
                                                 : head + " and " + names.getLast()))
                 .withSummary(
                         "%s cannot be linearized with %s"
-                                .formatted(
-                                        call.describe(),
-                                        Quantity.count(others.size(), "other call")));
+                                .formatted(call.quote(), summarize(others, call)));
+    }
+
+    /// Quotes the last write, or else the last call, and counts the rest.
+    private static String summarize(List<Call> calls, Call failing) {
+        var last =
+                Collections.max(
+                        calls,
+                        Comparator.comparing((Call it) -> !it.observesState())
+                                .thenComparingInt(Call::invocationIndex));
+        var quoted =
+                (last.responseIndex() < failing.invocationIndex() ? "the earlier " : "")
+                        + last.quote();
+        return calls.size() == 1
+                ? quoted
+                : quoted + " and " + Quantity.count(calls.size() - 1, "other call");
     }
 
     /// A call that saw something before any call wrote it.

@@ -133,6 +133,12 @@ record Call(
 
     /// For example `'read x → 3' (client1, call 7)`.
     String describe() {
+        return "%s (%s, call %s%s)"
+                .formatted(quote(), client, id, hasNoResponse() ? ", no response" : "");
+    }
+
+    /// The operation with its values and result, such as `'read x → 1'`.
+    String quote() {
         var text = new StringBuilder(Kind.name(operation)).append(' ').append(object);
         if (!operation.isOfLocks()) {
             values.forEach(value -> text.append(' ').append(abbreviate(value, MAX_QUOTE_LENGTH)));
@@ -141,8 +147,7 @@ record Call(
             text.append(" → ")
                     .append(result.isEmpty() ? "nothing" : abbreviate(result, MAX_QUOTE_LENGTH));
         }
-        return "'%s' (%s, call %s%s)"
-                .formatted(text, client, id, hasNoResponse() ? ", no response" : "");
+        return "'" + text + "'";
     }
 
     static String abbreviate(String text, int length) {
