@@ -3,6 +3,7 @@ package io.faultline.report.diagnosis;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Definition;
 import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.text.Printable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +70,8 @@ public record RecoveryLivelock() implements Diagnosis {
             case FutileRecovery.RestartLoop loop ->
                     loop.host() + " keeps restarting without progress";
             case FutileRecovery.ElectionLoop loop ->
-                    "hosts keep taking the role " + loop.role() + ", but no write succeeds";
+                    "hosts keep taking the role %s, but no write succeeds"
+                            .formatted(Printable.sanitize(loop.role()));
             case RepeatedSteps.StepLoop loop -> loop.host() + " keeps repeating a step that fails";
             default ->
                     finding.subtype().equals(SPINNING)
