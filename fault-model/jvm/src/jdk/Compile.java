@@ -196,6 +196,8 @@ class Compile {
                             to.withField("faultlinePins", ConstantDescs.CD_int, 0);
                             to.withField("faultlineName", ConstantDescs.CD_String, 0);
                         }
+                        case "java/lang/ref/ReferenceQueue" ->
+                                to.withField("faultlineIsAwaited", ConstantDescs.CD_boolean, 0);
                         default -> {}
                     }
                 });
