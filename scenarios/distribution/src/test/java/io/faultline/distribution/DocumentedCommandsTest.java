@@ -91,7 +91,7 @@ class DocumentedCommandsTest {
                 "protocol-failures"
             })
     void everyExamplePrintsWhatThePageShows(String page, @TempDir Path checkout) throws Exception {
-        replayGuidePage(page, checkout);
+        replayGuidePage(page, checkout, "");
     }
 
     /// Other builds of the servers and interpreters have other timings. The pages show Debian 12's.
@@ -116,7 +116,7 @@ class DocumentedCommandsTest {
     void everyNativeExamplePrintsWhatThePageShows(String page, @TempDir Path checkout)
             throws Exception {
         assumeTrue(Files.isDirectory(POSTGRES_HOME), "Debian 12's PostgreSQL 15 is not installed");
-        replayGuidePage(page, checkout);
+        replayGuidePage(page, checkout, "PATH=/usr/bin:$PATH; ");
     }
 
     /// Runs in a copy of the checkout, and installs into a temporary Maven repository that falls
@@ -225,7 +225,8 @@ class DocumentedCommandsTest {
         assertThat(command.matchesOutput("at 1.35s")).isFalse();
     }
 
-    private static void replayGuidePage(String page, Path checkout) throws Exception {
+    private static void replayGuidePage(String page, Path checkout, String shellSetup)
+            throws Exception {
         linkLauncherAndDocs(checkout);
         var steps =
                 ConsolePage.parseSteps(
@@ -237,7 +238,8 @@ class DocumentedCommandsTest {
                         Files.writeString(checkout.resolve(name), content);
                 case ConsolePage.Command command -> {
                     var printed =
-                            runExpectingExitCode(command.line(), command.exitCode(), checkout);
+                            runExpectingExitCode(
+                                    shellSetup + command.line(), command.exitCode(), checkout);
                     assertThat(command.matchesOutput(printed))
                             .as(
                                     "%s: %s%nshows:%n%s%nprints:%n%s",
