@@ -322,7 +322,7 @@ class InvariantTest {
                 broken(
                         LINEARIZABLE,
                         "'read x → nothing' (run, call 2) cannot be linearized with 'write x a'"
-                                + " (run, call 1)",
+                                + " (run, call 1): the read is stale",
                         new Called(1, "x", Operation.WRITE, "a"),
                         new Returned(1, ""),
                         new Called(2, "x", Operation.READ),

@@ -83,6 +83,16 @@ public record Anomaly(
                                 .formatted(call.quote(), summarize(others, call)));
     }
 
+    /// A read of a value that had been replaced before the read began.
+    ///
+    /// @param newer the first call to complete that wrote or saw a later value
+    static Anomaly staleRead(Call read, Call newer, List<Call> others) {
+        return of(read, others, noValidOrder(read, others).sentence() + ": the read is stale")
+                .withSummary(
+                        "stale read: %s returned an old value after %s had completed"
+                                .formatted(read.quote(), newer.quote()));
+    }
+
     /// Quotes the last write, or else the last call, and counts the rest.
     private static String summarize(List<Call> calls, Call failing) {
         var last =

@@ -126,7 +126,11 @@ final class Zones {
                         .filter(it -> !it.equals(call) && !it.equals(initialWrite))
                         .distinct()
                         .toList();
-        return Optional.of(Anomaly.noValidOrder(call, involved));
+        // There was no conflict before this call, so the other cluster is the later one.
+        return Optional.of(
+                call.is(Operation.READ)
+                        ? Anomaly.staleRead(call, other.firstToReturn, involved)
+                        : Anomaly.noValidOrder(call, involved));
     }
 
     private void updateTree(int rank, Cluster cluster) {

@@ -194,7 +194,8 @@ class LinearizabilityTest {
         assertThat(verdict("write x 1 >; @d write x 2 >; read x > 1"))
                 .isEqualTo(
                         "violated: 'read x → 1' (c, call 103) cannot be linearized with 'write x 1'"
-                                + " (c, call 101) and 'write x 2' (d, call 102)");
+                                + " (c, call 101) and 'write x 2' (d, call 102): the read is"
+                                + " stale");
         assertThat(verdict("add q a >; add q b >; take q > b; take q >; take q > a"))
                 .isEqualTo(
                         "violated: 'take q → nothing' (c, call 104) cannot be linearized with 'add"
@@ -208,6 +209,31 @@ class LinearizabilityTest {
                         "violated: 'list s n2 → nothing' (c, call 103) cannot be linearized with"
                                 + " 'add s a' (c, call 1, no response) and 'list s n1 → a' (c, call"
                                 + " 102)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    write x 1 >; write x 2 >; read x > 1                   | 1       | write x 2
+                    write x 1 >; read x >                                  | nothing | write x 1
+                    write x 1 >; call 1: write x 2; read x > 2; read x > 1 | 1       | read x → 2
+                    write x 1 >; swap x 1 2 > true; read x > 2; read x > 1 | 1       | swap x 1 2 → true
+                    """)
+    void aStaleReadIsSummarizedWithTheCallThatRevealedANewerValue(
+            String steps, String value, String newer) {
+        assertThat(Linearizability.check(Transcript.parseHistory(steps)).anomalies())
+                .extracting(Anomaly::summary)
+                .containsExactly(
+                        "stale read: 'read x → %s' returned an old value after '%s' had completed"
+                                .formatted(value, newer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"write x 1 >; read x > 2", "write x 1 >; swap x 1 2 > true; swap x 1 3 > true"})
+    void otherViolationsAreNotCalledStaleReads(String steps) {
+        assertThat(verdict(steps)).startsWith("violated").doesNotContain("stale");
     }
 
     @Test
