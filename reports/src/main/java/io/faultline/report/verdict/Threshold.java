@@ -166,8 +166,8 @@ public record Threshold(
             return judgement(
                     Answer.INCONCLUSIVE,
                     part.metric() instanceof ProgramMetrics
-                            ? "there were no calls to measure; clients must print call lines"
-                                    + " (docs/guide/histories.md)"
+                            ? "there were no calls to measure; set clients.fromPrograms, or print"
+                                    + " call lines (docs/guide/histories.md)"
                             : "there was nothing to measure");
         }
         if (measurement instanceof Frequency rate) {
@@ -203,10 +203,8 @@ public record Threshold(
                         ? Quantity.count(samples)
                         : Quantity.time(Math.round(value))
                                 + (part.metric() == ProgramMetrics.SUCCESS_GAP
-                                        ? " without a successful call,"
-                                        : "")
-                                + " over "
-                                + Quantity.count(samples, "sample");
+                                        ? " without a successful call"
+                                        : " over " + Quantity.count(samples, "sample"));
             }
             case SHARE -> Quantity.share(value);
             case RATE -> Quantity.rate(value);

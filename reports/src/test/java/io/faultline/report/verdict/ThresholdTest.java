@@ -45,6 +45,18 @@ class ThresholdTest {
                                 finding));
     }
 
+    @Test
+    void aGapIsDescribedAsTimeWithoutASuccessfulCall() {
+        assertThat(Threshold.parse("success.gap", "max<2s").judge(LATENCY).finding())
+                .isEqualTo("measured 2.600s without a successful call");
+    }
+
+    @Test
+    void aThresholdWithoutCallsNamesBothWaysToReportThem() {
+        assertThat(Threshold.parse("client.latency", "max<2s").judge(new Samples()).finding())
+                .contains("clients.fromPrograms", "call lines");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "quorum.losses, =0, VIOLATED",

@@ -233,7 +233,7 @@ final class TestCheck {
 
     private Judgement violation(TestRun last) {
         var failures = lastFailures();
-        var summary = host + " keeps failing: it " + runs.describeOutcome(last);
+        var summary = "the test on " + host + " no longer passes: it " + runs.describeOutcome(last);
         return new Judgement(
                         checkId(),
                         Concern.SAFETY,
