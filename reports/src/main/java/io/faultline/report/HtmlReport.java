@@ -32,6 +32,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// `report.html`: a run on one page, in the order of the questions that are asked of it: did it
 /// hold, where and when did it go wrong, why, and what next.
@@ -44,6 +45,8 @@ public record HtmlReport() implements Report {
     private static final int MAX_FACTS = 20;
     private static final int MAX_FINDINGS = 12;
     private static final int MAX_CSV = 1 << 18;
+
+    private static final Pattern WORD_END = Pattern.compile("[ ,:']");
 
     @Override
     public Path write(Result result, Path folder) throws IOException {
@@ -114,6 +117,14 @@ public record HtmlReport() implements Report {
         return TimestampFormat.forRunEndingAt(result.outcome().clock());
     }
 
+    /// Capitalises a sentence, unless it begins with the name of a host.
+    private static String capitalise(String sentence, Result result) {
+        var firstWord = WORD_END.split(sentence, 2)[0];
+        return result.programs().filter(it -> it.hasHost(firstWord)).isPresent()
+                ? sentence
+                : Html.capitalise(sentence);
+    }
+
     static void banner(Result result, Html html) {
         var verdict = result.verdict();
         var times = times(result);
@@ -130,21 +141,21 @@ public record HtmlReport() implements Report {
                     .ifPresent(it ->
                             html.write(
                                     "<p class=\"why\"><b>%s</b></p>\n",
-                                    Html.withFullStop(times.in(Html.capitalise(it)))));
+                                    Html.withFullStop(times.in(capitalise(it, result)))));
         }
         result.reason()
                 .ifPresentOrElse(
-                        reason -> reason(reason, times, html),
+                        reason -> reason(reason, result, html),
                         () -> html.appendElement("p", "Every expectation was exercised and held."));
         var grave = Finding.grave(result.findings(), result.outcome().clock());
         if (!grave.isEmpty()) {
             found(
                     "Unresolved at the end of the run:",
                     String.join("; ", grave.stream().map(Finding::summary).distinct().toList()),
-                    times,
+                    result,
                     html);
         } else {
-            result.behind().ifPresent(behind -> found("Found:", behind.sentence(), times, html));
+            result.behind().ifPresent(behind -> found("Found:", behind.sentence(), result, html));
         }
         html.appendRaw("</div>\n<div class=\"tally\">");
         for (var counted : List.of(Answer.VIOLATED, Answer.INCONCLUSIVE, Answer.HELD)) {
@@ -160,18 +171,18 @@ public record HtmlReport() implements Report {
     }
 
     /// The first thing that was asked for and failed, or was left open.
-    private static void reason(Judgement reason, TimestampFormat times, Html html) {
+    private static void reason(Judgement reason, Result result, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> <code>%s</code>. %s</p>\n",
                 reason.answer() == Answer.VIOLATED ? "Violated:" : "Inconclusive:",
                 reason.name(),
-                Html.withFullStop(times.in(Html.capitalise(reason.remark()))));
+                Html.withFullStop(times(result).in(capitalise(reason.remark(), result))));
     }
 
-    private static void found(String what, String sentence, TimestampFormat times, Html html) {
+    private static void found(String what, String sentence, Result result, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> %s <a href=\"#found\">Findings</a></p>\n",
-                what, Html.withFullStop(times.in(Html.capitalise(sentence))));
+                what, Html.withFullStop(times(result).in(capitalise(sentence, result))));
     }
 
     static void facts(Result result, Html html) {
@@ -233,7 +244,7 @@ public record HtmlReport() implements Report {
                     answer, judgement.answer().mark(), answer);
             meaning.writeExpandableTerm(judgement.check(), html);
             html.write("</td><td>%s</td>", Kind.name(judgement.concern()));
-            html.appendElement("td", times.in(Html.capitalise(judgement.remark())));
+            html.appendElement("td", times.in(capitalise(judgement.remark(), result)));
         });
         html.appendRaw("\n");
     }
@@ -299,7 +310,7 @@ public record HtmlReport() implements Report {
         new TermDefinitions(result.definitions()).writeExpandableTerm(found.name(), html);
         html.appendRaw("</h3>\n");
         html.appendElement(
-                "p", Html.withFullStop(times(result).in(Html.capitalise(found.sentence()))));
+                "p", Html.withFullStop(times(result).in(capitalise(found.sentence(), result))));
     }
 
     /// How a scenario speaks of what was found.
@@ -345,7 +356,7 @@ public record HtmlReport() implements Report {
         var inShort = certificate.inShort(result.reading());
         if (!inShort.isEmpty()) {
             html.appendRaw("<ul>");
-            inShort.forEach(line -> html.appendElement("li", Html.capitalise(line)));
+            inShort.forEach(line -> html.appendElement("li", capitalise(line, result)));
             html.appendRaw("</ul>\n");
         }
         if (!facts.isEmpty()) {
@@ -375,10 +386,10 @@ public record HtmlReport() implements Report {
                             + " data-event=\"%s\">%s</span></td><td>%s</td><td>%s</td>",
                     fact.entry(),
                     Quantity.count(fact.entry()),
-                    Html.capitalise(fact.text()),
+                    capitalise(fact.text(), result),
                     Narration.of(entry.what())
                             .map(Narration::text)
-                            .map(Html::capitalise)
+                            .map(it -> capitalise(it, result))
                             .orElse("–"));
         });
         html.appendRaw("\n");
@@ -471,14 +482,14 @@ public record HtmlReport() implements Report {
                 "<span id=\"shown\" role=\"status\">%s%s</span></div>\n",
                 Quantity.count(all, "event"), left == 0 ? "" : ", " + MAX_EVENTS + " shown");
         var rows = Html.fragment();
-        first.forEach(entry -> row(entry, times(result), rows));
+        first.forEach(entry -> row(entry, result, rows));
         if (left > 0) {
             rows.write(
                     "<tr class=\"cut\"><td colspan=\"4\">… %s %s omitted; see events.ndjson"
                             + " …</td></tr>\n",
                     Quantity.count(left, "event"), left == 1 ? "is" : "are");
         }
-        last.forEach(entry -> row(entry, times(result), rows));
+        last.forEach(entry -> row(entry, result, rows));
         var table =
                 html.startTable("events", List.of(rows.toString()))
                         .limitHeight("events")
@@ -489,16 +500,16 @@ public record HtmlReport() implements Report {
         html.appendRaw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
     }
 
-    private static void row(Trace.Entry entry, TimestampFormat times, Html html) {
+    private static void row(Trace.Entry entry, Result result, Html html) {
         var said = Narration.of(entry.what()).orElseThrow();
         var topic = Kind.name(said.topic());
         html.write(
                 "<tr><td class=\"number\">%s</td><td><span class=\"topic"
                         + " t-%s\">%s</span></td><td>%s</td><td class=\"actor\">%s</td></tr>\n",
-                times.format(entry.time()),
+                times(result).format(entry.time()),
                 topic,
                 topic,
-                Html.capitalise(said.text()),
+                capitalise(said.text(), result),
                 entry.actor());
     }
 

@@ -59,7 +59,7 @@ public final class EvidenceHtml {
         evidence.witness()
                 .ifPresentOrElse(
                         line -> writeLines("quote", List.of(line)),
-                        () -> html.appendElement("p", Html.capitalise(evidence.finding()) + "."));
+                        () -> html.appendElement("p", evidence.finding() + "."));
         evidence.causesSection().ifPresent(it -> writeSection(it.title(), it.content()));
         evidence.suspectsSection().ifPresent(it -> writeSection(it.title(), it.content()));
         if (!evidence.operations().isEmpty()) {

@@ -120,6 +120,11 @@ public final class ProgramRun {
         return degradations;
     }
 
+    /// Whether a host of this name has started.
+    public boolean hasHost(String name) {
+        return timeline.hosts().contains(name);
+    }
+
     RunTimeline timeline() {
         return timeline;
     }

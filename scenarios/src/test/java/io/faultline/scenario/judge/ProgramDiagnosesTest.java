@@ -114,6 +114,15 @@ class ProgramDiagnosesTest {
         assertThat(runWithRestarts("10s").verdict().exitCode()).isZero();
     }
 
+    @Test
+    void theReportKeepsTheCaseOfAHostThatBeginsASentence(@TempDir Path directory)
+            throws IOException {
+        assertThat(new HtmlReport().write(runWithRestarts("0s"), directory))
+                .content()
+                .contains("web keeps restarting")
+                .doesNotContain("Web ");
+    }
+
     @ParameterizedTest
     @CsvSource({"call %s failed, VIOLATED", "call %s returned, HELD"})
     void electionsAreALivelockOnlyWithoutSuccessfulWrites(String outcome, Answer answer) {
