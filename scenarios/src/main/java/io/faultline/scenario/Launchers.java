@@ -51,8 +51,9 @@ final class Launchers {
                     words("-b --bind -w --workers -k --worker-class --threads -t --timeout");
             case "java" ->
                     words(
-                            "-cp -classpath --class-path -p --module-path --add-modules"
-                                    + " --add-opens --add-exports --source");
+                            "-cp -classpath --class-path -p --module-path --add-modules --add-opens"
+                                    + " --add-exports --add-reads --source --patch-module"
+                                    + " --upgrade-module-path --enable-native-access");
             case "node", "nodejs" -> words("-r --require --import --loader --env-file");
             case "perl" -> words("-I");
             case "pypy", "python" -> words("-W -X");

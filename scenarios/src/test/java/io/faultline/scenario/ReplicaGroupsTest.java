@@ -45,6 +45,7 @@ class ReplicaGroupsTest {
         "python3 web.py, python3 worker.py",
         "npm run web, npm run worker",
         "java -cp lib Web, java -cp lib Worker",
+        "java --enable-native-access app Web, java --enable-native-access app Worker",
         "java -jar web.jar, java -jar worker.jar",
         "node -r dotenv/config web.js, node -r dotenv/config worker.js",
         "gunicorn -w 2 web:app, gunicorn -w 2 admin:app",
