@@ -65,29 +65,34 @@ public class TranscriptTest {
     /// Stands before the pages whose commands show what they print.
     private static final String TRANSCRIPT_PREFIX = "shown:";
 
+    /// The system property that names an argument whose commands are not run.
+    private static final String SKIPPED_ARGUMENT = "transcript.skip";
+
     @TempDir private static Path folder;
 
     @Test
-    void theCommandsOfTheReadmePrintWhatItShows() throws Exception {
-        assertTranscripts(List.of(README));
+    void theQuickCommandsOfTheReadmePrintWhatItShows() throws Exception {
+        assertTranscripts(List.of(README), "-D" + SKIPPED_ARGUMENT + "=shards=10000");
     }
 
     @Test
     @Tag("extended")
-    void theCommandsOfTheGuidePrintWhatItsPagesShow() throws Exception {
-        assertTranscripts(TRANSCRIPTS.stream().filter(it -> !it.equals(README)).sorted().toList());
+    void allCommandsOfTheReadmeAndTheGuidePrintWhatTheyShow() throws Exception {
+        assertTranscripts(TRANSCRIPTS.stream().sorted().toList());
     }
 
     /// One JVM runs all these pages, since a warm one is faster.
-    private static void assertTranscripts(List<String> names) throws Exception {
+    private static void assertTranscripts(List<String> names, String... jvmOptions)
+            throws Exception {
         runPages(
                 names.stream()
                         .map(name -> TRANSCRIPT_PREFIX + ROOT.resolve(name).toAbsolutePath())
-                        .toList());
+                        .toList(),
+                jvmOptions);
         assertThat(names).isNotEmpty().allSatisfy(TranscriptTest::assertShowsActualOutput);
     }
 
-    private static void runPages(List<String> pages) throws Exception {
+    private static void runPages(List<String> pages, String... jvmOptions) throws Exception {
         var work = Files.createDirectories(folder.resolve("work"));
         var command =
                 new ArrayList<>(
@@ -98,8 +103,9 @@ public class TranscriptTest {
                                 "--add-exports",
                                 "java.base/jdk.internal.vm=ALL-UNNAMED",
                                 "-cp",
-                                absoluteClassPath(System.getProperty("java.class.path")),
-                                Pages.class.getName()));
+                                absoluteClassPath(System.getProperty("java.class.path"))));
+        command.addAll(List.of(jvmOptions));
+        command.add(Pages.class.getName());
         command.addAll(pages);
         var program =
                 new ProcessBuilder(command)
@@ -263,9 +269,13 @@ public class TranscriptTest {
                 Golden.write(Path.of(step.group(1)), step.group(2));
                 return Matcher.quoteReplacement(step.group());
             }
+            var words = splitShellWords(step.group(3));
+            if (Stream.of(words).anyMatch(it -> it.equals(System.getProperty(SKIPPED_ARGUMENT)))) {
+                return Matcher.quoteReplacement(step.group());
+            }
             var printed = new StringWriter();
             var out = new PrintWriter(printed);
-            int code = Main.run(out, out, withoutProgress(splitShellWords(step.group(3))));
+            int code = Main.run(out, out, withoutProgress(words));
             return Matcher.quoteReplacement(
                     "```console\n$ ./faultline "
                             + step.group(3)

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,6 +64,7 @@ class RefusedWritesTest {
     /// A pause at 0 s leaves too short a baseline to tell refused appends from ordinary conflicts.
     /// That they then pass is a documented limit.
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({
         "write, put, 0s, true, INCONCLUSIVE",
         "write, put, 0s, false, HELD",
