@@ -70,6 +70,7 @@ final class DeclaredClientCheck {
                                         inconclusiveResult(
                                                 CheckKind.FINAL_READ,
                                                 name,
+                                                "could not read the final state",
                                                 Status.UNREAD,
                                                 "; if the service is only slow to recover, raise"
                                                         + " phases.quiet")))
@@ -80,14 +81,15 @@ final class DeclaredClientCheck {
 
     /// Waiting longer helps only if the last failure was that of an unavailable service.
     private Judgement notReadyResult(String client) {
-        return lastReportIndex(client, Status.MISCONFIGURED)
-                        > lastReportIndex(client, Status.WAITING)
-                ? inconclusiveResult(CheckKind.CLIENTS_READY, client, Status.MISCONFIGURED, "")
-                : inconclusiveResult(
-                        CheckKind.CLIENTS_READY,
-                        client,
-                        Status.WAITING,
-                        "; if the service is only slow, raise clients.readyWithin");
+        boolean isMisconfigured =
+                lastReportIndex(client, Status.MISCONFIGURED)
+                        > lastReportIndex(client, Status.WAITING);
+        return inconclusiveResult(
+                CheckKind.CLIENTS_READY,
+                client,
+                "never became ready",
+                isMisconfigured ? Status.MISCONFIGURED : Status.WAITING,
+                isMisconfigured ? "" : "; if the service is only slow, raise clients.readyWithin");
     }
 
     /// A response that was not understood may have hidden an anomaly.
@@ -98,7 +100,11 @@ final class DeclaredClientCheck {
                 .findFirst()
                 .map(name ->
                         inconclusiveResult(
-                                CheckKind.RESPONSES_UNDERSTOOD, name, Status.MISREAD, ""));
+                                CheckKind.RESPONSES_UNDERSTOOD,
+                                name,
+                                "did not understand a response",
+                                Status.MISREAD,
+                                ""));
     }
 
     /// The trace index of a client's last report of a status; -1 if there is none.
@@ -139,8 +145,9 @@ final class DeclaredClientCheck {
                 .findFirst();
     }
 
+    /// @param problem completes a sentence about the client
     private Judgement inconclusiveResult(
-            CheckKind check, String client, Status failure, String remedy) {
+            CheckKind check, String client, String problem, Status failure, String remedy) {
         var last = Optional.ofNullable(latestReports.get(client).get(failure));
         var reason =
                 last.map(it -> it.value().reason())
@@ -150,9 +157,7 @@ final class DeclaredClientCheck {
                         check.idWithoutKey(),
                         Concern.COMPLETION, // so that allowing vacuous runs does not turn it green
                         Answer.INCONCLUSIVE,
-                        client
-                                + ": "
-                                + Printable.sanitize(reason)
+                        "%s %s: %s".formatted(client, problem, Printable.sanitize(reason))
                                 + (exited.isEmpty()
                                         ? remedy
                                         : "; " + exited + restartAdvice(client)),

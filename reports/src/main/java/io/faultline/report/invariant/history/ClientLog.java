@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 final class ClientLog {
 
     private static final String NOT_A_CALL_MESSAGE =
-            "is not a call; write 'call N: OPERATION OBJECT VALUES' as in docs/guide/histories.md";
+            "has an unknown operation or invalid syntax; write 'call N: OPERATION OBJECT VALUES' as"
+                    + " in docs/guide/histories.md";
     private static final String NOT_A_RESPONSE_MESSAGE =
             "is not a response; write 'call N returned VALUE', 'call N was refused' or 'call N has"
                     + " no answer'";
