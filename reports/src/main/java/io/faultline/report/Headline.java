@@ -122,6 +122,8 @@ record Headline(Result result, List<ThreadFailure> failures) {
     /// Leaves out the name of a check if the finding contradicts it.
     private static String describe(Judgement reason) {
         if (reason.concern() == Concern.COMPLETION
+                || reason.is(CheckKind.HAS_EXPECTATIONS)
+                || reason.is(CheckKind.TESTS_SOMETHING)
                 || reason.answer() == Answer.VIOLATED
                         && NAMED_AS_SUCCESS.stream().anyMatch(reason::is)) {
             return reason.finding();

@@ -14,9 +14,15 @@ import io.faultline.scenario.execution.MemoryWatch;
 /// names the cause: a memory, output or event limit, a failed threshold, or a crash loop.
 record EarlyEnd(FinishedRun run) {
 
-    /// Whether the programs' output or the memory ran into a limit. Such a cause leads the summary.
+    /// Whether the run reached its memory, output or event limit. Such a cause leads the summary.
     boolean hitResourceLimit() {
-        return run.output().memory().isPresent() || run.output().flood().isPresent();
+        return run.output().memory().isPresent()
+                || run.output().flood().isPresent()
+                || hitEventLimit();
+    }
+
+    private boolean hitEventLimit() {
+        return run.output().outcome().ending() == Outcome.Ending.BUDGET;
     }
 
     Judgement judgement() {
@@ -52,8 +58,8 @@ record EarlyEnd(FinishedRun run) {
                             CrashLoop.exitsPerLoop(
                                     (Programs) run.scenario().system(), loop.get().actor()));
         }
-        return run.output().outcome().ending() == Outcome.Ending.BUDGET
-                ? "the limit of %s was reached at %s"
+        return hitEventLimit()
+                ? "the limit of %s was reached at %s; raise limits.events"
                         .formatted(
                                 Quantity.count(run.scenario().limits().events(), "event"),
                                 run.endTime())

@@ -7,6 +7,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The first line of a verdict says what failed and what it cost.
@@ -53,6 +55,28 @@ class HeadlineTest {
                 .startsWith(
                         "INCONCLUSIVE  recovery-livelock: never recovery-livelock, suspected from")
                 .endsWith(", but not proven");
+    }
+
+    @Test
+    void aRunThatReachesTheEventLimitNamesItInsteadOfAnUndecidedCheck() {
+        assertThat(firstLine("scale/cascade-fixed", "limits.events=100"))
+                .startsWith("INCONCLUSIVE  cascade-fixed: the limit of 100 events was reached at")
+                .endsWith("; raise limits.events");
+    }
+
+    @Test
+    void aRunThatTestsNothingSaysSoWithoutTheNameOfThatCheck() throws IOException {
+        var file =
+                Files.writeString(
+                        folder.resolve("idle.yaml"),
+                        """
+                        apiVersion: faultline/v2
+                        topology: { partitions: 3 }
+                        phases: { chaos: 1s }
+                        """);
+
+        assertThat(firstLine(file.toString(), "name=idle"))
+                .startsWith("INCONCLUSIVE  idle: the scenario has no faults");
     }
 
     @Test
