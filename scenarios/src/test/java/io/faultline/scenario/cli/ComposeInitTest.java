@@ -70,7 +70,7 @@ class ComposeInitTest {
                 .contains(
                         "web: OpenAPI document at /openapi.json",
                         "writes with POST /notes",
-                        "ready: ");
+                        "\nready: ");
 
         var run =
                 Cli.run(
@@ -107,7 +107,7 @@ class ComposeInitTest {
         var redraft = Cli.run("init", "--redraft", scenarioPath());
         assertThat(redraft.out())
                 .as(redraft.err())
-                .contains("writes with POST /notes", "ready: ", "cost:    one seed took ");
+                .contains("writes with POST /notes", "\nready: ", "cost:    one seed took ");
         assertThat(file).content().contains("$on", "exactly-once").doesNotContain("page=login");
         assertThat(Path.of(file + ".old")).hasContent(edited);
     }

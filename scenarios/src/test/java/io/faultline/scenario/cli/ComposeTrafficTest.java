@@ -77,7 +77,7 @@ class ComposeTrafficTest {
 
     @Test
     void theClientReadsThePageThatUsesAnotherService() throws IOException {
-        assertThat(init(STACK)).contains("reads GET / from front", "ready:");
+        assertThat(init(STACK)).contains("reads GET / from front", "\nready:");
         assertThat(runWith("phases.chaos=2s"))
                 .contains("HELD")
                 .doesNotContain("unreached services");
@@ -89,14 +89,14 @@ class ComposeTrafficTest {
     void aProxyWithAWrongUpstreamIsNotReadyAlthoughItsHealthPageAnswers() throws IOException {
         assertThat(init(STACK.replace("PORT=8000", "PORT=8001")))
                 .contains("front:8000 does not work: GET / got status 502")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
     }
 
     @Test
     void aPublishedPortWithoutAListenerIsNotReady() throws IOException {
         assertThat(init(STACK.replace("80:8000", "80:3000")))
                 .contains("front:3000 does not work")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
     }
 
     @Test
@@ -107,7 +107,7 @@ class ComposeTrafficTest {
                                         + "  e2e: { image: app.tar, command: /server test,"
                                         + " profiles: [ci], environment: [UPSTREAM=front,"
                                         + " PORT=8000] }"))
-                .contains("runs the service e2e", "ready:");
+                .contains("runs the service e2e", "\nready:");
         assertThat(runWith("phases.chaos=2s")).containsPattern("held +e2e passes again");
     }
 }

@@ -38,7 +38,7 @@ class CommandProjectsTest {
         copyProject("node", "node");
 
         assertThat(project.init().output())
-                .contains("reads GET /healthz", "ready:", "no data is checked", "to check data");
+                .contains("reads GET /healthz", "\nready:", "no data is checked", "to check data");
         assertThat(project.scenarioText())
                 .contains(
                         "command: [node, status.js]",
@@ -55,7 +55,7 @@ class CommandProjectsTest {
 
         assertThat(project.init().output())
                 .contains("make app listen on 0.0.0.0", "failed:")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
     }
 
     @Test
@@ -65,7 +65,7 @@ class CommandProjectsTest {
 
         assertThat(project.init().output())
                 .contains("failed:", "faultline.yaml:", "Cannot find module 'absent'")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
     }
 
     @Test
@@ -116,7 +116,7 @@ class CommandProjectsTest {
         copyProject("python", "python3", "psql");
         project.replaceInFile(
                 "server.py", "sql('create", "sql('create table migrations (id int) -- create");
-        assertThat(project.init().output()).contains("db has no tables").doesNotContain("ready:");
+        assertThat(project.init().output()).contains("db has no tables").doesNotContain("\nready:");
     }
 
     @Test
@@ -141,6 +141,6 @@ class CommandProjectsTest {
                 .contains("not part of the system");
         assertThat(project.init("--curl", "curl localhost:8080/orders -d item=book").output())
                 .contains("failed:", "status 404")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
     }
 }

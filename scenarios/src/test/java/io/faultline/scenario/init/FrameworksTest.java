@@ -27,7 +27,7 @@ class FrameworksTest {
     }
 
     private String initAndReadScenario() throws IOException {
-        assertThat(project.init().output()).contains("ready:").doesNotContain("to do:");
+        assertThat(project.init().output()).contains("\nready:").doesNotContain("to do:");
         return project.scenarioText();
     }
 
@@ -59,7 +59,7 @@ class FrameworksTest {
 
         assertThat(project.init().output())
                 .contains("failed:", "faultline.yaml:5:", "\"absent\" does not exist")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
         assertThat(project.scenarioFile()).exists();
     }
 

@@ -33,7 +33,7 @@ class ProjectTestsTest {
 
     @Test
     void aPassingTestIsTheOnlyClientAndFindsAServiceThatStaysBroken() throws IOException {
-        assertThat(project.init().output()).contains("client: runs " + TEST_FILE, "ready:");
+        assertThat(project.init().output()).contains("client: runs " + TEST_FILE, "\nready:");
         assertThat(project.scenarioText())
                 .contains("http://localhost:8000/api")
                 .doesNotContain("hosts:");
@@ -80,6 +80,6 @@ class ProjectTestsTest {
         project.replaceInFile("server.py", "import os", "import absent");
         assertThat(project.init().output())
                 .contains("client: runs " + TEST_FILE, "failed:", "absent")
-                .doesNotContain("ready:");
+                .doesNotContain("\nready:");
     }
 }
