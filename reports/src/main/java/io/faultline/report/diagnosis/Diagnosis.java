@@ -127,10 +127,7 @@ public sealed interface Diagnosis
 
     /// Whether it is also looked for in runs of programs.
     default boolean appliesToPrograms() {
-        return this instanceof QuorumLoss
-                || this instanceof Cascade
-                || this instanceof RecoveryLivelock
-                || this instanceof Metastable;
+        return ProgramDiagnosis.analysisOf(this).isPresent();
     }
 
     /// All kinds.

@@ -70,7 +70,9 @@ public final class History {
 
     Optional<ProgramDiagnosis> ofPrograms(Diagnosis kind) {
         return programs.flatMap(run ->
-                programDiagnoses.computeIfAbsent(kind.name(), _ -> ProgramDiagnosis.of(kind, run)));
+                programDiagnoses.computeIfAbsent(
+                        kind.name(),
+                        _ -> ProgramDiagnosis.analysisOf(kind).map(it -> it.apply(run))));
     }
 
     /// What one diagnosis finds in a run of programs.

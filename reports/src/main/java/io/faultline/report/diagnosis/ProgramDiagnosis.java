@@ -2,6 +2,7 @@ package io.faultline.report.diagnosis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The outcome of one diagnosis of a run of programs.
 ///
@@ -21,13 +22,13 @@ record ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope, Awaiting a
         return new ProgramDiagnosis(findings, scope, decisive);
     }
 
-    /// Empty if the diagnosis does not apply to programs.
-    static Optional<ProgramDiagnosis> of(Diagnosis kind, ProgramHistory run) {
+    /// How a kind is diagnosed in a run of programs; empty if it does not apply to programs.
+    static Optional<Function<ProgramHistory, ProgramDiagnosis>> analysisOf(Diagnosis kind) {
         return switch (kind) {
-            case QuorumLoss _ -> Optional.of(new ReplicaQuorum(run).diagnose());
-            case Cascade _ -> Optional.of(new FailureChain(run).diagnose());
-            case RecoveryLivelock _ -> Optional.of(new FutileRecovery(run).diagnose());
-            case Metastable _ -> Optional.of(new GoodputCollapse(run).diagnose());
+            case QuorumLoss _ -> Optional.of(run -> new ReplicaQuorum(run).diagnose());
+            case Cascade _ -> Optional.of(run -> new FailureChain(run).diagnose());
+            case RecoveryLivelock _ -> Optional.of(run -> new FutileRecovery(run).diagnose());
+            case Metastable _ -> Optional.of(run -> new GoodputCollapse(run).diagnose());
             default -> Optional.empty();
         };
     }

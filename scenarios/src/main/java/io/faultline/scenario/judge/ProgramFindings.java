@@ -1,6 +1,5 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.model.observation.ProgramObserved;
 import io.faultline.report.UnexpectedFinding;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// All [ProgramFinding]s of one kind in a run. They are a check result if the scenario names their
 /// kind under `never` or `sometimes`, and otherwise an unexpected finding. Those that neither of
@@ -29,24 +29,21 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> findings, Expectati
 
     /// Those of each kind.
     static List<ProgramFindings> in(FinishedRun run) {
-        return run.scenario().system().hasHosts()
-                ? List.of(
-                        new ProgramFindings(
-                                Occurrence.UNPLANNED_EXIT,
-                                UnplannedExits.in(run),
-                                run.expectations()),
-                        new ProgramFindings(
-                                Occurrence.UNREACHED_ADDRESS,
-                                UnreachedAddresses.in(run),
-                                run.expectations()))
-                : List.of();
+        return Stream.of(Occurrence.values()).flatMap(kind -> of(kind, run).stream()).toList();
     }
 
-    /// Empty for a kind of occurrence that the trace alone shows.
+    /// Empty for a run without programs, and for a kind of occurrence that the trace alone shows.
     static Optional<ProgramFindings> of(Occurrence kind, FinishedRun run) {
-        return kind.kind() == ProgramObserved.class
-                ? in(run).stream().filter(it -> it.kind == kind).findFirst()
-                : Optional.empty();
+        if (!run.scenario().system().hasHosts()) {
+            return Optional.empty();
+        }
+        Optional<List<ProgramFinding>> findings =
+                switch (kind) {
+                    case UNPLANNED_EXIT -> Optional.of(UnplannedExits.in(run));
+                    case UNREACHED_ADDRESS -> Optional.of(UnreachedAddresses.in(run));
+                    default -> Optional.empty();
+                };
+        return findings.map(it -> new ProgramFindings(kind, it, run.expectations()));
     }
 
     private List<ProgramFinding> problems() {
