@@ -55,20 +55,20 @@ class ClientVerdictsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                            CORRECT              | 0 | HELD
-                            JSON_LINES           | 0 | HELD
-                            BYTE_ORDER_MARK      | 0 | HELD
-                            EMPTY_LIST           | 1 | shop is missing
-                            OTHER_ITEM           | 1 | read-your-writes
-                            INVENTED_ID          | 1 | 'buyer-k1-99999', which no client wrote
-                            PAGE_WITH_LINK       | 2 | only the first page
-                            PAGE_WITH_COUNT      | 2 | only the first page
-                            ERROR_PAGE_AS_LIST   | 2 | 'list' got '<html>Try later</html>'
-                            ERROR_OBJECT_AS_LIST | 2 | error in its body, '{"error":"try later"}'
-                            ERROR_ARRAY_AS_LIST  | 2 | 'list' got '["try later"]'
-                    ERROR_PAGE_AS_ITEM   | 2 | 'read' got '<html>Try later</html>'
-                            FIRST_PAGE           | 2 | exactly the first 10 ids
-                            LAST_PAGE            | 2 | exactly the last 10 ids
+                    CORRECT              | 0 | HELD
+                    JSON_LINES           | 0 | HELD
+                    BYTE_ORDER_MARK      | 0 | HELD
+                    EMPTY_LIST           | 1 | shop is missing
+                    OTHER_ITEM           | 1 | read-your-writes
+                    INVENTED_ID          | 1 | 'buyer-k1-99999', which no client wrote
+                    PAGE_WITH_LINK       | 2 | only the first page
+                    PAGE_WITH_COUNT      | 2 | only the first page
+                    ERROR_PAGE_AS_LIST   | 2 | 'list' got '<html>Try later</html>'
+                    ERROR_OBJECT_AS_LIST | 2 | error in its body, '{"error":"try later"}'
+                    ERROR_ARRAY_AS_LIST  | 2 | 'list' got '["try later"]'
+                    ERROR_PAGE_AS_ITEM   | 2 | did not understand a response: 'read' got '<html>Try later</html>'
+                    FIRST_PAGE           | 2 | exactly the first 10 ids
+                    LAST_PAGE            | 2 | exactly the last 10 ids
                     """)
     void dataLossIsReportedOnlyFromAResponseThatTheClientUnderstood(
             Behaviour behaviour, int exitCode, String headline) {
