@@ -3,6 +3,7 @@ package io.faultline.report;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.impact.ImpactWording;
+import io.faultline.report.program.Excerpts;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -45,7 +46,7 @@ record Headline(Result result, List<ThreadFailure> failures) {
     ///
     /// @param used how many characters precede it in the line
     String withScenario(int used) {
-        var name = shorten(result.scenario(), MAX_SCENARIO_NAME);
+        var name = Excerpts.truncateAtWord(result.scenario(), MAX_SCENARIO_NAME);
         return name + sentence(MAX_LENGTH - used - name.length() - 2).map(": "::concat).orElse("");
     }
 
@@ -104,8 +105,8 @@ record Headline(Result result, List<ThreadFailure> failures) {
         }
         int left = room - endings.getLast().length();
         return left >= MIN_REASON
-                ? shorten(wordings.getLast(), left) + endings.getLast()
-                : shorten(wordings.getLast(), room);
+                ? Excerpts.truncateAtWord(wordings.getLast(), left) + endings.getLast()
+                : Excerpts.truncateAtWord(wordings.getLast(), room);
     }
 
     /// The finding that violates a check, if a diagnosis is forbidden.
@@ -169,18 +170,5 @@ record Headline(Result result, List<ThreadFailure> failures) {
                 .filter(found -> found.name().equals(Occurrence.UNPLANNED_EXIT.label()))
                 .findFirst()
                 .map(found -> "unplanned exit at " + found.from());
-    }
-
-    /// Ends a text after a word, if that keeps half of what fits.
-    private static String shorten(String text, int most) {
-        if (text.length() <= most) {
-            return text;
-        }
-        int word = text.lastIndexOf(' ', most - 2);
-        if (word >= most / 2) {
-            return text.substring(0, word) + " …";
-        }
-        int end = Character.isLowSurrogate(text.charAt(most - 1)) ? most - 2 : most - 1;
-        return text.substring(0, end) + "…";
     }
 }

@@ -28,6 +28,16 @@ public final class Excerpts {
                 : text.substring(0, codePointBoundary(text, length)) + "…";
     }
 
+    /// At most `length` characters, including any ellipsis. Ends the text after a word, if that
+    /// keeps half of what fits.
+    public static String truncateAtWord(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        int word = text.lastIndexOf(' ', length - 2);
+        return word >= length / 2 ? text.substring(0, word) + " …" : truncate(text, length - 1);
+    }
+
     static String truncateLine(String text) {
         return excerptAround(text, 0);
     }

@@ -3,6 +3,7 @@ package io.faultline.scenario.cli;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.StabilisationBound;
 import io.faultline.scenario.campaign.LocalEngine;
@@ -143,7 +144,7 @@ final class ExplainCommand implements Callable<Integer> {
                 ANALYSES.stream().anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
         var stored = analyses ? Optional.<ProgramExplanation>empty() : stored(meant);
         if (stored.isPresent()) {
-            return explain(meant, stored.get());
+            return explain(meant, stored.get(), Answer.VIOLATED);
         }
         var original = Original.of(meant.scenario(), Alteration.NONE);
         var result = original.run().result();
@@ -158,7 +159,7 @@ final class ExplainCommand implements Callable<Integer> {
         if (subject.isEmpty()) {
             var outage = ProgramExplanation.of(result).filter(ProgramExplanation::showsOutage);
             if (outage.isPresent()) {
-                show(meant, outage.get());
+                show(meant, outage.get(), result.verdict().answer());
             }
             err.println(
                     (outage.isPresent()
@@ -172,7 +173,7 @@ final class ExplainCommand implements Callable<Integer> {
                         ? Optional.<ProgramExplanation>empty()
                         : ProgramExplanation.of(result.comparedWith(source.passingRuns()));
         if (evidence.isPresent()) {
-            return explain(meant, evidence.get());
+            return explain(meant, evidence.get(), result.verdict().answer());
         }
         Results.prepare(results(meant));
         return explain(meant, original, subject.get());
@@ -187,17 +188,19 @@ final class ExplainCommand implements Callable<Integer> {
                 meant.before().orElseThrow().scenario().resolveSibling("result.json"));
     }
 
-    private int explain(RunSource.Meant meant, ProgramExplanation explanation) throws IOException {
-        show(meant, explanation);
+    private int explain(RunSource.Meant meant, ProgramExplanation explanation, Answer verdict)
+            throws IOException {
+        show(meant, explanation, verdict);
         progress.printHint(
                 "To find which faults are necessary, add --counterfactual; it reruns the"
                         + " scenario.");
         return Exit.OK;
     }
 
-    private void show(RunSource.Meant meant, ProgramExplanation explanation) throws IOException {
+    private void show(RunSource.Meant meant, ProgramExplanation explanation, Answer verdict)
+            throws IOException {
         var results = results(meant);
-        var text = explanation.toText(meant.command(), lines);
+        var text = explanation.toText(verdict, meant.command(), lines);
         var data = explanation.toJson(meant.command());
         Results.prepare(results);
         WholeFile.write(results.resolve("explain.txt"), text);

@@ -6,6 +6,7 @@ import io.faultline.report.program.Evidence;
 import io.faultline.report.program.EvidenceText;
 import io.faultline.report.program.LogDifference;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.explain.Consequences.FaultAlignment;
 import io.faultline.scenario.explain.Consequences.What;
 
@@ -31,12 +32,26 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
     /// More times than these are left out in sentences, but for the last.
     private static final int MOST_TIMES = 8;
 
+    /// The name of a check says what is expected, so on its own it would read as good news.
+    static String firstLine(String scenario, long seed, String check, Answer verdict) {
+        return "%s, seed %s: %s%s"
+                .formatted(
+                        scenario,
+                        seed,
+                        check,
+                        switch (verdict) {
+                            case VIOLATED -> " (violated)";
+                            case INCONCLUSIVE -> " (inconclusive)";
+                            case HELD -> "";
+                        });
+    }
+
     /// It for people.
     public String text() {
         var text = new ArrayList<String>();
         var run = explanation.run();
         var subject = explanation.subject();
-        text.add(run.scenario() + ", seed " + run.seed() + ": " + subject.name());
+        text.add(firstLine(run.scenario(), run.seed(), subject.name(), run.verdict().answer()));
         text.add(Quantity.inMilliseconds(subject.finding()));
         var witness = witness();
         witness.ifPresent(evidence -> text.addAll(EvidenceText.terminalLines(evidence, lines)));

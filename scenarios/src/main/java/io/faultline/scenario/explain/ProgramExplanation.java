@@ -7,6 +7,7 @@ import io.faultline.report.program.Evidence;
 import io.faultline.report.program.EvidenceHtml;
 import io.faultline.report.program.EvidenceText;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 
@@ -60,12 +61,18 @@ public record ProgramExplanation(
         }
     }
 
+    /// The text for a run with a violation.
+    public String toText(String replay, int limit) {
+        return toText(Answer.VIOLATED, replay, limit);
+    }
+
+    /// @param verdict the verdict of the run
     /// @param replay the command that reproduces the run
     /// @param limit the maximum number of entries in each list
-    public String toText(String replay, int limit) {
+    public String toText(Answer verdict, String replay, int limit) {
         var first = evidence.getFirst();
         var text = new ArrayList<String>();
-        text.add(scenario + ", seed " + seed + ": " + first.check());
+        text.add(ExplainReport.firstLine(scenario, seed, first.check(), verdict));
         text.add(first.finding());
         text.addAll(EvidenceText.terminalLines(first, limit));
         if (evidence.size() > 1) {

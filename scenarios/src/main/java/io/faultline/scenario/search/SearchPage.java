@@ -41,9 +41,9 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     private static final int MAX_DISCOVERIES = 200;
 
     public String html() {
-        var headline = report.headline();
+        var headline = new SearchHeadline(report);
         return CampaignHtml.renderPage(
-                capitalise(headline.status()) + ": " + headline.details(),
+                capitalise(headline.status()) + ": " + headline.subject(),
                 progress,
                 this::writeBody);
     }
@@ -97,7 +97,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     private void writeBanner(Html html) {
-        var headline = report.headline();
+        var headline = new SearchHeadline(report);
         boolean isOver = report.ending() != Campaign.Ending.INTERRUPTED;
         boolean isClean = report.exitCode() == 0 && isOver;
         boolean hasFailures = report.hasFailures();
@@ -106,7 +106,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         hasFailures ? '✗' : isClean ? '✓' : '?',
                         "search",
                         capitalise(headline.status()),
-                        headline.details(),
+                        headline.subject(),
                         interpretation())
                 .write(runCountsByOutcome(), html);
     }

@@ -32,7 +32,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -375,7 +374,7 @@ public record SearchReport(
     ///   summary does not depend on it
     public String text(Optional<Path> directory) {
         var lines = new ArrayList<String>();
-        lines.add(headline().status() + "  " + headline().details());
+        lines.add(new SearchHeadline(this).text());
         lines.add("");
         summary.impact()
                 .toTable(summary.runCount())
@@ -519,37 +518,7 @@ public record SearchReport(
                                 .formatted(Quantity.count(all.size() - 1, "more fault")));
     }
 
-    /// The first line of the report.
-    ///
-    /// @param status the overall result, such as `CLEAN`
-    /// @param details the scenario name, and any qualification of the result
-    record Headline(String status, String details) {}
-
-    /// The headline. An interrupted search is marked as such, and never reported as `CLEAN`.
-    Headline headline() {
-        var name = plan.scenario().name();
-        var verdict = exitCode() == 0 ? "CLEAN" : hasFailures() ? "FAILURES" : "INCONCLUSIVE";
-        if (ending == Campaign.Ending.INTERRUPTED) {
-            return hasFailures()
-                    ? new Headline(verdict, name + ", interrupted")
-                    : new Headline(
-                            "INTERRUPTED",
-                            name + ", " + verdict.toLowerCase(Locale.ROOT) + " so far");
-        }
-        long all = plan.seeds().count();
-        if (ending == Campaign.Ending.BUDGET && all < Long.MAX_VALUE) {
-            return new Headline(
-                    verdict,
-                    "%s, only %s of %s"
-                            .formatted(
-                                    name,
-                                    Quantity.count(summary.runCount()),
-                                    Quantity.count(all, "seed")));
-        }
-        return new Headline(verdict, name + (hasSingleSeed() ? ", one seed only" : ""));
-    }
-
-    private boolean hasSingleSeed() {
+    boolean hasSingleSeed() {
         return plan.seeds().count() == 1 && summary.runCount() == 1;
     }
 

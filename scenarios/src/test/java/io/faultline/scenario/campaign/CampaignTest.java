@@ -177,7 +177,8 @@ class CampaignTest {
     void anInterruptedSearchIsMarkedAsInterruptedInItsHeadline() throws IOException {
         assertThat(searchHeadline("1..40", 0)).isEqualTo("INTERRUPTED  lossy, inconclusive so far");
         assertThat(searchHeadline("2..40", 1)).isEqualTo("INTERRUPTED  lossy, clean so far");
-        assertThat(searchHeadline("1..40", 30)).isEqualTo("FAILURES  lossy, interrupted");
+        assertThat(searchHeadline("1..40", 30))
+                .startsWith("FAILURES  lossy, interrupted: seed 1 violates ");
     }
 
     private String searchHeadline(String seeds, int runs) throws IOException {

@@ -83,6 +83,8 @@ class BaselineTest {
 
         assertThat(search.code()).isOne();
         assertThat(search.out()).contains("FAILURES", "2 clean", "violated without faults");
+        assertThat(search.out().lines().findFirst().orElseThrow())
+                .contains(": without faults, never uncaught-exception: ");
         assertThat(folder.resolve("out/summary.json"))
                 .content()
                 .contains("\"passed\": false", "\"exitCode\": 1");

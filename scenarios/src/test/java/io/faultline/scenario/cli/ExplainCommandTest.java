@@ -57,7 +57,7 @@ class ExplainCommandTest {
         var explain = Cli.run("explain", file, "--rolls", "3", "--out", out("explained"));
         assertThat(explain.code()).isZero();
         assertThat(explain.out())
-                .startsWith("crash, seed 1: never partition-failed\n")
+                .startsWith("crash, seed 1: never partition-failed (violated)\n")
                 .containsSubsequence(
                         "Causal chain\n",
                         "2.000s  fault 0 begins: crash on P3\n",

@@ -54,6 +54,7 @@ class ExplainProgramsTest {
 
         var stored = Cli.run("explain", pathOf("run"), "--out", pathOf("why"));
         assertThat(stored.code()).isZero();
+        assertThat(stored.out().lines().findFirst().orElseThrow()).endsWith(" (violated)");
         assertThat(stored.out())
                 .containsSubsequence(
                         "Witness\n    2.000s  office  sold seat-12\n",
@@ -93,6 +94,41 @@ class ExplainProgramsTest {
                         directory.resolve("app.yaml"),
                         "apiVersion: faultline/v2\nname: app\n" + rest)
                 .toString();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void anInconclusiveOutageIsExplainedButNotCalledAViolation() throws IOException {
+        var file =
+                writeScenario(
+                        """
+                        class App {
+                            static void main() throws Exception {
+                                int status = new java.io.File("started").createNewFile() ? 200 : 409;
+                                var address = new java.net.InetSocketAddress(8080);
+                                var server = com.sun.net.httpserver.HttpServer.create(address, 0);
+                                server.createContext("/", exchange -> {
+                                    exchange.sendResponseHeaders(status, -1);
+                                    exchange.close();
+                                });
+                                server.start();
+                            }
+                        }
+                        """,
+                        """
+                        programs: { app: { main: App.java } }
+                        clients: { buyer: { http: { hosts: app, port: 8080 }, read: { get: / } } }
+                        phases: { chaos: 5s, quiet: 5s }
+                        faults: [{ at: 4s, for: 1s, kill: { nodes: [app] } }]
+                        """);
+
+        var explain = Cli.run("explain", file, "--out", pathOf("why"));
+
+        assertThat(explain.code()).isEqualTo(2);
+        assertThat(explain.out())
+                .startsWith("app, seed 1: clients read the final state (inconclusive)\n")
+                .contains("Load before and during the outage");
     }
 
     @Test

@@ -91,6 +91,7 @@ class StrictTest {
         assertThat(search.code()).isZero();
         assertThat(search.out())
                 .startsWith("CLEAN")
+                .contains(": no check failed, but the search found standstill")
                 .contains("3 \u00d7 standstill, e.g. seed 1: from ");
         assertThat(search("--strict").out())
                 .startsWith("FAILURES")

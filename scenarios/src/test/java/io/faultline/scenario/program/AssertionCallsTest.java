@@ -263,6 +263,9 @@ class AssertionCallsTest {
     void aSearchInWhichNoRunReachesAnAssertionIsInconclusive(@TempDir Path place)
             throws IOException {
         assertThat(search("idle", 2, place))
-                .contains("INCONCLUSIVE", "never satisfied: reachable \"open\"");
+                .contains(
+                        "INCONCLUSIVE",
+                        ": no run satisfied 'reachable \"open\"'\n",
+                        "never satisfied: reachable \"open\"");
     }
 }
