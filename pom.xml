@@ -86,6 +86,9 @@
     <pmd.version>7.29.0</pmd.version>
     <slf4j.version>1.7.36</slf4j.version>
 
+    <!-- The simulator beside which the benchmarks measure. -->
+    <ssj.version>3.3.2</ssj.version>
+
     <!-- The backing services, which Maven fetches when a scenario first uses one. -->
     <h2.version>2.4.240</h2.version>
     <jedis.version>7.5.3</jedis.version>
@@ -254,7 +257,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jit} ${test.memory} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${test.jit} ${test.memory} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
           <!-- Two classes at a time in one JVM, which compiles the hot code once for both. A test that changes what the whole JVM has, such as the locale, is @Isolated. -->
           <properties>
             <configurationParameters>

@@ -116,6 +116,8 @@
             <manifestEntries>
               <Implementation-Title>Faultline</Implementation-Title>
               <Add-Exports>java.base/jdk.internal.vm</Add-Exports>
+              <!-- For the hash codes of users' enums; see StableOrder. -->
+              <Add-Opens>java.base/java.lang</Add-Opens>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

@@ -19,6 +19,11 @@
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId></dependency>
+    <!-- Only its event lists, which need no other library. -->
+    <dependency>
+      <groupId>ca.umontreal.iro.simul</groupId><artifactId>ssj</artifactId><version>${ssj.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>

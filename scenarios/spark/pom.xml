@@ -69,6 +69,7 @@
                 <manifestEntries>
                   <Implementation-Title>Faultline</Implementation-Title>
                   <Add-Exports>java.base/jdk.internal.vm</Add-Exports>
+                  <Add-Opens>java.base/java.lang</Add-Opens>
                   <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   <Multi-Release>true</Multi-Release>
                 </manifestEntries>

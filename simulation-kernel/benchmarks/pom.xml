@@ -19,7 +19,6 @@
     <dsol.version>4.2.1</dsol.version>
     <kalasim.version>1.0.6</kalasim.version>
     <slf4j.version>2.0.16</slf4j.version>
-    <ssj.version>3.3.2</ssj.version>
 
     <!-- What verify passes on to the benchmarks. -->
     <benchmarks/>

@@ -30,4 +30,5 @@ faults:
   - { every: 80s, jitter: 0s..20s, for: 50s, isolation: { nodes: { nodes: [node1, node2, node3], mode: one } } }
 expect:
   always: [linearizable]
+  progress: off # The worker makes calls only when it moves.
   eventually: [{ programs-up: { within: 1m } }]

@@ -29,6 +29,6 @@ class Packer {
         if (Arrays.equals(text, back)) {
             System.out.println("restored by zstd, snappy and " + lz4 + " from " + packed.size());
         }
-        Thread.currentThread().join();
+        Thread.sleep(60_000);
     }
 }

@@ -20,6 +20,6 @@ class Indexer {
         int count = DirectoryReader.open(directory).numDocs();
         System.out.println(count + " documents, direct buffer holds " + buffer.readLong());
         buffer.release();
-        Thread.currentThread().join();
+        Thread.sleep(60_000);
     }
 }

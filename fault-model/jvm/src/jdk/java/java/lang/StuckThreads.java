@@ -44,12 +44,22 @@ public final class StuckThreads {
             case BLOCKED -> "waits for a monitor that another thread has";
             case WAITING ->
                     LockOwners.ownerOfAwaitedLock(thread) instanceof Thread owner
+                                    && !isAccepting(thread)
                             ? "waits for a lock that thread '"
                                     + owner.getName()
                                     + (owner.isAlive() ? "' has" : "' had when it ended")
                             : null;
             default -> null;
         };
+    }
+
+    /// The threads that accept on one socket take turns under its lock, so all of them are idle.
+    private static boolean isAccepting(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .takeWhile(it -> !isApplicationFrame(it))
+                .anyMatch(it ->
+                        it.getClassName().startsWith("sun.nio.ch.")
+                                && "accept".equals(it.getMethodName()));
     }
 
     /// Whether a frame is application code. JMX calls its beans through a JDK class in an unnamed

@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
 import io.faultline.model.entity.EntityClass.Capability;
@@ -11,10 +12,12 @@ import io.faultline.report.metric.Metric;
 import io.faultline.scenario.entity.BoundedCache;
 import io.faultline.scenario.entity.EntityLoader;
 import io.faultline.scenario.entity.EntitySettings;
+import io.faultline.scenario.entity.EntitySources;
 import io.faultline.scenario.format.NodeGroups;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,6 +129,25 @@ public record Entities(
                 List.copyOf(entities.keySet()),
                 entities,
                 Thread.currentThread().getContextClassLoader());
+    }
+
+    /// The same with the names of the loaded classes in place of source files.
+    public Entities withClassNames() {
+        var named = new LinkedHashMap<>(entities);
+        for (var group : groups()) {
+            named.compute(
+                    group.name(),
+                    (_, it) -> RecordCopier.in(it, "type", group.type().javaClass().getName()));
+        }
+        return new Entities(named);
+    }
+
+    /// Where the classes are that were compiled from source files.
+    public Stream<String> classDirectories() {
+        return groups().stream()
+                .flatMap(it -> EntitySources.directoryOf(it.type().javaClass()).stream())
+                .map(Path::toString)
+                .distinct();
     }
 
     /// The entities whose code uses something.

@@ -62,8 +62,7 @@ final class EntityTargets extends SwarmTargets {
                     ClockOscillation.class,
                     Capability.WALL_CLOCK);
 
-    /// Ground truth records a cut for each pair of entities that a fault separates from one
-    /// another.
+    /// The released plans cut all links among no more entities than this.
     private static final int MAX_MUTUALLY_SEPARATED = 100;
 
     private final Entities entities;

@@ -63,6 +63,10 @@ public record Judge(Scenario scenario) {
     public static final String ANYTHING = "anything";
 
     private static final String OUTAGE = new Outage().name();
+    private static final List<Metrics> GENERIC_METRICS =
+            Arrays.stream(Metrics.values())
+                    .filter(it -> ShardlessChecks.isGenericMetric(it.key()))
+                    .toList();
 
     /// The names that scenarios may use for what this class can judge.
     public static final Vocabulary VOCABULARY =
@@ -167,16 +171,17 @@ public record Judge(Scenario scenario) {
     ///
     /// @param course of the run as the controller in charge sees it, which is read afterwards
     /// @param unextended the phases before the run was extended
-    private Measuring measure(Course course, History history, Phases unextended) {
+    /// @param isFinal whether the run is over; until then, only checks read the measurements
+    private Measuring measure(Course course, History history, Phases unextended, boolean isFinal) {
         var measuring = new Measuring(course);
         var frame =
                 frame(scenario)
                         .endedAt(history.circumstances().end())
                         .plannedAs(unextended.parts());
-        Arrays.stream(Metrics.values())
-                .filter(metric -> hasPartitions() || ShardlessChecks.isGenericMetric(metric.key()))
-                .forEach(measuring::add);
-        SystemJudge.of(scenario).addMetrics(measuring, frame, history);
+        if (isFinal || hasPartitions() || !scenario.thresholds().isEmpty()) {
+            (hasPartitions() ? List.of(Metrics.values()) : GENERIC_METRICS).forEach(measuring::add);
+            SystemJudge.of(scenario).addMetrics(measuring, frame, history);
+        }
         ownMetrics().forEach(measuring::add);
         for (var measured : scenario.thresholds().keySet()) {
             var part = part(measured);
@@ -196,7 +201,7 @@ public record Judge(Scenario scenario) {
     ///
     /// @param isExtended whether it already lasts longer than planned
     public boolean goesOn(SimulationOutput soFar, Set<Awaiting> available, boolean isExtended) {
-        var run = analyse(Set.of(), soFar);
+        var run = analyse(Set.of(), soFar, false);
         return goesOn(run, available, isExtended, () -> RunChecks.computeVerdict(run));
     }
 
@@ -224,6 +229,11 @@ public record Judge(Scenario scenario) {
     ///
     /// @param omittedFaults the positions of the faults that were left out
     FinishedRun analyse(Set<Integer> omittedFaults, SimulationOutput output) {
+        return analyse(omittedFaults, output, true);
+    }
+
+    private FinishedRun analyse(
+            Set<Integer> omittedFaults, SimulationOutput output, boolean isFinal) {
         var trace = output.trace();
         var end = output.outcome().clock();
         var asRun = ActualPhases.of(scenario, trace).applyTo(scenario, end);
@@ -235,7 +245,7 @@ public record Judge(Scenario scenario) {
                 system.history(
                         course, judge.circumstances(trace, output.outcome()), output, timeline);
         var unextended = scenario.asRun(trace).phases();
-        var measuring = judge.measure(course, history, unextended);
+        var measuring = judge.measure(course, history, unextended, isFinal);
         var mandates = judge.check(course);
         measuring.read();
         var impact = system.impact(history);

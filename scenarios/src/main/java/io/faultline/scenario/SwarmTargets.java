@@ -262,7 +262,7 @@ public sealed class SwarmTargets permits EntityTargets, ProgramTargets {
         };
     }
 
-    /// Whether cutting these links would make the ground truth too large.
+    /// Whether these links are too many to cut them all.
     boolean separatesTooMany(Selector from, Selector to) {
         return false;
     }

@@ -2,6 +2,7 @@ package io.faultline.kernel;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Has the events of some entities wait: see [Simulation#hold].
@@ -10,18 +11,29 @@ import java.util.function.Predicate;
 /// before, and can still be cancelled, or restarted if it is that of a timer.
 public final class Hold {
 
+    final Function<Object, ?> ownerOf;
+    final Object owner;
+
+    /// Its position among all holds of the run.
+    long number;
+
     private final Simulation simulation;
     private final Predicate<Object> whose;
     private final Queue<PostedEvent> waiting = new ArrayDeque<>();
 
-    Hold(Simulation simulation, Predicate<Object> whose) {
+    Hold(
+            Simulation simulation,
+            Function<Object, ?> ownerOf,
+            Object owner,
+            Predicate<Object> whose) {
         this.simulation = simulation;
+        this.ownerOf = ownerOf;
+        this.owner = owner;
         this.whose = whose;
     }
 
-    boolean concerns(PostedEvent event) {
-        var entity = event.entity();
-        return entity != null && whose.test(entity);
+    boolean concerns(Object entity) {
+        return whose.test(entity);
     }
 
     void keep(PostedEvent event) {

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,7 @@ public final class Simulation {
     private static final int SEQUENCE_BITS = 40;
     static final long PRIORITY_MASK = -1L << SEQUENCE_BITS;
     static final long SEQUENCE_MASK = ~PRIORITY_MASK;
+    private static final Function<Object, ?> NO_OWNER = _ -> null;
     private static final int PROGRESS_PERIOD = 1 << 12;
     private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;
 
@@ -111,7 +113,7 @@ public final class Simulation {
     private PostedEvent lastPostedAhead;
 
     private final List<Consumer<Trace.Entry>> listeners = new ArrayList<>();
-    private final List<Hold> holds = new ArrayList<>();
+    private final Holds holds = new Holds();
     private final Queue<PostedEvent> released = new ArrayDeque<>();
 
     private EventWatcher watcher;
@@ -392,12 +394,8 @@ public final class Simulation {
             if (event == null) {
                 return null;
             }
-            if (!event.isCancelled()) {
-                var hold = holds.stream().filter(h -> h.concerns(event)).findFirst();
-                if (hold.isEmpty()) {
-                    return event;
-                }
-                hold.get().keep(event);
+            if (!event.isCancelled() && !holds.keep(event)) {
+                return event;
             }
         }
     }
@@ -406,7 +404,16 @@ public final class Simulation {
     ///
     /// @param whose asked for the entity of every event whose turn comes
     public Hold hold(Predicate<Object> whose) {
-        var hold = new Hold(this, whose);
+        return hold(NO_OWNER, null, whose);
+    }
+
+    /// As [#hold(Predicate)], among the entities of one owner, such as a node. An event costs the
+    /// same however many other owners have holds.
+    ///
+    /// @param ownerOf finds the owner of any entity; all such holds must pass the same instance
+    /// @param owner is compared by identity
+    public Hold hold(Function<Object, ?> ownerOf, Object owner, Predicate<Object> whose) {
+        var hold = new Hold(this, ownerOf, owner, whose);
         holds.add(hold);
         undisturbed = 0;
         return hold;
@@ -780,6 +787,17 @@ public final class Simulation {
         return streams.stream(name);
     }
 
+    /// The random streams of the run.
+    public RandomStreams randomStreams() {
+        return streams;
+    }
+
+    /// Spares the run its looks at the stack for classes that were compiled without the weaver,
+    /// because the caller has checked all classes.
+    public void assumeWoven() {
+        woven.stop();
+    }
+
     /// Rolls the dice anew for what is still to come: from now on every random stream goes on as
     /// that of its name does from another seed, at the position where it is. What was drawn before,
     /// and the events that follow from it, stay. With the seed that the run has, nothing changes.
@@ -847,7 +865,7 @@ public final class Simulation {
 
     /// How many events are still to run.
     public int pending() {
-        return events.size() + released.size() + holds.stream().mapToInt(Hold::size).sum();
+        return events.size() + released.size() + holds.heldEvents();
     }
 
     public long seed() {

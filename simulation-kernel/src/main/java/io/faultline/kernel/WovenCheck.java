@@ -63,6 +63,10 @@ final class WovenCheck {
 
     private int looks;
 
+    void stop() {
+        looks = LOOKS;
+    }
+
     /// Looks at the stack, if it has not done so often enough.
     void look() {
         if (looks == LOOKS) {

@@ -36,6 +36,10 @@ final class Majority {
     private int[] members = {0};
     private int[] sizes;
     private BitSet[] friends = {bits(1)};
+
+    /// The sides whose nodes do not reach each other.
+    private final BitSet scattered = new BitSet();
+
     private int largest;
     private boolean gone;
 
@@ -85,7 +89,10 @@ final class Majority {
     }
 
     private boolean reachesMajority(int side) {
-        return friends[side].stream().map(friend -> sizes[friend]).sum() > nodes.size() / 2;
+        return friends[side].stream()
+                        .map(friend -> friend == side && scattered.get(side) ? 1 : sizes[friend])
+                        .sum()
+                > nodes.size() / 2;
     }
 
     /// Nodes learn only after they were made which partitions they host.
@@ -115,7 +122,11 @@ final class Majority {
         }
         members = new int[examples.size()];
         sizes = new int[examples.size()];
+        scattered.clear();
         for (var node : nodes) {
+            if (!network.connects(node, examples.get(sides[node.index()]))) {
+                scattered.set(sides[node.index()]);
+            }
             members[sides[node.index()]] += up[node.index()] ? node.partitions().size() : 0;
             sizes[sides[node.index()]]++;
         }
@@ -138,7 +149,8 @@ final class Majority {
         }
         int before = largest;
         int needed = total / 2 + 1;
-        largest = isLed ? following() : clique(bits(friends.length), 0, 0);
+        var united = unitedMembers();
+        largest = isLed ? following(united) : clique(united, bits(friends.length), 0, 0);
         if (largest < needed && (!gone || largest != before)) {
             gone = true;
             Kronos.observe(new QuorumGone(largest, needed));
@@ -148,11 +160,30 @@ final class Majority {
         }
     }
 
+    /// The most partitions of each side that are up and reach each other.
+    private int[] unitedMembers() {
+        if (scattered.isEmpty()) {
+            return members;
+        }
+        var united = members.clone();
+        scattered.stream().forEach(side -> united[side] = 0);
+        for (var node : nodes) {
+            int side = sides[node.index()];
+            if (scattered.get(side) && up[node.index()]) {
+                united[side] = Math.max(united[side], node.partitions().size());
+            }
+        }
+        return united;
+    }
+
     /// How many partitions those have that one node can lead, at most, its own included.
-    private int following() {
+    private int following(int[] united) {
         return IntStream.range(0, friends.length)
                 .filter(side -> members[side] > 0)
-                .map(side -> friends[side].stream().map(friend -> members[friend]).sum())
+                .map(side ->
+                        friends[side].stream()
+                                .map(friend -> friend == side ? united[side] : members[friend])
+                                .sum())
                 .max()
                 .orElse(0);
     }
@@ -161,16 +192,16 @@ final class Majority {
     ///
     /// @param candidates the sides that are friends of all that were chosen; used up
     /// @param chosen how many partitions those have
-    private int clique(BitSet candidates, int chosen, int best) {
+    private int clique(int[] united, BitSet candidates, int chosen, int best) {
         int result = best;
-        int open = candidates.stream().map(side -> members[side]).sum();
+        int open = candidates.stream().map(side -> united[side]).sum();
         int side = candidates.nextSetBit(0);
         while (side >= 0 && chosen + open > result) {
             candidates.clear(side);
-            open -= members[side];
+            open -= united[side];
             var with = (BitSet) candidates.clone();
             with.and(friends[side]);
-            result = clique(with, chosen + members[side], result);
+            result = clique(united, with, chosen + united[side], result);
             side = candidates.nextSetBit(side);
         }
         return Math.max(result, chosen);

@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 /// snapshot.
 ///
 /// @param sides the groups of nodes that all cuts treat alike; one group if the network is whole
-/// @param closed the blocked directions between sides
+/// @param closed the blocked directions between sides; one from a side to itself separates all its
+///   nodes from each other
 public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, List<Way> closed) {
 
     /// A direction from one side to another, by their indexes.
@@ -26,6 +27,11 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
     /// Whether every node reaches every other one.
     public boolean isFullyConnected() {
         return closed.isEmpty();
+    }
+
+    /// Whether the nodes of a side are separated from each other.
+    public boolean isScattered(int side) {
+        return closed.contains(new Way(side, side));
     }
 
     /// Whether the link between two nodes is cut in either direction.
@@ -55,7 +61,10 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
         }
         return IntStream.range(0, counts.length)
                 .filter(side -> counts[side] > 0)
-                .map(side -> nodes.size() - blocked[side].stream().map(it -> counts[it]).sum())
+                .map(side ->
+                        nodes.size()
+                                - blocked[side].stream().map(it -> counts[it]).sum()
+                                + (blocked[side].get(side) ? 1 : 0))
                 .max()
                 .orElse(0);
     }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -40,6 +41,8 @@ import java.util.stream.Stream;
 /// A resident may put the others to sleep: that is a pause in which it alone goes on.
 @Entity
 public class Node implements Host {
+    private static final Function<Object, ?> NODE_OF =
+            who -> who instanceof Hosted hosted ? hosted.host() : null;
 
     /// The range of uptimes that a machine's monotonic clock starts from, in nanoseconds.
     private static final long MAX_UPTIME = Duration.ofDays(30).toNanos();
@@ -500,10 +503,14 @@ public class Node implements Host {
     private void stand() {
         pauses.getFirst().run();
         boolean wasPaused = isPaused();
-        hold = Optional.of(Kronos.hold(who -> who instanceof Hosted h && h.host() == this));
+        hold = Optional.of(holdResidents(_ -> true));
         if (!wasPaused) {
             standStill();
         }
+    }
+
+    private Hold holdResidents(Predicate<Object> whose) {
+        return network.simulation().hold(NODE_OF, this, whose);
     }
 
     private void standStill() {
@@ -519,10 +526,7 @@ public class Node implements Host {
     @NonEvent
     public void putToSleep(Resident guard) {
         if (sleep.isEmpty()) {
-            sleep =
-                    Optional.of(
-                            Kronos.hold(who ->
-                                    who instanceof Hosted h && h.host() == this && h != guard));
+            sleep = Optional.of(holdResidents(who -> who != guard));
             standStill();
         }
     }
@@ -542,12 +546,7 @@ public class Node implements Host {
     @NonEvent
     void block() {
         if (flushes++ == 0) {
-            flush =
-                    Optional.of(
-                            Kronos.hold(who ->
-                                    who instanceof Hosted h
-                                            && h.host() == this
-                                            && !(who instanceof Journal)));
+            flush = Optional.of(holdResidents(who -> !(who instanceof Journal)));
             processor.stop();
         }
     }

@@ -107,10 +107,12 @@ public final class Truth {
         all.forEach(node ->
                 sides.computeIfAbsent(network.sides(node), _ -> new ArrayList<>()).add(node));
         var examples = sides.values().stream().map(List::getFirst).toList();
+        // Two nodes of one side show whether it is scattered.
+        var others = sides.values().stream().map(List::getLast).toList();
         var closed = new ArrayList<NetworkPartitionState.Way>();
         for (int from = 0; from < examples.size(); from++) {
             for (int to = 0; to < examples.size(); to++) {
-                if (!network.connects(examples.get(from), examples.get(to))) {
+                if (!network.connects(examples.get(from), others.get(to))) {
                     closed.add(new NetworkPartitionState.Way(from, to));
                 }
             }

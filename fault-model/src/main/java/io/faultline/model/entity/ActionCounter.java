@@ -15,7 +15,7 @@ final class ActionCounter {
     private static final int SAMPLING_INTERVAL = 4_096;
 
     /// An action of Faultline's own, such as the timeout of an RPC, has no line of the user. The
-    /// error then waits for one of so many further actions.
+    /// error then waits for this many further actions at most.
     private static final int MAX_ACTIONS_WITHOUT_LINE = 100;
 
     private final long[] instants;

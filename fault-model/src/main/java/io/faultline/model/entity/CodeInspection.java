@@ -75,14 +75,19 @@ final class CodeInspection {
     /// The names of the JDK's methods that the method being read has called; never iterated.
     private final Set<String> jdkCalls = new HashSet<>();
 
+    private final UnstableOrders orders = new UnstableOrders();
     private String place;
+
+    /// The class whose method is being read.
+    private Class<?> reading;
 
     /// The class whose method is being read, if it is in a library's jar.
     private Class<?> library;
 
     /// @param libraryEscapes the real clocks, threads and random sources that libraries can reach,
     ///   in words
-    record Findings(Set<Capability> capabilities, List<String> libraryEscapes) {}
+    record Findings(
+            Set<Capability> capabilities, List<String> libraryEscapes, UnstableOrders orders) {}
 
     private CodeInspection(Class<?> entity) {
         this.entity = entity;
@@ -102,7 +107,9 @@ final class CodeInspection {
                 .forEach(CodeInspection::rejectStrayInvariants);
         inspection.staticFields.forEach(SharedState::requireConstant);
         return new Findings(
-                inspection.capabilities, List.copyOf(inspection.libraryEscapes.values()));
+                inspection.capabilities,
+                List.copyOf(inspection.libraryEscapes.values()),
+                inspection.orders);
     }
 
     private void readAll() {
@@ -116,8 +123,8 @@ final class CodeInspection {
             if (method.isEmpty()) {
                 return;
             }
-            var owner = method.get().owner();
-            library = ClassFiles.isInDirectory(owner) ? null : owner;
+            reading = method.get().owner();
+            library = ClassFiles.isInDirectory(reading) ? null : reading;
             read(method.get().model(), method.get().file());
         }
     }
@@ -149,6 +156,7 @@ final class CodeInspection {
     }
 
     private void read(Class<?> type) {
+        reading = type;
         var model = ClassFiles.read(type);
         var file = ClassFiles.sourceFile(model);
         model.methods().forEach(method -> read(method, file));
@@ -169,8 +177,7 @@ final class CodeInspection {
                                 call.owner().asSymbol(),
                                 call.name().stringValue(),
                                 call.typeSymbol(),
-                                call.opcode() == Opcode.INVOKEVIRTUAL
-                                        || call.opcode() == Opcode.INVOKEINTERFACE);
+                                call.opcode());
                 case InvokeDynamicInstruction lambda -> {
                     for (var argument : lambda.bootstrapArgs()) {
                         // The methods of a record have handles for its fields.
@@ -180,7 +187,7 @@ final class CodeInspection {
                                     target.owner(),
                                     target.methodName(),
                                     MethodTypeDesc.ofDescriptor(target.lookupDescriptor()),
-                                    true);
+                                    Opcode.INVOKEDYNAMIC);
                         }
                     }
                 }
@@ -196,8 +203,7 @@ final class CodeInspection {
         }
     }
 
-    private void checkCall(
-            ClassDesc target, String method, MethodTypeDesc type, boolean isVirtual) {
+    private void checkCall(ClassDesc target, String method, MethodTypeDesc type, Opcode opcode) {
         var loaded = load(target);
         if (loaded.isEmpty()) {
             return;
@@ -225,7 +231,18 @@ final class CodeInspection {
         } else if (!NodeEntity.class.isAssignableFrom(owner) && isOwn(owner)) {
             include(owner);
         }
-        elsewhere.noteCall(owner, method, type, isVirtual);
+        if (library == null) {
+            orders.noteCall(
+                    owner,
+                    method,
+                    place,
+                    opcode != Opcode.INVOKEDYNAMIC && UnstableOrders.isRewritten(reading));
+        }
+        elsewhere.noteCall(
+                owner,
+                method,
+                type,
+                opcode != Opcode.INVOKESTATIC && opcode != Opcode.INVOKESPECIAL);
     }
 
     private void refuse(Escape escape, String call) {
@@ -250,6 +267,7 @@ final class CodeInspection {
             return;
         }
         elsewhere.noteUse(owner);
+        orders.noteUse(owner);
         if (library != null
                 || !isOwn(owner) && !(isElsewhere(owner) && ClassFiles.isInDirectory(owner))) {
             return;

@@ -115,7 +115,7 @@ public final class Deployment implements RoleRegistry {
                         trace.get(0),
                         new EntityActivity(
                                 hostsByGroup,
-                                traffic.callingSeconds(),
+                                traffic.calls(), traffic.statuses(),
                                 hasFinishedJob,
                                 goalsMetAt,
                                 backlogs))

@@ -142,6 +142,17 @@ public final class EntityClass {
         return code.libraryEscapes();
     }
 
+    /// Where it makes collections whose order differs between JVMs, or may depend on enum constants
+    /// whose hash codes do.
+    public List<String> unstableOrders() {
+        return code.orders().likely();
+    }
+
+    /// Those, and where it makes any other hash table.
+    public List<String> possiblyUnstableOrders() {
+        return code.orders().possible();
+    }
+
     public List<InvariantMethod> invariants() {
         return invariants;
     }

@@ -1,12 +1,12 @@
 package io.faultline.model.entity;
 
 import io.faultline.kernel.entity.RoutedMethod;
-import io.faultline.model.cluster.Topology;
 import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.history.DependencyTraffic;
+import io.faultline.model.network.PairMap;
 
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,29 +17,38 @@ import java.util.concurrent.TimeUnit;
 
 /// Who calls whom in a run of entities, as the diagnoses and `attempt.latency` need it.
 final class EntityTraffic {
-    private final Map<Long, DependencyTraffic> byPair = new LinkedHashMap<>();
+    private final List<DependencyTraffic> dependencies = new ArrayList<>();
+    private final PairMap<AttemptSeries> byPair = new PairMap<>();
     private final BitSet interconnectedGroups = new BitSet();
 
-    /// The seconds in which each method was called; has no order.
-    private final Map<RoutedMethod, BitSet> secondsByMethod = new IdentityHashMap<>();
+    private final Map<String, MethodTraffic> byMethod = new LinkedHashMap<>();
+    private final Map<String, CallCounts> byGroup = new LinkedHashMap<>();
 
-    /// The seconds in which each group was called; has no order.
-    private final Map<EntityGroup, BitSet> secondsByGroup = new IdentityHashMap<>();
-
-    /// Both by the names of the methods and groups.
-    SortedMap<String, BitSet> callingSeconds() {
-        var seconds = new TreeMap<String, BitSet>();
-        secondsByMethod.forEach(
-                (method, own) -> seconds.computeIfAbsent(method.name(), _ -> new BitSet()).or(own));
-        secondsByGroup.forEach(
-                (group, own) -> seconds.computeIfAbsent(group.name(), _ -> new BitSet()).or(own));
-        return seconds;
+    /// By the names of the methods and groups.
+    SortedMap<String, CallCounts> calls() {
+        var calls = new TreeMap<>(byGroup);
+        byMethod.forEach((name, it) ->
+                calls.put(byGroup.containsKey(name) ? name + "()" : name, it.calls()));
+        return calls;
     }
 
-    void noteMessage(EntityHost from, EntityHost to, RoutedMethod method) {
-        int second = (int) TimeUnit.NANOSECONDS.toSeconds(from.deployment().now());
-        secondsByMethod.computeIfAbsent(method, _ -> new BitSet()).set(second);
-        secondsByGroup.computeIfAbsent(to.group(), _ -> new BitSet()).set(second);
+    List<EntityActivity.Status> statuses() {
+        return byMethod.values().stream().flatMap(it -> it.changingStatuses().stream()).toList();
+    }
+
+    private static int secondAt(EntityHost host) {
+        return (int) TimeUnit.NANOSECONDS.toSeconds(host.deployment().now());
+    }
+
+    void noteResult(EntityHost callee, RoutedMethod method, Object result) {
+        byMethod.get(method.name()).noteResult(result, secondAt(callee));
+    }
+
+    void noteMessage(EntityHost from, EntityHost to, RoutedMethod method, Object[] arguments) {
+        int second = secondAt(from);
+        byMethod.computeIfAbsent(method.name(), MethodTraffic::new)
+                .noteCall(method, arguments, second);
+        byGroup.computeIfAbsent(to.group().name(), _ -> new CallCounts()).add(second);
         int group = from.position() - from.index();
         // One pair is enough to show that the replicas of a group exchange messages.
         if (from != to && from.group() == to.group() && !interconnectedGroups.get(group)) {
@@ -50,19 +59,25 @@ final class EntityTraffic {
 
     /// The RPCs of one entity to another.
     AttemptSeries series(EntityHost from, EntityHost to) {
-        return byPair.computeIfAbsent(
-                        (long) from.position() * Topology.MAX_PARTITIONS + to.position(),
-                        _ ->
-                                new DependencyTraffic(
-                                        from.group().name(),
-                                        to.group().name(),
-                                        from.group() == to.group(),
-                                        Optional.of(from.group().callTimeout()),
-                                        new AttemptSeries(from.toString(), to.toString())))
-                .series();
+        var series = byPair.get(from.host(), to.host());
+        if (series == null) {
+            series =
+                    byPair.put(
+                            from.host(),
+                            to.host(),
+                            new AttemptSeries(from.toString(), to.toString()));
+            dependencies.add(
+                    new DependencyTraffic(
+                            from.group().name(),
+                            to.group().name(),
+                            from.group() == to.group(),
+                            Optional.of(from.group().callTimeout()),
+                            series));
+        }
+        return series;
     }
 
     List<DependencyTraffic> dependencies() {
-        return List.copyOf(byPair.values());
+        return List.copyOf(dependencies);
     }
 }

@@ -6,9 +6,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,12 +24,23 @@ public final class EntityWatchdog {
     private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(8);
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
-    /// The limit for both once the run is asked to stop, which it can do only between steps.
+    /// The limit for both once the run is asked to stop, which it can do only between steps. A step
+    /// that exceeds it is abandoned, and may or may not have ended.
     private static final Duration GRACE = Duration.ofMillis(500);
 
-    /// Each run has a new one, so that a rerun shows any dependence on the thread.
     private static final ThreadFactory THREADS =
             Thread.ofPlatform().daemon().name("entities-", 1).factory();
+
+    /// The runs of one caller share a thread, because a new one costs as much as a short run. A
+    /// rerun has another caller, and so shows any dependence on the thread.
+    private static final ThreadLocal<ExecutorService> EXECUTORS =
+            ThreadLocal.withInitial(() -> {
+                var executor =
+                        new ThreadPoolExecutor(
+                                1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), THREADS);
+                executor.allowCoreThreadTimeOut(true);
+                return executor;
+            });
 
     /// A shorter trace cannot be what has filled the heap.
     private static final int LONG_TRACE = 100_000;
@@ -37,7 +50,7 @@ public final class EntityWatchdog {
 
     private final Deployment deployment;
     private final long seed;
-    private Thread thread;
+    private volatile Thread thread;
     private volatile boolean isHurried;
 
     /// The simulation writes these without a fence; a step that is stuck has long made them
@@ -75,9 +88,15 @@ public final class EntityWatchdog {
     /// @throws RunawayException if a step does not end, or entities fill the heap
     @SuppressWarnings("PMD.PreserveStackTrace") // the cause is thrown as if it ran on this thread
     public <T> T supervise(Supplier<T> run) {
-        var result = new FutureTask<>(run::get);
-        thread = THREADS.newThread(result);
-        thread.start();
+        var loader = Thread.currentThread().getContextClassLoader();
+        var result =
+                EXECUTORS
+                        .get()
+                        .submit(() -> {
+                            thread = Thread.currentThread();
+                            thread.setContextClassLoader(loader);
+                            return run.get();
+                        });
         try {
             return await(result);
         } catch (ExecutionException e) {
@@ -155,14 +174,20 @@ public final class EntityWatchdog {
             }
             if (processorTime - processorTimeAtStart
                     >= (isHurried ? GRACE : MAX_PROCESSOR_TIME).toNanos()) {
-                throw runaway(
-                        running,
-                        "does not return",
-                        "end the loop, or let it wait with sleep or await");
+                throw isHurried
+                        ? runaway(
+                                running,
+                                "had not returned when the run was stopped",
+                                "if that is a loop, end it, or let it wait with sleep or await")
+                        : runaway(
+                                running,
+                                "does not return",
+                                "end the loop, or let it wait with sleep or await");
             }
         }
 
         private RunawayException runaway(EntityHost running, String what, String remedy) {
+            EXECUTORS.remove();
             return new RunawayException(
                     "seed %s: at %s, %s %s in %s; %s"
                             .formatted(

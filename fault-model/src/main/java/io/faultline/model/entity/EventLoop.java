@@ -76,7 +76,7 @@ final class EventLoop {
                         () -> host.post(() -> submit(step)));
     }
 
-    /// Runs code as an event of its own, after the steps that wait, with the timeout of the running
+    /// Runs code as a separate event, after the steps that wait, with the timeout of the running
     /// code.
     void spawn(String name, NodeTimer.Task code) {
         var timeout = callTimeout;

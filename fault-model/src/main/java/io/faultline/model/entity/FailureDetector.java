@@ -111,7 +111,7 @@ public final class FailureDetector<T extends NodeEntity> {
         return new HeartbeatSettings(heartbeat, Duration.ZERO, Duration.ZERO, new Coordinator());
     }
 
-    /// Sets what runs, as an event of its own, for each peer that is declared failed.
+    /// Sets what runs, as a separate event, for each peer that is declared failed.
     public FailureDetector<T> onFailure(PeerTask<T> task) {
         onFailure = task;
         return this;

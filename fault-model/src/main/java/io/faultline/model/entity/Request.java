@@ -22,7 +22,7 @@ final class Request extends EntityMessage {
         var type = to.group().type().messageType(method.name(), arguments);
         var values = Arguments.of(method.parameterNames(), arguments).typed(type);
         var rpc = method.isBlocking() ? new Rpc(caller, to, method, type) : null;
-        from.deployment().traffic().noteMessage(from, to, method);
+        from.deployment().traffic().noteMessage(from, to, method, arguments);
         new Request(from, to, method, values, rpc).send();
         return rpc == null ? null : rpc.awaitResult();
     }

@@ -76,7 +76,8 @@ final class Rpc {
             new Response(Arguments.ofException(e, callee.reference().getClass()), e).send();
             return;
         }
-        new Response(Arguments.of(List.of(), new Object[] {result}), null).send();
+        callee.deployment().traffic().noteResult(callee, method, result);
+new Response(Arguments.of(List.of(), new Object[] {result}), null).send();
     }
 
     private void timeOut() {

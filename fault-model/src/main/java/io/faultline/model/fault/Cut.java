@@ -56,7 +56,9 @@ record Cut(int[] sides, Passage passage) implements Network.Split {
         long reached =
                 members.stream()
                         .mapToInt(this::side)
-                        .filter(it -> it == side || passes(side, it) && passes(it, side))
+                        .filter(it ->
+                                it == side && side != SCATTERED
+                                        || passes(side, it) && passes(it, side))
                         .count();
         return reached > members.size() / 2;
     }

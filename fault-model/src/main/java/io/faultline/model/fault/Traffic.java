@@ -9,6 +9,8 @@ import io.faultline.model.network.Gate;
 import io.faultline.model.network.Host;
 import io.faultline.model.network.MessageKind;
 import io.faultline.model.network.MessageType;
+import io.faultline.model.network.Network;
+import io.faultline.model.network.PairMap;
 import io.faultline.model.network.Verdict;
 
 import java.util.BitSet;
@@ -50,6 +52,9 @@ record Traffic(List<? extends MessageType> messages, Optional<BitSet> from, Opti
     private static final int SENDER = -1;
     private static final int RECEIVER = -2;
     private static final int BYSTANDER = -3;
+
+    /// The ground truth lists each pair of sides, so more nodes than this share a scattered side.
+    private static final int MAX_OWN_SIDES = 100;
 
     boolean includes(Envelope envelope) {
         return includes(messages, envelope) && connects(envelope.from(), envelope.at());
@@ -103,17 +108,30 @@ record Traffic(List<? extends MessageType> messages, Optional<BitSet> from, Opti
     /// @param rule decides by the random stream of the link
     /// @return ends it
     Runnable decide(Function<RandomStream, Verdict> rule, World world, Effect effect) {
+        var streams = new PairMap<RandomStream>();
         return world.network()
                 .install((Envelope envelope) -> {
                     if (!includes(envelope)) {
                         return Verdict.PASS;
                     }
-                    var verdict = rule.apply(effect.random(link(envelope)));
+                    var verdict = rule.apply(streamOf(envelope, streams, effect));
                     if (!verdict.equals(Verdict.PASS)) {
                         effect.take();
                     }
                     return verdict;
                 });
+    }
+
+    /// @param known spares the name of a link between two nodes
+    private static RandomStream streamOf(
+            Envelope envelope, PairMap<RandomStream> known, Effect effect) {
+        if (envelope.betweenNodes() != envelope) {
+            return effect.random(link(envelope));
+        }
+        var stream = known.get(envelope.from(), envelope.at());
+        return stream != null
+                ? stream
+                : known.put(envelope.from(), envelope.at(), effect.random(link(envelope)));
     }
 
     /// Has them wait. The fault takes effect with the first that does.
@@ -153,13 +171,19 @@ record Traffic(List<? extends MessageType> messages, Optional<BitSet> from, Opti
 
     /// The cut between the senders and the receivers. A node that is both is on a side of its own.
     private Cut cut(World world) {
+        boolean isScattered =
+                world.nodes().size() > MAX_OWN_SIDES
+                        && world.nodes().stream().filter(it -> connects(it, it)).count()
+                                > MAX_OWN_SIDES;
         return Cut.of(
-                world, this::side, (from, to) -> from < SENDER || to == SENDER || to == BYSTANDER);
+                world,
+                it -> side(it, isScattered ? Network.Split.SCATTERED : it.index()),
+                (from, to) -> from < SENDER || to == SENDER || to == BYSTANDER);
     }
 
-    private int side(Node node) {
+    private int side(Node node, int ifBoth) {
         if (isAmong(node, from)) {
-            return isAmong(node, to) ? node.index() : SENDER;
+            return isAmong(node, to) ? ifBoth : SENDER;
         }
         return isAmong(node, to) ? RECEIVER : BYSTANDER;
     }

@@ -66,7 +66,7 @@ public record Envelope(
 
     /// The same between the nodes themselves, for readers that look only at where it comes from and
     /// where it goes.
-    Envelope betweenNodes() {
+    public Envelope betweenNodes() {
         var here = from.node();
         var there = at.node();
         return here == from && there == at

@@ -43,8 +43,8 @@ public class Network {
     private final List<Split> splits = new ArrayList<>();
     private List<Split> cutting = List.of();
     private final List<Gate> gates = new ArrayList<>();
-    private final Links links = new Links();
-    private final Links probed = new Links();
+    private final PairMap<Link> links = new PairMap<>();
+    private final PairMap<Link> probed = new PairMap<>();
     private final Map<String, Map<String, Route>> routes = new HashMap<>(); // never iterated
     private final Route everywhere;
     private long departures;
@@ -53,6 +53,8 @@ public class Network {
     /// A cut through the network: every node is on one of its sides, and nodes of one side always
     /// reach each other, as far as it is concerned.
     public interface Split {
+        /// The one side whose nodes do not reach each other. It stands for a side for each of them.
+        int SCATTERED = 1 << 30;
 
         /// The side of a node.
         int side(Host host);
@@ -64,7 +66,8 @@ public class Network {
         default boolean separates(Host from, Host to) {
             int here = side(from);
             int there = side(to);
-            return here != there && !passes(here, there);
+            return (here != there || here == SCATTERED && from.index() != to.index())
+                    && !passes(here, there);
         }
 
         /// Whether a message cannot pass.
@@ -149,16 +152,32 @@ public class Network {
     }
 
     /// On which side of each split that may cut nodes off a node is. Whatever reaches one of two
-    /// nodes with the same sides reaches the other, and they reach each other.
+    /// nodes with the same sides reaches the other, and they reach each other unless one of the
+    /// sides is [Split#SCATTERED].
     @NonEvent
     public List<Integer> sides(Host host) {
-        return cutting.stream().map(split -> split.side(host)).toList();
+        var sides = new ArrayList<Integer>(cutting.size());
+        for (var split : cutting) {
+            sides.add(split.side(host));
+        }
+        return sides;
     }
 
     /// Whether messages of any kind from one node reach another, as far as splits are concerned.
     @NonEvent
     public boolean connects(Host from, Host to) {
-        return cutting.isEmpty() || !stopped(cutting, from, to).equals(MessageKind.ALL);
+        Set<MessageKind> stopped = null;
+        for (int i = 0; i < cutting.size(); i++) {
+            var split = cutting.get(i);
+            if (split.separates(from, to)) {
+                if (isTotal(split)) {
+                    return false;
+                }
+                stopped = stopped == null ? EnumSet.noneOf(MessageKind.class) : stopped;
+                stopped.addAll(split.stopped());
+            }
+        }
+        return stopped == null || !stopped.equals(MessageKind.ALL);
     }
 
     /// Whether they still would with one more split.
@@ -401,13 +420,16 @@ public class Network {
         }
     }
 
-    private static Link link(Host from, Host at, Links those, Route route) {
+    private Link link(Host from, Host at, PairMap<Link> those, Route route) {
         var link = those.get(from, at);
-        if (link == null) {
-            link = new Link(from, at, route);
-            those.add(link);
+        if (link != null) {
+            return link;
         }
-        return link;
+        // Probes and other messages share the streams of a name.
+        var other = (those == links ? probed : links).get(from, at);
+        boolean isShared = other != null && other.toString().equals(Link.delayStreamName(from, at));
+        return those.put(
+                from, at, isShared ? other : new Link(from, at, route, simulation.randomStreams()));
     }
 
     private Route route(Host from, Host to) {

@@ -19,6 +19,11 @@ public class ExtensionClassLoader extends URLClassLoader {
         super(ProgramLoader.toUrls(places), parent);
     }
 
+    /// The class file that is loaded in place of another.
+    protected byte[] instrument(byte[] classFile) {
+        return StrayThreadDetector.instrument(classFile, this);
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         var place = findResource(name.replace('.', '/') + ".class");
@@ -26,7 +31,7 @@ public class ExtensionClassLoader extends URLClassLoader {
             throw new ClassNotFoundException(name);
         }
         try (var in = place.openStream()) {
-            var bytes = StrayThreadDetector.instrument(in.readAllBytes(), this);
+            var bytes = instrument(in.readAllBytes());
             var source = new CodeSource(place, (Certificate[]) null);
             return defineClass(name, bytes, 0, bytes.length, source);
         } catch (IOException e) {

@@ -90,10 +90,12 @@ final class ReplicaRebuilder {
     void rebuildOverdueReplicas() {
         bucketsToRebuild.removeIf(bucket -> bucketMap.missingReplicaCount(bucket) <= 0);
         for (int bucket : bucketsToRebuild) {
-            var site = chooseShard(bucket);
-            while (needsReplica(bucket) && site.isPresent()) {
+            while (needsReplica(bucket)) {
+                var site = chooseShard(bucket);
+                if (site.isEmpty()) {
+                    break;
+                }
                 requestCopy(bucket, site.get());
-                site = chooseShard(bucket);
             }
         }
     }

@@ -484,9 +484,9 @@ abstract class HostedProcess extends Guest {
         }
         var exit = observe(new ProgramExited(code));
         if (isAskedToStop()) {
-            annotateTraceEntry(exit, new RequestedExit());
+            annotateTraceEntry(exit, new RequestedExit(false));
         } else if (code == 0 && HostPolicies.isOneShot(world, lifetime.node)) {
-            annotateTraceEntry(exit, new RequestedExit());
+            annotateTraceEntry(exit, new RequestedExit(true));
             hasCompleted = true;
             releaseDependents();
         }

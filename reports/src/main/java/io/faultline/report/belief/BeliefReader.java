@@ -229,7 +229,7 @@ final class BeliefReader {
     }
 
     /// A host that is down stays failed until it returns, so that a successor does not detect it
-    /// anew.
+    /// again.
     private void lapse(Trace.Entry entry, Believer believer, Predicate<Statement> isLapsing) {
         for (var host : List.copyOf(believer.doubts.keySet())) {
             if (isLapsing.test(believer.doubts.get(host))) {

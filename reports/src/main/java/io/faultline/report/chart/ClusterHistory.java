@@ -412,7 +412,7 @@ final class ClusterHistory {
         for (var way : split.closed()) {
             boolean isBoth =
                     split.closed().contains(new NetworkPartitionState.Way(way.to(), way.from()));
-            if (!isBoth || way.from() < way.to()) {
+            if (!isBoth || way.from() <= way.to()) {
                 ways.add(
                         letters.get(way.from())
                                 + (isBoth ? " ✕ " : " cannot reach ")

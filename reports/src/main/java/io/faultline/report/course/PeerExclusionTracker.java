@@ -81,11 +81,15 @@ public final class PeerExclusionTracker {
         return !excludedPeers.getOrDefault(peer, Set.of()).isEmpty();
     }
 
-    /// Whether two peers have excluded each other.
-    public boolean haveExcludedEachOther(NodeId one, NodeId other) {
-        return excludedPeers.getOrDefault(one, Set.of()).contains(other)
-                && excludedPeers.getOrDefault(other, Set.of()).contains(one);
-    }
+    /// Whether one peer has excluded another.
+public boolean hasExcluded(NodeId peer, NodeId other) {
+return excludedPeers.getOrDefault(peer, Set.of()).contains(other);
+}
+
+/// Whether two peers have excluded each other.
+public boolean haveExcludedEachOther(NodeId one, NodeId other) {
+return hasExcluded(one, other) && hasExcluded(other, one);
+}
 
     /// Whether any two peers have excluded each other.
     public boolean hasMutualExclusion() {

@@ -43,8 +43,7 @@ import java.util.stream.Stream;
 /// liveness bound. The series must last longer than the bound; half as many elections, or a shorter
 /// series, is reported as suspected. Only a fault that takes a node down explains an election. So a
 /// series that is still going on when a fault begins or ends counts too. It is only suspected if
-/// faults were degrading so many nodes that no unimpaired majority was left: they may have been too
-/// strong for any protocol.
+/// faults were leaving no unimpaired majority: they may have been too strong for any protocol.
 ///
 /// A repeated pre-vote counts as a failed election. An election that fails while a majority follows
 /// a leader, as an isolated member's does, is not counted. The livelock is over if the last leader

@@ -26,6 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -246,13 +247,22 @@ public final class RunTimeline {
     public List<String> cutOffHosts(long time) {
         var sides =
                 networkPartitionAt(time).stream()
-                        .flatMap(it -> it.sides().stream())
+                        .flatMap(RunTimeline::connectedGroups)
                         .map(side ->
                                 side.stream().map(NodeId::name).filter(lives::containsKey).toList())
                         .sorted(Comparator.comparingInt(side -> -side.size()))
                         .toList();
         boolean hasLargest = sides.size() > 1 && sides.getFirst().size() > sides.get(1).size();
         return sides.stream().skip(hasLargest ? 1 : 0).flatMap(List::stream).toList();
+    }
+
+    private static Stream<List<NodeId>> connectedGroups(NetworkPartitionState state) {
+        return IntStream.range(0, state.sides().size())
+                .boxed()
+                .flatMap(side ->
+                        state.isScattered(side)
+                                ? state.sides().get(side).stream().map(List::of)
+                                : Stream.of(state.sides().get(side)));
     }
 
     /// When the first fault with an effect began; [#NEVER] without one.

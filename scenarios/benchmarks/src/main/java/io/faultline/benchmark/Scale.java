@@ -30,6 +30,7 @@ public final class Scale {
             java -jar benchmarks.jar seeds              compare a search with the same number of bare events
             java -jar benchmarks.jar start SCRIPT       time whole processes started by that faultline script
             java -jar benchmarks.jar warm               repeat a run, including its HTML report, in one JVM
+            java -jar benchmarks.jar entities SCRIPT... measure entities in these builds, and by hand
             java -jar benchmarks.jar defects [NAME...]  measure how quickly search finds known defects
             """;
 
@@ -69,6 +70,11 @@ public final class Scale {
         }
         if (arguments.size() == 2 && arguments.getFirst().equals("start")) {
             StartupBenchmark.measure(Path.of(arguments.getLast()));
+            return;
+        }
+        if (arguments.size() > 1 && arguments.getFirst().equals("entities")) {
+            int rounds = arguments.remove("--quick") ? 1 : 3;
+            EntityBenchmark.measure(arguments.subList(1, arguments.size()), rounds);
             return;
         }
         if (!arguments.isEmpty() && arguments.getFirst().equals("defects")) {

@@ -21,6 +21,15 @@ final class FreshRerun {
                         <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
     }
 
+    /// Whether a run that was chosen for a recheck could become the lowest such seed to be
+    /// confirmed.
+    synchronized boolean isFirstOfSample(RunRecord record) {
+        return record.twice()
+                && record.signature().isClean()
+                && record.seed()
+                        <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
+    }
+
     /// Returns the failure's record, marked as not reproducible if the rerun diverged.
     synchronized RunRecord markIfDiverged(RunRecord failure, RunRecord rerun) {
         var compared = failure.comparedWith(rerun, "the rerun in a fresh JVM");

@@ -20,6 +20,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.execution.DeterminismCheck;
 import io.faultline.scenario.guidance.EpisodeResults;
 import io.faultline.scenario.guidance.Feedback;
 
@@ -95,6 +96,9 @@ public record RunRecord(
 
     /// In place of a fingerprint.
     public static final String NOTHING = "0".repeat(64);
+
+    /// The name of the finding about a run that went differently a second time.
+    static final String REPEATABLE = "repeatable";
 
     /// From bad to better; see [#worse].
     private static final List<Integer> PRECEDENCE =
@@ -239,22 +243,29 @@ public record RunRecord(
         if (second.isProvisional()) {
             return isFailure() ? this : second;
         }
-        if (fingerprint.equals(second.fingerprint)
-                && eventHash == second.eventHash
-                && outcome.equals(second.outcome)) {
+        boolean hasSameEvents =
+                fingerprint.equals(second.fingerprint)
+                        && eventHash == second.eventHash
+                        && outcome.equals(second.outcome);
+        // The record of a guided run may combine several runs, and an error has no verdict.
+        if (hasSameEvents
+                && (signature.equals(second.signature) || guidance.isPresent() || isFault())) {
             return this;
         }
         var sentence =
-                "seed %s is nondeterministic: %s diverged (%s vs %s; %s vs %s)"
-                        .formatted(
-                                seed,
-                                how,
-                                identity(),
-                                second.identity(),
-                                Quantity.count(outcome.events(), "event"),
-                                Quantity.count(second.outcome.events(), "event"));
+                hasSameEvents
+                        ? "seed %s is nondeterministic: %s had the same events, but another verdict (%s vs %s)"
+                                .formatted(seed, how, signature, second.signature)
+                        : "seed %s is nondeterministic: %s diverged (%s vs %s; %s vs %s)"
+                                .formatted(
+                                        seed,
+                                        how,
+                                        identity(),
+                                        second.identity(),
+                                        Quantity.count(outcome.events(), "event"),
+                                        Quantity.count(second.outcome.events(), "event"));
         var findings = new LinkedHashMap<String, String>();
-        findings.put("repeatable", sentence);
+        findings.put(REPEATABLE, sentence);
         findings.putAll(this.findings);
         return RecordCopier.in(
                 this,
@@ -266,6 +277,18 @@ public record RunRecord(
                 findings,
                 "vacuous",
                 false);
+    }
+
+    /// The record of a rerun that was not judged.
+    RunRecord repeatedAs(DeterminismCheck.Side rerun) {
+        return RecordCopier.in(
+                this,
+                "fingerprint",
+                rerun.fingerprint(),
+                "eventHash",
+                rerun.eventHash(),
+                "outcome",
+                new Outcome(outcome.ending(), outcome.clock(), rerun.events()));
     }
 
     private String identity() {

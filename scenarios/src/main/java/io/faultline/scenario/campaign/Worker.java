@@ -14,10 +14,12 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.execution.SystemRuntime;
 import io.faultline.scenario.guidance.Feedback;
 import io.faultline.scenario.judge.TestTemplateCheck;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.PreparedPrograms;
+import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.SimulationHandle;
 
 import java.nio.file.Path;
@@ -150,16 +152,59 @@ public final class Worker {
             var again = awaitResult(second);
             first = first.flatMap(one -> again.map(one::comparedWith));
         }
-        if (task.search().isEmpty() || first.filter(freshRerun::isNeeded).isEmpty()) {
+        if (task.search().isEmpty() || first.isEmpty()) {
             return first;
         }
-        var failure = first.get();
-        return SimulationRunner.of(loadScenario(task))
-                .isolatedRerunOptions(runOptions(task))
-                .map(options ->
-                        rerun(task, options)
-                                .map(rerun -> freshRerun.markIfDiverged(failure, rerun)))
-                .orElse(first);
+        var scenario = loadScenario(task);
+        return confirmInFreshJvm(task, scenario, first.get()).map(it -> withSuspects(it, scenario));
+    }
+
+    private Optional<RunRecord> confirmInFreshJvm(Task task, Scenario scenario, RunRecord record) {
+        boolean isNewFailure = freshRerun.isNeeded(record);
+        if (!isNewFailure && !freshRerun.isFirstOfSample(record)) {
+            return Optional.of(record);
+        }
+        var options = SimulationRunner.of(scenario).isolatedRerunOptions(runOptions(task));
+        if (options.isPresent()) {
+            return isNewFailure
+                    ? rerun(task, options.get()).map(it -> freshRerun.markIfDiverged(record, it))
+                    : Optional.of(record);
+        }
+        if (RunRecord.NOTHING.equals(record.fingerprint())) {
+            return Optional.of(record);
+        }
+        var hold = new Hold(_ -> {});
+        try {
+            var outcome = record.outcome();
+            var again =
+                    SystemRuntime.of(scenario)
+                            .repeatInFreshJvm(outcome.clock(), outcome.events(), hold::runs);
+            if (interrupted) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    again.map(it -> freshRerun.markIfDiverged(record, record.repeatedAs(it)))
+                            .orElse(record));
+        } catch (AbandonedJobException _) {
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            return Optional.of(RunRecord.brokenDown(task, e));
+        } finally {
+            hold.unregister();
+        }
+    }
+
+    private static RunRecord withSuspects(RunRecord record, Scenario scenario) {
+        if (record.exitCode() != RunRecord.NOT_REPEATABLE) {
+            return record;
+        }
+        var findings = new LinkedHashMap<>(record.findings());
+        SystemRuntime.of(scenario)
+                .suspectsOfDivergence()
+                .ifPresent(it ->
+                        findings.merge(
+                                RunRecord.REPEATABLE, it, (one, other) -> one + "; " + other));
+        return RecordCopier.in(record, "findings", findings);
     }
 
     private Optional<RunRecord> rerun(Task task, Run.Options options) {

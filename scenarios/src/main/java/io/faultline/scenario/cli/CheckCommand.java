@@ -8,6 +8,7 @@ import io.faultline.scenario.execution.DeterminismCheck.Divergence;
 import io.faultline.scenario.execution.DeterminismCheck.Happening;
 import io.faultline.scenario.execution.DeterminismCheck.Side;
 import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.execution.SystemRuntime;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +32,9 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--determinism",
             description =
-                    "Runs the scenario twice, on different threads and with different event queues."
-                            + " If the runs diverge, reports where and exits with 5.")
+                    "Runs the scenario twice, on different threads and with different event queues,"
+                        + " and entities once more in a fresh JVM. If the runs diverge, reports"
+                        + " where and exits with 5.")
     private boolean determinism;
 
     @Option(
@@ -115,6 +117,10 @@ final class CheckCommand implements Callable<Integer> {
         }
         repetition.event().ifPresent(at -> say("event", at));
         repetition.observation().ifPresent(at -> say("observation", at));
+        if (scenario.entities().isPresent() && !repetition.comparedEvents()) {
+            out.println("the second run was in a fresh JVM");
+        }
+        SystemRuntime.of(scenario).suspectsOfDivergence().ifPresent(out::println);
     }
 
     private void say(String what, Divergence divergence) {

@@ -1,5 +1,6 @@
 package io.faultline.scenario.entity;
 
+import io.faultline.model.entity.StableOrderRewriter;
 import io.faultline.model.program.ExtensionClassLoader;
 import io.faultline.scenario.format.Own;
 import io.faultline.toolchain.SourceFile;
@@ -69,10 +70,26 @@ public final class EntitySources {
                         .orElse(parent));
     }
 
+    /// The directory from which a class was loaded, if it was compiled from a source file.
+    public static Optional<Path> directoryOf(Class<?> type) {
+        return type.getClassLoader() instanceof SourceLoader loader
+                ? Optional.of(loader.classes)
+                : Optional.empty();
+    }
+
     /// Prefers the compiled sources to an older build of them on the class path.
-    private static final class SourceLoader extends ExtensionClassLoader {
+    private static final class SourceLoader extends ExtensionClassLoader
+            implements StableOrderRewriter.Loader {
+        private final Path classes;
+
         SourceLoader(Path classes, ClassLoader parent) {
             super(List.of(classes), parent);
+            this.classes = classes;
+        }
+
+        @Override
+        protected byte[] instrument(byte[] classFile) {
+            return StableOrderRewriter.rewrite(super.instrument(classFile), this);
         }
 
         @Override

@@ -1,6 +1,8 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Progress;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.World;
 import io.faultline.model.entity.Deployment;
@@ -9,10 +11,12 @@ import io.faultline.report.sequence.EntityDetails;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Entities;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.format.Names;
 import io.faultline.scenario.worker.SimulationHandle;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Deploys the entities of a run.
@@ -28,6 +32,12 @@ final class EntitiesRuntime extends SystemRuntime {
     @Override
     public Optional<EntityDetails> details(Alteration alteration, Trace original) {
         return Optional.of(EntityRerun.ofEntities(scenario, alteration, original));
+    }
+
+    /// Their classes were checked when they were loaded.
+    @Override
+    void prepare(Simulation simulation) {
+        simulation.assumeWoven();
     }
 
     @Override
@@ -48,6 +58,26 @@ final class EntitiesRuntime extends SystemRuntime {
     @Override
     <T> T contain(World world, Supplier<T> events) {
         return Deployment.of(world).orElseThrow().watchdog().supervise(events);
+    }
+
+    @Override
+    public Optional<DeterminismCheck.Side> repeatInFreshJvm(
+            SimTime end, long events, Consumer<SimulationHandle> watcher) {
+        return Optional.of(FreshJvmRun.repeat(scenario, entities, end, events, watcher));
+    }
+
+    @Override
+    public Optional<String> suspectsOfDivergence() {
+        var places =
+                entities.groups().stream()
+                        .flatMap(it -> it.type().possiblyUnstableOrders().stream())
+                        .distinct()
+                        .toList();
+        return places.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the run may depend on the order of %s; use a list, or a sorted or linked collection"
+                                .formatted(Names.listed(places)));
     }
 
     @Override

@@ -122,7 +122,7 @@ final class Execution {
                 simulation.trace(),
                 simulation.fingerprint(),
                 simulation.eventHash(),
-                simulation.drawn(),
+                new DrawCounts(simulation::drawn),
                 outcome,
                 ended.failed().stream().map(Threshold::toString).toList(),
                 failure,

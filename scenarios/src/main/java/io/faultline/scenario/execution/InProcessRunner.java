@@ -6,6 +6,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.World;
 import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.FaultPlan;
@@ -88,21 +89,31 @@ public final class InProcessRunner implements SimulationRunner {
     @Override
     public DeterminismCheck checkDeterminism(Scenario scenario, String replay) {
         var worlds = new ConcurrentHashMap<Simulation, World>(); // looked up, never iterated
-        return DeterminismCheck.of(
-                agenda -> {
-                    var ready =
-                            prepareSimulation(scenario, Alteration.NONE, replay, agenda, Map.of());
-                    worlds.put(ready.simulation, ready.world);
-                    return ready.simulation;
-                },
-                simulation ->
-                        SystemRuntime.of(scenario)
-                                .contain(
+        var system = SystemRuntime.of(scenario);
+        var end = new AtomicReference<SimTime>();
+        var check =
+                DeterminismCheck.of(
+                        agenda -> {
+                            var ready =
+                                    prepareSimulation(
+                                            scenario, Alteration.NONE, replay, agenda, Map.of());
+                            worlds.put(ready.simulation, ready.world);
+                            return ready.simulation;
+                        },
+                        simulation ->
+                                system.contain(
                                         worlds.remove(simulation),
                                         () -> {
                                             runToEnd(scenario, simulation);
+                                            end.set(simulation.now());
                                             return simulation;
                                         }));
+        if (!check.isSame() || check.first().failure().isPresent()) {
+            return check;
+        }
+        return system.repeatInFreshJvm(end.get(), check.first().events(), _ -> {})
+                .map(it -> RecordCopier.in(check, "second", it))
+                .orElse(check);
     }
 
     @Override
@@ -184,6 +195,7 @@ public final class InProcessRunner implements SimulationRunner {
                 new Simulation(
                         new Simulation.Settings(
                                 scenario.seed(), scenario.limits().events(), replay, agenda));
+        SystemRuntime.of(scenario).prepare(simulation);
         var world = new AtomicReference<World>();
         var drawn = scenario.drawn();
         var phases = new PhaseDriver(drawn, simulation);

@@ -166,7 +166,8 @@ record RunJob(
     /// Reads a scenario in a worker, whose thread gets the class loader for its extensions.
     static Scenario parseScenario(String text, List<String> places) {
         Thread.currentThread()
-                .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
+                .setContextClassLoader(
+                        OwnCode.loaderOfWorker(places.stream().map(Path::of).toList()));
         return new ScenarioParser(Judge.VOCABULARY)
                 .parse(new Source("the scenario", text), Map.of());
     }

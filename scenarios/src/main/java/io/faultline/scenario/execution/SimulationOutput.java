@@ -13,11 +13,9 @@ import io.faultline.model.runtime.cpu.CpuUsage;
 import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.report.program.HangDumps;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// The raw output of a finished simulation: its trace, its fingerprint and how it ended. Checks,
 /// reports and comparisons are all computed from it. It may come from a worker JVM.
@@ -25,7 +23,7 @@ import java.util.TreeMap;
 /// @param trace the recorded observations
 /// @param fingerprint the fingerprint of the trace
 /// @param eventHash the rolling hash over all events
-/// @param drawn the number of values taken from each random stream, by name
+/// @param draws the number of values taken from each random stream
 /// @param outcome how the simulation ended
 /// @param failed the text of the thresholds that aborted the run, if any
 /// @param failure the internal error that ended the run, if any
@@ -46,7 +44,7 @@ public record SimulationOutput(
         Trace trace,
         String fingerprint,
         long eventHash,
-        SortedMap<String, Long> drawn,
+        DrawCounts draws,
         Outcome outcome,
         List<String> failed,
         Optional<SimulationException> failure,
@@ -93,7 +91,7 @@ public record SimulationOutput(
                 simulation.trace(),
                 simulation.fingerprint(),
                 0,
-                simulation.drawn(),
+                new DrawCounts(simulation::drawn),
                 outcome,
                 List.of(),
                 Optional.empty(),
@@ -117,8 +115,12 @@ public record SimulationOutput(
         return failure.isEmpty() && refusal.isEmpty() && memory.isEmpty();
     }
 
+    /// The number of values taken from each random stream, by name.
+    public SortedMap<String, Long> drawn() {
+        return draws.byName();
+    }
+
     public SimulationOutput {
-        drawn = Collections.unmodifiableSortedMap(new TreeMap<>(drawn));
         failed = List.copyOf(failed);
         partings = List.copyOf(partings);
         diskLosses = List.copyOf(diskLosses);

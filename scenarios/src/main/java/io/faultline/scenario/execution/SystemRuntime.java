@@ -1,5 +1,7 @@
 package io.faultline.scenario.execution;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Part;
 import io.faultline.model.UnansweredRequests;
@@ -21,6 +23,7 @@ import io.faultline.scenario.worker.SimulationHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// What one kind of system adds to a run. This class serves models, which need nothing but their
@@ -59,6 +62,9 @@ public sealed class SystemRuntime
         return List.of();
     }
 
+    /// Sets up a simulation before its world is built.
+    void prepare(Simulation simulation) {}
+
     /// Completes a world before it starts.
     void install(World world) {}
 
@@ -76,6 +82,18 @@ public sealed class SystemRuntime
     /// Runs events, without letting the user's code hang the caller.
     <T> T contain(World world, Supplier<T> events) {
         return events.get();
+    }
+
+    /// Repeats the events of a run in a new JVM, if the user's code may behave differently there
+    /// and the [runner][SimulationRunner#isolatedRerunOptions] has no JVMs of its own.
+    public Optional<DeterminismCheck.Side> repeatInFreshJvm(
+            SimTime end, long events, Consumer<SimulationHandle> watcher) {
+        return Optional.empty();
+    }
+
+    /// Where the user's code may depend on the JVM, as a sentence.
+    public Optional<String> suspectsOfDivergence() {
+        return Optional.empty();
     }
 
     /// Who was active when a run exhausted the heap, if the system knows.

@@ -56,6 +56,10 @@ public final class ClientProgressCheck {
     /// of runs.
     private static final int ENOUGH_CALLS = 20;
 
+    /// The calls of other clients may make up for those of a client that has made half as many. A
+    /// declared client can always be asked for more.
+    private static final int ENOUGH_OWN_CALLS = ENOUGH_CALLS / 2;
+
     private static final CheckId CHECK = CheckKind.CLIENT_PROGRESS.idWithoutKey();
 
     private final Scenario scenario;
@@ -309,39 +313,61 @@ public final class ClientProgressCheck {
                                         CallSeries::client,
                                         LinkedHashMap::new,
                                         Collectors.toList()));
-        byClient.forEach((client, series) -> awaited.addAll(awaitingCallsOf(client, series)));
+        long allCalls = byClient.values().stream().mapToLong(this::callsSinceBack).sum();
+        int enough =
+                allCalls >= ENOUGH_CALLS && declared.isEmpty() ? ENOUGH_OWN_CALLS : ENOUGH_CALLS;
+        byClient.forEach(
+                (client, series) -> awaited.addAll(awaitingCallsOf(client, series, enough)));
         return awaited;
     }
 
+    /// When a client began its first call that had a response after the faults. The calls that fail
+    /// until then say nothing about the state of the service since.
+    private long backAt(List<CallSeries> series) {
+        long back = RunTimeline.NEVER;
+        for (var calls : series) {
+            for (var it : calls.attempts()) {
+                if (it.ending().isResponse() && it.toNanos() >= finalPeriod.from()) {
+                    back = Math.min(back, it.fromNanos());
+                }
+            }
+        }
+        return back == RunTimeline.NEVER ? finalPeriod.from() : back;
+    }
+
+    private long callsSinceBack(List<CallSeries> series) {
+        long since = Math.max(backAt(series), finalPeriod.from());
+        long count = 0;
+        for (var calls : series) {
+            for (var it : calls.attempts()) {
+                count += it.fromNanos() >= since && !it.isUnfinished() ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
     /// What would bring the calls that show whether a client has recovered.
-    private Set<Awaiting> awaitingCallsOf(String client, List<CallSeries> series) {
+    private Set<Awaiting> awaitingCallsOf(String client, List<CallSeries> series, int enough) {
         if (callers.isTest.test(client) || callers.isCutOff.test(client)) {
             return Set.of();
         }
-        var attempts = series.stream().flatMap(it -> it.attempts().stream()).toList();
-        // The calls that fail until the service is back say nothing about its state since.
-        long back =
-                attempts.stream()
-                        .filter(it ->
-                                it.ending().isResponse() && it.toNanos() >= finalPeriod.from())
-                        .mapToLong(TimedCall::fromNanos)
-                        .min()
-                        .orElse(finalPeriod.from());
         boolean areFew =
-                !disruptions.mergedIntervals().isEmpty()
-                        && attempts.stream()
-                                        .filter(it ->
-                                                it.fromNanos() >= Math.max(back, finalPeriod.from())
-                                                        && !it.isUnfinished())
-                                        .count()
-                                < ENOUGH_CALLS;
+                !disruptions.mergedIntervals().isEmpty() && callsSinceBack(series) < enough;
         boolean areFailing =
                 evidence(series).describeFailingCalls().isPresent()
                         || series.stream().anyMatch(CallSeries::mayBeginToHang);
         if (declared.containsKey(client) && !areFailing) {
             return areFew ? Set.of(Awaiting.CALLS) : Set.of();
         }
-        long lastActive = attempts.stream().mapToLong(TimedCall::toNanos).max().orElseThrow();
+        if (!areFew && !areFailing) {
+            return Set.of();
+        }
+        long lastActive =
+                series.stream()
+                        .flatMap(it -> it.attempts().stream())
+                        .mapToLong(TimedCall::toNanos)
+                        .max()
+                        .orElseThrow();
         long lastResponse =
                 series.stream().mapToLong(it -> it.lastResponseNanos(endNanos)).min().orElseThrow();
         // A client that a fault has silenced may take a while to call again.
@@ -349,7 +375,8 @@ public final class ClientProgressCheck {
                 !disruptions.hasExitedCleanly(client)
                         && endNanos - Math.max(lastActive, finalPeriod.from())
                                 < baseBound / BOUND_DIVISOR;
-        long waited = endNanos - Math.max(finalPeriod.from(), areFailing ? lastResponse : back);
+        long waited =
+                endNanos - Math.max(finalPeriod.from(), areFailing ? lastResponse : backAt(series));
         boolean isEarly =
                 waited < baseBound
                         || stalls.stream()
@@ -357,7 +384,7 @@ public final class ClientProgressCheck {
                                         it.series().client().equals(client)
                                                 && isUndecided(it)
                                                 && isOngoing(it));
-        if (!(areFew || areFailing) || !mayCall || !isEarly) {
+        if (!mayCall || !isEarly) {
             return Set.of();
         }
         return declared.containsKey(client)

@@ -17,6 +17,7 @@ import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.Entities;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.SimulationOutput;
+import io.faultline.scenario.format.Names;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,7 @@ final class EntityJudge extends HostJudge {
                                 .noneMatch(it -> it <= firstFault - StoppedWork.MIN_ACTIVE_NANOS);
         if (!mayBeDone && !activity.hasFinishedJob()) {
             symptoms.addAll(StoppedWork.ofEntities(run, activity));
+            symptoms.addAll(DegradedWork.find(run, activity));
         }
         return symptoms;
     }
@@ -139,6 +141,18 @@ final class EntityJudge extends HostJudge {
                             "library",
                             "entities can reach %s. If that runs, it uses real time, threads or random numbers"
                                     .formatted(String.join(", ", escapes))));
+        }
+        var orders =
+                entities.groups().stream()
+                        .flatMap(it -> it.type().unstableOrders().stream())
+                        .distinct()
+                        .toList();
+        if (!orders.isEmpty()) {
+            notes.add(
+                    new Note(
+                            "order",
+                            "the order of %s may differ between JVMs. If an entity iterates over it, the run may not replay"
+                                    .formatted(Names.listed(orders))));
         }
         return notes;
     }

@@ -2,6 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
+import io.faultline.model.history.RequestedExit;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
@@ -122,6 +123,7 @@ final class HostSymptoms {
             if (life.ending() == Life.Ending.FINISHED
                             && !history.hasFailed(life)
                             && !followsFault(life)
+                    || RequestedExit.isCompletion(run.trace(), life.exit())
                     || mayEnd(host)
                     || isDisabled(host)) {
                 return Optional.empty();

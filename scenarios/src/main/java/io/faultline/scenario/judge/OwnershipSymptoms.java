@@ -1,9 +1,12 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.job.Jobs;
 import io.faultline.model.observation.JobObserved.JobStarted;
 import io.faultline.model.observation.JobObserved.JobStopped;
+import io.faultline.model.observation.PeerObserved.PeersExcluded;
+import io.faultline.model.observation.PeerObserved.Remedy;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.SplitBrain;
 import io.faultline.report.invariant.Invariants;
@@ -11,14 +14,16 @@ import io.faultline.report.text.Ranks;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Finds the disputes of a model that are not settled when a run ends: a split brain, and a job
-/// that runs twice.
+/// Finds the disputes of a model that are not settled when a run ends: a split brain, a job that
+/// runs twice, and a peer that stays excluded.
 final class OwnershipSymptoms {
     /// A scenario that lets one of these be broken expects two owners or leaders.
     private static final Set<String> EXCLUSIVITY =
@@ -45,8 +50,51 @@ final class OwnershipSymptoms {
                     .ifPresent(it -> found.add("a split brain has lasted since " + it.from()));
         }
         found.addAll(duplicateJobs(run));
+        found.addAll(excludedPeers(run, faults));
 
         return found.stream().map(it -> new Symptom(it, List.of(), true)).toList();
+    }
+
+    /// A peer that another has excluded for good is lost to it, whatever heals. One that was
+    /// excluded under the majority rule must be readmitted once the faults are over.
+    private static List<String> excludedPeers(FinishedRun run, ActiveFaults faults) {
+        if (!run.trace().has(PeersExcluded.class)) {
+            return List.of();
+        }
+        var excluders = new TreeMap<String, Set<NodeId>>();
+        var course = new Course(run.trace());
+        var separations = course.peerExclusions();
+        var banished = new HashSet<String>(); // looked up, never iterated
+        course.on(PeersExcluded.class)
+                .then((entry, it) -> {
+                    for (var node : it.nodes()) {
+                        if (!run.expectations().expects(entry) && !faults.hit(node)) {
+                            excluders
+                                    .computeIfAbsent(node.name(), _ -> new LinkedHashSet<>())
+                                    .add(it.peer());
+                            if (it.remedy() == Remedy.EXCLUSION) {
+                                banished.add(node.name());
+                            }
+                        }
+                    }
+                });
+        course.read();
+        var found = new ArrayList<String>();
+        excluders.forEach((node, peers) -> {
+            if (!banished.contains(node)) {
+                peers.removeIf(
+                        it -> !faults.areNone() || !separations.hasExcluded(it, new NodeId(node)));
+            }
+            if (!peers.isEmpty()) {
+                found.add(
+                        "%s is still excluded by %s"
+                                .formatted(
+                                        node,
+                                        Observability.formatHostList(
+                                                peers.stream().map(NodeId::name).toList())));
+            }
+        });
+        return found;
     }
 
     private static List<String> duplicateJobs(FinishedRun run) {

@@ -61,7 +61,10 @@ final class StoppedWork {
 
     /// No phase stops the clients among entities, so their own calls count too.
     static List<Symptom> ofEntities(FinishedRun run, EntityActivity activity) {
-        return new StoppedWork(run, List.of()).find(activity.callingSeconds());
+        var callingSeconds = new TreeMap<String, BitSet>();
+        activity.calls()
+                .forEach((callee, calls) -> callingSeconds.put(callee, calls.activeSeconds()));
+        return new StoppedWork(run, List.of()).find(callingSeconds);
     }
 
     /// Reads the requests between hosts that are no clients. A single replica counts if its last
@@ -82,10 +85,11 @@ final class StoppedWork {
                     || run.scenario().system().programOn(series.caller()).isEmpty()) {
                 continue;
             }
+            var service = serviceOf(traffic, run);
             series.attempts(end)
                     .forEach(it -> {
                         byService
-                                .computeIfAbsent(traffic.callee(), _ -> new BitSet())
+                                .computeIfAbsent(service, _ -> new BitSet())
                                 .set(secondOf(it.sentAt()));
                         byHost.computeIfAbsent(series.callee(), _ -> new BitSet())
                                 .set(secondOf(it.sentAt()));
@@ -104,6 +108,18 @@ final class StoppedWork {
             byHost.forEach(byService::putIfAbsent);
         }
         return search.find(byService);
+    }
+
+    /// The members of a cluster may be separate programs, and call whichever of them leads.
+    private static String serviceOf(DependencyTraffic traffic, FinishedRun run) {
+        var series = traffic.series();
+        for (var group : run.scenario().system().replicaGroups()) {
+            if (traffic.callee().equals(series.callee())
+                    && group.containsAll(List.of(series.caller(), series.callee()))) {
+                return "the cluster of " + group.getFirst();
+            }
+        }
+        return traffic.callee();
     }
 
     /// The groups of independent replicas of which most are no longer called, as when a balancer

@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.kernel.SimulationException;
+import io.faultline.model.entity.StableOrderRewriter;
 import io.faultline.model.program.ExtensionClassLoader;
 
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ public final class OwnCode {
     private OwnCode() {}
 
     /// Looks for classes in further places.
-    private static final class Loader extends ExtensionClassLoader {
+    private static class Loader extends ExtensionClassLoader {
         private final List<String> places;
 
         Loader(List<String> places) {
@@ -53,14 +54,32 @@ public final class OwnCode {
         }
     }
 
+    /// Also gives their collections the same order in every JVM.
+    private static final class OrderingLoader extends Loader implements StableOrderRewriter.Loader {
+        OrderingLoader(List<String> places) {
+            super(places);
+        }
+
+        @Override
+        protected byte[] instrument(byte[] classFile) {
+            return StableOrderRewriter.rewrite(super.instrument(classFile), this);
+        }
+    }
+
     /// Finds classes of this program, and those in further places.
     ///
     /// @param places jars and folders
     public static ClassLoader loader(List<Path> places) {
-        return new Loader(
-                places.stream()
-                        .map(place -> place.toAbsolutePath().normalize().toString())
-                        .toList());
+        return new OrderingLoader(inFull(places));
+    }
+
+    /// The same for a worker with the patched JDK, which fixes the order of collections itself.
+    public static ClassLoader loaderOfWorker(List<Path> places) {
+        return new Loader(inFull(places));
+    }
+
+    private static List<String> inFull(List<Path> places) {
+        return places.stream().map(place -> place.toAbsolutePath().normalize().toString()).toList();
     }
 
     /// Where this thread looks for classes that are no part of this program: jars and folders, in

@@ -8,6 +8,7 @@ import io.faultline.kernel.entity.Entity;
 import io.faultline.model.entity.CallTimeoutException;
 import io.faultline.model.entity.Invariant;
 import io.faultline.model.entity.NodeEntity;
+import io.faultline.model.history.Operation;
 import io.faultline.report.Result;
 import io.faultline.scenario.InlineRuns;
 
@@ -300,5 +301,128 @@ class StalledEntitiesTest {
                                 .formatted(isDefective),
                         "crash: { nodes: [scheduler] }"),
                 "but not since");
+    }
+
+    /// Backs off after a timeout. With the defect, it never returns to its usual pace.
+    @Entity
+    static class Poller extends NodeEntity {
+        private final boolean isDefective;
+
+        Poller(boolean isDefective) {
+            this.isDefective = isDefective;
+        }
+
+        @Override
+        protected void start() {
+            var pause = TICK;
+            while (true) {
+                try {
+                    all(Log.class).getFirst().append();
+                    pause = isDefective ? pause : TICK;
+                } catch (CallTimeoutException _) {
+                    pause = TICK.multipliedBy(5);
+                }
+                sleep(pause);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void workMustReturnToItsRate(boolean isDefective) {
+        assertBrokenOnlyIf(
+                isDefective,
+                run(
+                        "poller: { class: Poller, isDefective: %s }, log: { class: Log }"
+                                .formatted(isDefective),
+                        "isolation: { nodes: [log] }"),
+                "as before the faults");
+    }
+
+    enum Status {
+        STORED,
+        UNAVAILABLE
+    }
+
+    record Reply(boolean isStored, long size) {}
+
+    /// Reports its errors as values. With the defect, it stays unavailable after a restart.
+    @Entity
+    static class Table extends NodeEntity {
+        private final boolean isAvailable;
+        private long size;
+
+        Table(boolean isDefective) {
+            isAvailable = !isDefective || !disk().get("started", false);
+        }
+
+        @Override
+        protected void start() {
+            disk().put("started", true);
+            disk().sync();
+        }
+
+        public Object put(String form) {
+            size++;
+            return switch (form) {
+                case "enum" -> isAvailable ? Status.STORED : Status.UNAVAILABLE;
+                case "record" -> new Reply(isAvailable, size);
+                case "code" -> isAvailable ? 200 : 503;
+                case "text" -> isAvailable ? "OK" : "unavailable";
+                case "number" -> isAvailable ? size : -1;
+                case "poll" -> !isAvailable;
+                default -> isAvailable;
+            };
+        }
+
+        public void submit(Writer writer) {
+            writer.acknowledge(isAvailable);
+        }
+    }
+
+    @Entity
+    static class Writer extends NodeEntity {
+        private final String form;
+
+        Writer(String form) {
+            this.form = form;
+        }
+
+        @Override
+        protected void start() {
+            var table = all(Table.class).getFirst();
+            every(
+                    TICK,
+                    () -> {
+                        if (form.equals("reply")) {
+                            table.submit(this);
+                        } else {
+                            invoke(Operation.WRITE, "x", "v", () -> table.put(form));
+                        }
+                    });
+        }
+
+        public void acknowledge(boolean isStored) {
+            log("stored: " + isStored);
+        }
+    }
+
+    private static Result runTable(String form, boolean isDefective) {
+        return run(
+                "writer: { class: Writer, form: %s }, table: { class: Table, isDefective: %s }"
+                        .formatted(form, isDefective),
+                "crash: { nodes: [table] }");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"boolean", "enum", "record", "code", "text", "number", "reply"})
+    void anErrorThatIsReturnedAsAValueMustEnd(String form) {
+        assertBrokenOnlyIf(true, runTable(form, true), "before the faults, but never since");
+        assertBrokenOnlyIf(false, runTable(form, false), "");
+    }
+
+    @Test
+    void aPollMayBecomeTrueDuringAFault() {
+        assertBrokenOnlyIf(false, runTable("poll", true), "");
     }
 }

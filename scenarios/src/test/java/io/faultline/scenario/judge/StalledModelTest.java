@@ -150,4 +150,23 @@ class StalledModelTest {
 
         assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
     }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, false"})
+    void aPeerMustNotStayExcluded(int strikes, boolean isBroken) {
+        var result =
+                InlineRuns.run(
+                        """
+                        topology: { partitions: 5, network: { latency: 1ms } }
+                        protocol: { peers: { strikes: %s } }
+                        phases: { chaos: 20s }
+                        script:
+                          - { at: 1s, strike: { by: n0, against: n4 } }
+                          - { at: 2s, strike: { by: n0, against: n4 } }
+                        expect: { always: [one-majority-rules] }
+                        """,
+                        strikes);
+
+        assertBrokenOnlyIf(isBroken, result, "n4 is still excluded by n0");
+    }
 }

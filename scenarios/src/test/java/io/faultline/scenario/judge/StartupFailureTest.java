@@ -53,7 +53,8 @@ class StartupFailureTest {
         assertThat(StartupFailure.findAll(trace)).hasSize(1);
 
         var stopped = restartedTrace().by("it", 3, new ProgramExited(143)).build();
-        new Annotation<>(stopped.get(stopped.size() - 1), new RequestedExit()).attachTo(stopped);
+        new Annotation<>(stopped.get(stopped.size() - 1), new RequestedExit(false))
+                .attachTo(stopped);
         assertThat(StartupFailure.findAll(stopped)).isEmpty();
     }
 

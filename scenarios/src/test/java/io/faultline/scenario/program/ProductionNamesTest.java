@@ -95,7 +95,8 @@ class ProductionNamesTest {
                                     list: { query: select id from orders }
                                 phases: { chaos: 45s, quiet: 2s, verify: 2s }
                                 faults: [{ at: 2s, for: 40s, crash: { nodes: { role: primary } } }]
-                                expect: { always: [exactly-once] }
+                                # Nothing demotes the former primary.
+                                expect: { always: [exactly-once], tolerates: [unrecovered] }
                                 """,
                                 SOURCES),
                         "",

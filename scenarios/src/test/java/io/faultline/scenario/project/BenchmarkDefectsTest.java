@@ -50,7 +50,10 @@ class BenchmarkDefectsTest {
 
     public record Plans(@Setting("the plans, by defect") Map<String, Plan> plans) {}
 
-    public record Plan(@Setting("the seed") long seed, @Setting("the faults") String faults) {}
+    public record Plan(
+            @Setting("the seed") long seed,
+            @Setting("the faults") String faults,
+            @Setting("further settings of the control") Map<String, String> control) {}
 
     static Set<String> defects() throws IOException {
         return read(Plans.class, DIRECTED_FAULTS_FILE).plans().keySet();
@@ -74,7 +77,9 @@ class BenchmarkDefectsTest {
         var violated = checkNamesWith(runForVerdict(directed), Answer.VIOLATED);
         assertThat(violated).anyMatch(it -> it.contains(entry.check().orElse("")));
 
-        var control = runForVerdict(scenarioWithPlan(source, plan, entry.control()));
+        var settings = new LinkedHashMap<>(entry.control());
+        settings.putAll(plan.control());
+        var control = runForVerdict(scenarioWithPlan(source, plan, settings));
         assertThat(control.answer()).as("%s", control.judgements()).isEqualTo(Answer.HELD);
     }
 

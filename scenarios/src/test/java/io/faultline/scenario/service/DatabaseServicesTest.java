@@ -131,6 +131,7 @@ class DatabaseServicesTest {
                 .fault("{ at: 0s, for: 3s, disk-corruption: { nodes: [cache] } }")
                 .fault("{ at: 5s, for: 1s, kill: { nodes: [cache] } }")
                 .observed("{ by: cache, printed: { line: /Wrong RDB checksum/ } }")
+                .with("expect.tolerates", "[recovery-livelock]")
                 .run()
                 .mustHold();
     }

@@ -16,13 +16,15 @@ package io.faultline.kernel.random;
 ///
 /// Not for secrets, and not for several threads at once.
 public final class RandomStream {
-    private final String name;
+    /// Its `toString` is the name.
+    final Object name;
+
     private long key;
     private long increment;
     private long drawn;
 
     /// The increment has to be odd, so that it visits all 2⁶⁴ states.
-    RandomStream(String name, long key, long increment) {
+    RandomStream(Object name, long key, long increment) {
         this.name = name;
         this.key = key;
         this.increment = increment;

@@ -4,10 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// All chance of one run: named, independent streams from one seed.
 ///
@@ -26,6 +29,7 @@ public final class RandomStreams {
     private long seed;
     private final MessageDigest sha256 = sha256();
     private final Map<String, RandomStream> byName = new HashMap<>();
+    private final List<RandomStream> owned = new ArrayList<>();
 
     /// Every seed is as good as any other, neighbours included.
     public RandomStreams(long seed) {
@@ -40,30 +44,43 @@ public final class RandomStreams {
         return byName.computeIfAbsent(name, this::derive);
     }
 
+    /// A new stream whose name is the `toString` of its owner. That name is not stored, so the
+    /// owner must keep the stream, and nobody else may ask for one of that name.
+    public RandomStream newStream(Object owner) {
+        var stream = derive(owner);
+        owned.add(stream);
+        return stream;
+    }
+
     /// Has every stream go on as that of its name does from another seed, each at the position
     /// where it is; streams that are first asked for later are of that seed, too. With the seed
     /// that it has already, nothing changes.
     public void reseed(long other) {
         seed = other;
-        byName.forEach((name, stream) -> stream.continueAs(derive(name)));
+        all().forEach(stream -> stream.continueAs(derive(stream.name)));
     }
 
     /// How many draws the sequence of each stream has given so far, by name. Keyed draws do not
     /// count.
     public SortedMap<String, Long> drawn() {
         var drawn = new TreeMap<String, Long>();
-        byName.forEach((name, stream) -> drawn.put(name, stream.drawn()));
+        all().forEach(stream -> drawn.put(stream.name.toString(), stream.drawn()));
         return drawn;
+    }
+
+    private Stream<RandomStream> all() {
+        return Stream.concat(byName.values().stream(), owned.stream());
     }
 
     @Override
     public String toString() {
-        return "seed " + seed + ", " + byName.size() + " streams";
+        return "seed " + seed + ", " + (byName.size() + owned.size()) + " streams";
     }
 
-    private RandomStream derive(String name) {
+    private RandomStream derive(Object name) {
         sha256.update(ByteBuffer.allocate(Long.BYTES).putLong(0, seed));
-        var digest = ByteBuffer.wrap(sha256.digest(name.getBytes(StandardCharsets.UTF_8)));
+        var digest =
+                ByteBuffer.wrap(sha256.digest(name.toString().getBytes(StandardCharsets.UTF_8)));
         return new RandomStream(name, digest.getLong(), increment(digest.getLong()));
     }
 

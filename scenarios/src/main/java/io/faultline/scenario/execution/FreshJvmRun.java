@@ -1,0 +1,94 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.SimulationException;
+import io.faultline.model.RecordCopier;
+import io.faultline.model.entity.StableOrder;
+import io.faultline.scenario.Alteration;
+import io.faultline.scenario.Entities;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.execution.DeterminismCheck.Side;
+import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.worker.JvmCommand;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
+import io.faultline.scenario.worker.WorkerJvmPool;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Repeats the events of a run of entities in a JVM that has run nothing else, without judging
+/// them.
+///
+/// @param scenario with its generated faults, and the names of the classes that the first run had,
+///   since their sources may have been edited
+/// @param places has those classes
+/// @param end when the first run ended
+record FreshJvmRun(String scenario, List<String> places, SimTime end) implements WorkerJob<Side> {
+    /// The second compiler pays off only for a longer run.
+    private static final long SHORT_RUN_EVENTS = 2_000_000;
+
+    static Side repeat(
+            Scenario written,
+            Entities entities,
+            SimTime end,
+            long events,
+            Consumer<SimulationHandle> watcher) {
+        var drawn = written.drawn();
+        var limited =
+                RecordCopier.in(
+                        drawn,
+                        "entities",
+                        Optional.of(entities.withClassNames()),
+                        "limits",
+                        RecordCopier.in(drawn.limits(), "events", Math.max(1, events)));
+        var places = Stream.concat(entities.classDirectories(), OwnCode.places().stream());
+        return WorkerJvmPool.runInDedicatedJvm(
+                command(events),
+                new FreshJvmRun(ScenarioWriter.write(limited), places.toList(), end),
+                watcher);
+    }
+
+    private static JvmCommand command(long events) {
+        var options = new ArrayList<>(List.of("-Xmx" + Runtime.getRuntime().maxMemory()));
+        if (StableOrder.canHashEnums()) {
+            options.add("--add-opens=java.base/java.lang=ALL-UNNAMED");
+        }
+        if (events > SHORT_RUN_EVENTS) {
+            options.add("-XX:TieredStopAtLevel=4");
+        }
+        return JvmCommand.WITHOUT_JDK_PATCH.withOptions(options);
+    }
+
+    @Override
+    public Side run(Consumer<SimulationHandle> watcher) {
+        Thread.currentThread()
+                .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
+        var parsed =
+                new ScenarioParser(Judge.VOCABULARY)
+                        .parse(new Source("the scenario", scenario), Map.of());
+        var system = SystemRuntime.of(parsed);
+        var world = InProcessRunner.prepareWorld(parsed, Alteration.NONE);
+        var simulation = world.network().simulation();
+        watcher.accept(system.handle(world));
+        try {
+            system.contain(world, () -> simulation.runUntil(end));
+        } catch (SimulationException _) {
+            // If the first run did not end in the same event, the hashes differ.
+        }
+        return new Side(
+                simulation.fingerprint(),
+                simulation.eventHash(),
+                simulation.executed(),
+                Optional.empty());
+    }
+}
